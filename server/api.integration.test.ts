@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { roles } from "#core/access/contract.ts";
-import { endpoints } from "#core/runtime/endpoints.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { listEndpoints } from "#testing/endpoints.ts";
 import { mayRole } from "#testing/operation-table.ts";
 import { makeToken } from "#testing/records-command.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
@@ -11,6 +11,7 @@ import { waitFor } from "#testing/wait-for.ts";
 
 // The JSON API as used by programs: the built server, tokens from the command line, and a real Consul.
 
+const endpoints = await listEndpoints();
 let consul: SingleServer;
 let server: ServerProcess;
 const tokens = new Map<string, string>();

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { endpoints } from "#core/runtime/endpoints.ts";
+import { listEndpoints } from "#testing/endpoints.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
 /** Every route, read from the file system, so that new ones are included. */
@@ -26,16 +26,16 @@ const methodsOf = (file: string) => {
     new RegExp(`export (?:const|(?:async )?function) ${method}\\b`).test(source),
   );
 };
-/** The JSON API has one route for all its endpoints, listed in its own table. Each other route is a file. */
-const tablePath = path.join("api", "v1", "[...path]", "route.ts");
+/** The JSON API has one route for all its endpoints. Each other route is a file. */
+const endpointsFile = path.join("api", "v1", "[...path]", "route.ts");
 const fileRoutes = filesNamed("route.ts")
-  .filter((file) => file !== tablePath)
+  .filter((file) => file !== endpointsFile)
   .flatMap((file) => methodsOf(file).map((method) => [method, urlOf(file)] as const));
-const tableRoutes = endpoints.map(
+const endpointRoutes = (await listEndpoints()).map(
   ({ method, path: url }) => [method, `/api/v1${url.replaceAll(/\{\w+\}/g, "x1")}`] as const,
 );
 const openReads = ["/api/auth/callback/x1"];
-const routes = [...fileRoutes, ...tableRoutes, ["GET", "/api/v1/openapi.json"] as const];
+const routes = [...fileRoutes, ...endpointRoutes, ["GET", "/api/v1/openapi.json"] as const];
 const reads = routes.filter(([method, url]) => method === "GET" && !openReads.includes(url));
 const changes = routes.filter(([method]) => method !== "GET" && method !== "HEAD");
 const pages = filesNamed("page.tsx").map((file) => [urlOf(file), file.startsWith("(console)")] as const);
@@ -94,7 +94,7 @@ describe("the lists of this test", () => {
       "POST /api/v1/setup",
       "POST /api/v1/sign-in",
     ]);
-    expect(filesNamed("route.ts")).toContain(tablePath);
+    expect(filesNamed("route.ts")).toContain(endpointsFile);
     expect(pages.length).toBeGreaterThan(8);
     expect(pages.filter(([, inConsole]) => !inConsole).map(([url]) => url)).toEqual(openPages);
   });

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Load, limits } from "#core/kernel/limits.ts";
-import { endpoints } from "#core/runtime/endpoints.ts";
+import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { changesPath } from "./changes.ts";
 
+const endpoints = await listEndpoints();
 let snapkeep: TestRuntime;
 let door: HttpDoor;
 let token: string;

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Role, roles } from "#core/access/contract.ts";
-import { type Endpoint, endpoints } from "#core/runtime/endpoints.ts";
+import type { Endpoint } from "#core/runtime/endpoints.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
+import { listEndpoints } from "#testing/endpoints.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { inputsFor } from "#testing/operation-inputs.ts";
@@ -11,9 +12,10 @@ import { startRuntime } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
 // The permission matrix from outside: the built server, and each endpoint over HTTP, with a command-line token for one
-// role in one cluster. Endpoints and roles come from their tables. Allowed changes are left out, because they would be
-// made; the matrix in core/runtime covers them.
+// role in one cluster. Allowed changes are left out, because they would be made; the matrix in core/runtime
+// covers them.
 
+const endpoints = await listEndpoints();
 let server: ServerProcess;
 let dataFolder: string;
 let release: () => void;

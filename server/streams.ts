@@ -12,7 +12,7 @@ import { toWebHeaders } from "./request-context.ts";
 
 /** The streams for browsers. Each needs a ticket from a server action. */
 const ticketPath = /^\/stream\/(downloads|uploads|exports|audit-exports)\/([A-Za-z0-9.-]{1,120})$/;
-/** The streams for programs with an API token, as listed in core/runtime/endpoints.ts. */
+/** The streams for programs with an API token: the endpoints with `bytes`. */
 const archivePath = /^\/api\/v1\/snapshots\/([^/?]{1,60})\/archive$/;
 const uploadPath = "/api/v1/snapshots/upload";
 const auditPath = "/api/v1/audit/export";

@@ -17,6 +17,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
   } as const;
   return {
     "approvals.list": operation({
+      api: ["GET /approvals", "List changes waiting for approval"],
       output: approvalList,
       permission: "snapshot.read",
       audit: "none",
@@ -25,6 +26,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
       run: (context) => approvals.list(context.reach, context.caller),
     }),
     "approvals.agree": operation({
+      api: ["POST /approvals/{id}/agree", "Approve a change"],
       ...common,
       auditAction: "approval.agree",
       run: async (context, { id }) => {
@@ -33,6 +35,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
       },
     }),
     "approvals.decline": operation({
+      api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
       ...common,
       auditAction: "approval.decline",
       run: async (context, { id }) => {

@@ -54,6 +54,7 @@ export function createAuditOperations(deps: AuditOperationDeps) {
 function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
   return {
     "audit.list": operation({
+      api: ["GET /audit", "List audit log entries, newest first"],
       input: auditListInput,
       output: auditPage,
       auditAction: "audit.list",
@@ -61,6 +62,7 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       run: (_, input) => audit.list(input),
     }),
     "audit.get": operation({
+      api: ["GET /audit/entries/{entry}", "Get an entry and its position in the hash chain"],
       input: auditEntryInput,
       output: auditEntryDetail,
       auditAction: "audit.get",
@@ -71,24 +73,28 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       },
     }),
     "audit.facets": operation({
+      api: ["GET /audit/facets", "List the actors and actions in the log"],
       output: auditFacets,
       auditAction: "audit.facets",
       ...reading,
       run: () => audit.facets(),
     }),
     "audit.chain": operation({
+      api: ["GET /audit/chain", "Get the last hash chain verification"],
       output: lastChainReport,
       auditAction: "audit.chain",
       ...reading,
       run: ({ request }) => audit.chainNow({ mayCheck: request.isAhead !== true }),
     }),
     "audit.segments": operation({
+      api: ["GET /audit/segments", "List archive files of the log"],
       output: auditSegments,
       auditAction: "audit.segments",
       ...reading,
       run: async () => ({ segments: await audit.segments() }),
     }),
     "audit.custody": operation({
+      api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot"],
       input: custodyInput,
       output: custody,
       permission: "snapshot.read",
@@ -109,6 +115,7 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
 function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
   return {
     "audit.verify": operation({
+      api: ["POST /audit/verify", "Verify the whole hash chain"],
       uses: "auditLog",
       output: chainReport,
       permission: "audit.read",
@@ -118,6 +125,11 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       run: () => audit.verify(),
     }),
     "audit.export": operation({
+      api: [
+        "GET /audit/export",
+        "Export matching entries as CSV or JSON Lines",
+        { bytes: { responseTypes: ["text/csv", "application/jsonl"] } },
+      ],
       uses: "transfer",
       input: exportInput,
       output: exportTicket,
@@ -137,6 +149,7 @@ function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
       },
     }),
     "audit.archive": operation({
+      api: ["POST /audit/archive", "Archive old entries"],
       uses: "auditLog",
       input: archiveInput,
       output: archiveReport,

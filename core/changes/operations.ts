@@ -20,6 +20,7 @@ export function createChangeOperations(deps: {
   const { summaries, snapshots } = deps;
   return {
     "changes.get": operation({
+      api: ["GET /snapshots/{id}/changes", "Get what changed since the snapshot before"],
       input: changeInput,
       output: changeAnswer,
       ...reading,
@@ -28,6 +29,7 @@ export function createChangeOperations(deps: {
       run: async (_, { id }) => ({ change: await summaries.get(id) }),
     }),
     "changes.list": operation({
+      api: ["GET /changes", "List what changed from snapshot to snapshot, newest first"],
       uses: "contents",
       input: changesInput,
       output: changesPage,
@@ -36,6 +38,7 @@ export function createChangeOperations(deps: {
       run: (context, input) => summaries.page(input, context.reach),
     }),
     "changes.findKeys": operation({
+      api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],
       uses: "contents",
       input: findKeysInput,
       output: foundKeys,

@@ -12,6 +12,7 @@ export function createRemovalOperations(deps: {
   const { removals, approvals } = deps;
   return {
     "removals.list": operation({
+      api: ["GET /removals", "List removals of a large part of a datacenter's records"],
       input: removalsInput,
       output: removalsPage,
       permission: "snapshot.read",
@@ -21,6 +22,7 @@ export function createRemovalOperations(deps: {
       run: (context, input) => removals.page(input, context.reach),
     }),
     "removals.confirm": operation({
+      api: ["POST /removals/{id}/confirm", "Confirm that a removal was intended"],
       input: confirmRemovalInput,
       output: savedRef,
       permission: "schedule.manage",

@@ -108,6 +108,7 @@ export function createClusterOperations(deps: {
 
   return {
     "clusters.list": operation({
+      api: ["GET /clusters", "List clusters"],
       output: clusterList,
       permission: "cluster.read",
       audit: "none",
@@ -120,6 +121,7 @@ export function createClusterOperations(deps: {
       }),
     }),
     "clusters.datacenters": operation({
+      api: ["GET /datacenters", "List datacenters and their health"],
       output: datacenterList,
       permission: "cluster.read",
       audit: "none",
@@ -135,6 +137,10 @@ export function createClusterOperations(deps: {
       },
     }),
     "clusters.servers": operation({
+      api: [
+        "GET /clusters/{clusterId}/datacenters/{datacenter}/servers",
+        "Query each server of a datacenter",
+      ],
       uses: "answer",
       input: datacenterRef,
       output: serverAnswers,
@@ -166,6 +172,7 @@ export function createClusterOperations(deps: {
       run: async (_, input) => askAgent(await clusters.client(input.clusterId), input.datacenter),
     }),
     "clusters.create": operation({
+      api: ["POST /clusters", "Add a cluster"],
       input: clusterInput,
       output: clusterView,
       permission: "cluster.manage",
@@ -187,6 +194,7 @@ export function createClusterOperations(deps: {
       },
     }),
     "clusters.update": operation({
+      api: ["PUT /clusters/{id}", "Update a cluster"],
       input: clusterInput.extend({ id: z.string() }),
       output: clusterView.extend({ waiting }),
       permission: "cluster.manage",
@@ -208,6 +216,7 @@ export function createClusterOperations(deps: {
       },
     }),
     "clusters.remove": operation({
+      api: ["DELETE /clusters/{id}", "Remove a cluster; its snapshots are kept"],
       input: clusterRef,
       output: clusterRef.extend({ waiting }),
       permission: "cluster.manage",
@@ -228,6 +237,10 @@ export function createClusterOperations(deps: {
       },
     }),
     "clusters.removeDatacenter": operation({
+      api: [
+        "DELETE /clusters/{clusterId}/datacenters/{datacenter}",
+        "Remove a datacenter that Consul no longer lists; its snapshots are kept",
+      ],
       input: datacenterRef,
       output: datacenterRef,
       permission: "cluster.manage",
@@ -246,6 +259,7 @@ export function createClusterOperations(deps: {
       },
     }),
     "clusters.test": operation({
+      api: ["POST /clusters/test", "Test a connection without saving the cluster"],
       uses: "answer",
       input: testConnectionInput,
       output: connectionReport,

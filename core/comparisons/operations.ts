@@ -45,6 +45,7 @@ export function createComparisonOperations(deps: {
 
   return {
     "comparisons.start": operation({
+      api: ["POST /comparisons", "Compare two snapshots, or one with the live cluster", { status: 202 }],
       uses: "comparison",
       input: startInput,
       output: comparisonRef,
@@ -69,6 +70,7 @@ export function createComparisonOperations(deps: {
       },
     }),
     "comparisons.get": operation({
+      api: ["GET /comparisons/{id}", "Get the progress and counts of a comparison"],
       input: comparisonRef,
       output: comparison,
       ...reading,
@@ -76,6 +78,7 @@ export function createComparisonOperations(deps: {
       run: async (_, input) => comparisons.get(input.id),
     }),
     "comparisons.differences": operation({
+      api: ["GET /comparisons/{id}/differences", "List differences"],
       uses: "contents",
       input: differencesInput,
       output: differencesPage,
@@ -84,6 +87,7 @@ export function createComparisonOperations(deps: {
       run: (_, input) => comparisons.differences(input),
     }),
     "comparisons.value": operation({
+      api: ["GET /comparisons/{id}/value", "Get the value of a key in both snapshots", { alsoPost: true }],
       uses: "contents",
       input: valueDifferenceInput,
       output: valueDifference,
@@ -97,6 +101,7 @@ export function createComparisonOperations(deps: {
       run: (_, input) => comparisons.value(input.id, input.keyId),
     }),
     "comparisons.record": operation({
+      api: ["GET /comparisons/{id}/record", "Get a record in both snapshots", { alsoPost: true }],
       uses: "contents",
       input: recordDifferenceInput,
       output: recordDifference,
@@ -105,6 +110,10 @@ export function createComparisonOperations(deps: {
       run: (_, input) => comparisons.record(input.id, input.kind, input.identity),
     }),
     "comparisons.reveal": operation({
+      api: [
+        "POST /comparisons/{id}/value/reveal",
+        "Reveal a redacted value in both snapshots; requires a reason",
+      ],
       uses: "contents",
       input: revealDifferenceInput,
       output: valueDifference,

@@ -41,6 +41,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
 
   return {
     "contents.summary": operation({
+      api: ["GET /snapshots/{id}/contents", "List record types with counts and sizes"],
       uses: "contents",
       input: summaryInput,
       output: contentsSummary,
@@ -49,6 +50,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.summary(input.id),
     }),
     "contents.children": operation({
+      api: ["GET /snapshots/{id}/keys", "List keys and folders under a prefix", { alsoPost: true }],
       uses: "contents",
       input: childrenInput,
       output: childrenPage,
@@ -57,6 +59,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.children(input),
     }),
     "contents.search": operation({
+      api: ["GET /snapshots/{id}/keys/search", "Search keys by prefix or pattern"],
       uses: "contents",
       input: searchInput,
       output: searchPage,
@@ -65,6 +68,10 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.search(input),
     }),
     "contents.history": operation({
+      api: [
+        "GET /clusters/{clusterId}/datacenters/{datacenter}/keys/history",
+        "Get the history of a key or prefix across all snapshots",
+      ],
       uses: "contents",
       input: historyInput,
       output: keyHistory,
@@ -79,6 +86,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.history(input),
     }),
     "contents.records": operation({
+      api: ["GET /snapshots/{id}/records", "List records of one type, with secrets redacted"],
       uses: "contents",
       input: recordsInput,
       output: recordsPage,
@@ -87,6 +95,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.records(input),
     }),
     "contents.value": operation({
+      api: ["GET /snapshots/{id}/value", "Get the value of a key", { alsoPost: true }],
       uses: "contents",
       input: valueInput,
       output: keyValue,
@@ -101,6 +110,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.value(input.id, keyIdOf(input)),
     }),
     "contents.revealValue": operation({
+      api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],
       uses: "contents",
       input: revealValueInput,
       output: revealedValue,
@@ -111,6 +121,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
       run: (_, input) => contents.revealValue(input.id, keyIdOf(input)),
     }),
     "contents.revealRecord": operation({
+      api: ["POST /snapshots/{id}/records/reveal", "Reveal the secrets of a record; requires a reason"],
       uses: "contents",
       input: revealRecordInput,
       output: revealedRecord,

@@ -63,6 +63,7 @@ export function createCopyOperations(deps: {
   const managing = { permission: "destination.manage", output: destinationRef } as const;
   return {
     "copies.destinations": operation({
+      api: ["GET /destinations", "List destinations"],
       output: destinationList,
       permission: "destination.manage",
       audit: "none",
@@ -71,6 +72,7 @@ export function createCopyOperations(deps: {
       run: () => copies.list(),
     }),
     "copies.coverage": operation({
+      api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
       output: coverage,
       permission: "snapshot.read",
       audit: "none",
@@ -79,6 +81,7 @@ export function createCopyOperations(deps: {
       run: ({ reach, caller }) => copies.coverage(reach, readsForeignWords(caller)),
     }),
     "copies.saveDestination": operation({
+      api: ["PUT /destinations", "Add or update a destination"],
       ...managing,
       input: saveDestinationInput,
       output: savedRef,
@@ -96,6 +99,7 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.preview": operation({
+      api: ["GET /destinations/{id}/preview", "Preview which copies new rules would delete"],
       uses: "preview",
       input: keepPreviewInput,
       output: effect,
@@ -106,6 +110,7 @@ export function createCopyOperations(deps: {
       run: (_, input) => copies.preview(input),
     }),
     "copies.removeDestination": operation({
+      api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],
       ...managing,
       input: destinationRef,
       output: savedRef,
@@ -122,6 +127,7 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.copyOlder": operation({
+      api: ["POST /destinations/{id}/copy-older", "Copy existing snapshots to a destination"],
       ...managing,
       input: destinationRef,
       audit: "change",
@@ -133,6 +139,7 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.retry": operation({
+      api: ["POST /destinations/{id}/retry", "Retry the waiting copies of a destination now"],
       ...managing,
       input: destinationRef,
       audit: "change",
@@ -144,6 +151,7 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.confirmDestination": operation({
+      api: ["POST /destinations/{id}/confirm", "Confirm the location of a destination on hold"],
       ...managing,
       input: destinationRef,
       audit: "change",
@@ -155,6 +163,10 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.beginKeys": operation({
+      api: [
+        "POST /destinations/{id}/recovery-kit",
+        "Create encryption keys; the recovery key is returned only once",
+      ],
       ...managing,
       input: destinationRef,
       output: recoveryKit,
@@ -164,6 +176,7 @@ export function createCopyOperations(deps: {
       run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
     }),
     "copies.confirmKeys": operation({
+      api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
       ...managing,
       input: confirmKitInput,
       audit: "change",
@@ -175,6 +188,10 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.test": operation({
+      api: [
+        "POST /destinations/{id}/test",
+        "Test a destination by writing, reading and deleting a small file",
+      ],
       ...managing,
       uses: "answer",
       input: destinationRef,
@@ -187,6 +204,7 @@ export function createCopyOperations(deps: {
       },
     }),
     "copies.list": operation({
+      api: ["GET /copies", "List copies, newest first"],
       input: copyListInput,
       output: copyPage,
       permission: "snapshot.read",
@@ -196,6 +214,7 @@ export function createCopyOperations(deps: {
       run: (context, input) => copies.page(input, context.reach, readsForeignWords(context.caller)),
     }),
     "copies.bringBack": operation({
+      api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
       uses: "fetch",
       input: copyRef,
       output: broughtBack,

@@ -30,6 +30,7 @@ export function createDrillOperations(deps: {
   };
   return {
     "drills.list": operation({
+      api: ["GET /drills", "List restore drills, newest first"],
       input: drillListInput,
       output: drillPage,
       ...reading,
@@ -38,6 +39,7 @@ export function createDrillOperations(deps: {
       run: (context, input) => drills.page(input, context.reach),
     }),
     "drills.get": operation({
+      api: ["GET /drills/{id}", "Get a restore drill"],
       input: drillRef,
       output: drillRow,
       ...reading,
@@ -47,6 +49,7 @@ export function createDrillOperations(deps: {
       run: (_, input) => drills.get(input.id),
     }),
     "drills.ability": operation({
+      api: ["GET /drills/ability", "Check whether drills can run, and with which Consul version"],
       output: drillAbility,
       ...reading,
       startsWork: true,
@@ -55,6 +58,7 @@ export function createDrillOperations(deps: {
       run: () => drills.ability(),
     }),
     "drills.start": operation({
+      api: ["POST /drills", "Run a restore drill in a temporary Consul server", { status: 202 }],
       uses: "restore",
       input: startDrillInput,
       output: drillRef,
@@ -72,6 +76,7 @@ export function createDrillOperations(deps: {
         beginAfterCommit(context, await drills.prepare(input.snapshotId, context)),
     }),
     "drills.cancel": operation({
+      api: ["POST /drills/{id}/cancel", "Cancel a running drill"],
       input: drillRef,
       output: drillRef,
       permission: "drill.run",
@@ -92,6 +97,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
   const auditFields = ["cron", "timeZone", "enabled"];
   return {
     "drills.schedules": operation({
+      api: ["GET /drill-schedules", "List drill schedules"],
       output: drillScheduleList,
       permission: "snapshot.read",
       audit: "none",
@@ -100,6 +106,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       run: async (context) => ({ schedules: await drills.schedules(context.reach) }),
     }),
     "drills.saveSchedule": operation({
+      api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
       input: saveDrillScheduleInput,
       output: drillRef,
       permission: "drill.run",
@@ -115,6 +122,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       },
     }),
     "drills.removeSchedule": operation({
+      api: ["DELETE /drill-schedules/{id}", "Delete a drill schedule"],
       input: drillRef,
       output: drillRef,
       permission: "drill.run",

@@ -9,6 +9,7 @@ import { evidencePage } from "./page.ts";
 export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock }) {
   return {
     "evidence.report": operation({
+      api: ["GET /evidence", "Create an evidence report of a period, as one file"],
       input: evidenceInput,
       output: evidenceFile,
       permission: "audit.read",

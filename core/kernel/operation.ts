@@ -159,12 +159,30 @@ export type OperationContext<Tx> = {
   changed(before: object | null, after: object | null): void;
 };
 
+export type ApiMethod = "GET" | "HEAD" | "POST" | "PUT" | "DELETE";
+
+/** The endpoint of an operation. Its path is below `/api/v1`, with parameters in braces as in OpenAPI. */
+export type Api = readonly [
+  route: `${ApiMethod} /${string}`,
+  summary: string,
+  more?: {
+    /** Default: 200. 202: the job continues after the response, which contains its ID. */
+    status?: 201 | 202;
+    /** A GET whose input can be too long for a URL is also served as POST. */
+    alsoPost?: true;
+    /** Bytes instead of JSON: served by `server/`, and only for API tokens. Browsers use tickets. */
+    bytes?: { requestType?: string; responseTypes?: readonly string[] };
+  },
+];
+
 /**
  * An action that a user or a program can perform. Doors know operations by name. They never check a
  * permission, parse an input or write an audit entry themselves.
  */
 export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context> = {
   name: string;
+  /** If unset, `withoutEndpoint` in core/runtime/endpoints.ts must have the reason. */
+  api?: Api;
   input: Input;
   output: Output;
   /** null: every signed-in caller. */

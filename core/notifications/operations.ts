@@ -33,6 +33,7 @@ export function createNotificationOperations({ notifications }: { notifications:
   };
   return {
     "alerts.list": operation({
+      api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
       output: alertList,
       permission: "snapshot.read",
       audit: "none",
@@ -41,6 +42,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       run: ({ caller }) => notifications.list(caller.kind === "system" ? null : caller),
     }),
     "alerts.channels": operation({
+      api: ["GET /alerts/channels", "List notification channels, without addresses and secrets"],
       output: channelList,
       permission: "alert.manage",
       audit: "none",
@@ -52,6 +54,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       }),
     }),
     "alerts.deliveries": operation({
+      api: ["GET /alerts/deliveries", "List sent notifications, newest first"],
       input: deliveryListInput,
       output: deliveryPage,
       permission: "alert.manage",
@@ -61,6 +64,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       run: (_, input) => notifications.deliveries(input),
     }),
     "alerts.saveChannel": operation({
+      api: ["PUT /alerts/channels", "Add or update a notification channel"],
       input: saveChannelInput,
       output: channelRef,
       permission: "alert.manage",
@@ -75,6 +79,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       },
     }),
     "alerts.removeChannel": operation({
+      api: ["DELETE /alerts/channels/{id}", "Remove a notification channel"],
       input: channelRef,
       output: channelRef,
       permission: "alert.manage",
@@ -88,6 +93,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       },
     }),
     "alerts.tryChannel": operation({
+      api: ["POST /alerts/channels/test", "Send a test notification without saving the channel"],
       uses: "answer",
       input: tryChannelInput,
       output: z.object({}),
@@ -101,6 +107,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       },
     }),
     "alerts.test": operation({
+      api: ["POST /alerts/channels/{id}/test", "Send a test notification"],
       uses: "answer",
       input: channelRef,
       output: channelRef,

@@ -54,6 +54,7 @@ export function createRecoveryOperations(deps: {
 
   return {
     "recoveries.list": operation({
+      api: ["GET /recoveries", "List partial restores, newest first"],
       input: recoveryListInput,
       output: recoveryPage,
       permission: "restore.read",
@@ -63,6 +64,7 @@ export function createRecoveryOperations(deps: {
       run: (context, input) => recoveries.page(input, context.reach),
     }),
     "recoveries.get": operation({
+      api: ["GET /recoveries/{id}", "Get a partial restore"],
       ...seen,
       input: recoveryRef,
       output: oneRecovery,
@@ -70,6 +72,7 @@ export function createRecoveryOperations(deps: {
       run: (_, input) => recoveries.get(input.id),
     }),
     "recoveries.items": operation({
+      api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
       ...seen,
       input: recoveryItemsInput,
       output: recoveryItemsPage,
@@ -77,6 +80,7 @@ export function createRecoveryOperations(deps: {
       run: (_, input) => recoveries.items(input),
     }),
     "recoveries.plan": operation({
+      api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
       uses: "restore",
       input: planInput,
       output: recoveryRef,
@@ -90,6 +94,7 @@ export function createRecoveryOperations(deps: {
         beginAfterCommit(context, await recoveries.preparePlan(input, startedBy(context), context.tx)),
     }),
     "recoveries.apply": operation({
+      api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
       uses: "restore",
       input: applyInput,
       output: recoveryRef,
@@ -107,6 +112,7 @@ export function createRecoveryOperations(deps: {
       },
     }),
     "recoveries.request": operation({
+      api: ["POST /recoveries/{id}/request", "Ask for approval of a partial restore"],
       input: requestInput,
       output: savedRef,
       permission: "restore.run",
@@ -135,6 +141,7 @@ export function createRecoveryOperations(deps: {
       },
     }),
     "recoveries.undo": operation({
+      api: ["POST /recoveries/{id}/undo", "Undo a partial restore", { status: 202 }],
       uses: "restore",
       input: undoInput,
       output: recoveryRef,

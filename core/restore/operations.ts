@@ -66,6 +66,7 @@ export function createRestoreOperations(deps: {
 
   return {
     "restores.list": operation({
+      api: ["GET /restores", "List restores, newest first"],
       input: restoreListInput,
       output: restorePage,
       permission: "restore.read",
@@ -75,6 +76,7 @@ export function createRestoreOperations(deps: {
       run: (context, input) => restores.page(input, context.reach),
     }),
     "restores.get": operation({
+      api: ["GET /restores/{id}", "Get a restore"],
       input: restoreRef,
       output: restoreDetail,
       permission: "restore.read",
@@ -85,6 +87,7 @@ export function createRestoreOperations(deps: {
       run: (context, input) => restores.get(input.id, context.caller),
     }),
     "restores.startPreflight": operation({
+      api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
       uses: "restore",
       input: startPreflightInput,
       output: restoreRef,
@@ -98,6 +101,7 @@ export function createRestoreOperations(deps: {
         beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
     }),
     "restores.preflight": operation({
+      api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],
       input: restoreRef,
       output: preflight,
       permission: "restore.read",
@@ -108,6 +112,10 @@ export function createRestoreOperations(deps: {
       run: (_, input) => preflights.get(input.id),
     }),
     "restores.checkToken": operation({
+      api: [
+        "POST /restores/preflights/{id}/check-token",
+        "Check whether the snapshot contains a token and whether it is a management token",
+      ],
       uses: "answer",
       input: checkTokenInput,
       output: tokenCheck,
@@ -120,6 +128,7 @@ export function createRestoreOperations(deps: {
       run: (_, input) => preflights.checkToken(input.id, input.token),
     }),
     "restores.start": operation({
+      api: ["POST /restores", "Restore a snapshot into a datacenter", { status: 202 }],
       uses: "restore",
       input: startRestoreInput,
       ...running,
@@ -133,6 +142,7 @@ export function createRestoreOperations(deps: {
         beginAfterCommit(context, await restores.prepare(input, startedBy(context), context.tx)),
     }),
     "restores.request": operation({
+      api: ["POST /restores/requests", "Request a restore that requires approval"],
       input: startRestoreInput,
       ...running,
       audit: "change",
@@ -148,6 +158,7 @@ export function createRestoreOperations(deps: {
       },
     }),
     "restores.approve": operation({
+      api: ["POST /restores/{id}/approve", "Approve a restore", { status: 202 }],
       uses: "restore",
       input: restoreRef,
       ...running,
@@ -166,6 +177,7 @@ export function createRestoreOperations(deps: {
       },
     }),
     "restores.decline": operation({
+      api: ["POST /restores/{id}/decline", "Decline a restore"],
       input: declineInput,
       ...running,
       permission: "restore.approve",
@@ -179,6 +191,7 @@ export function createRestoreOperations(deps: {
       },
     }),
     "restores.returnToSafety": operation({
+      api: ["POST /restores/{id}/return", "Roll back to the safety snapshot", { status: 202 }],
       uses: "restore",
       input: returnInput,
       ...running,
@@ -190,6 +203,7 @@ export function createRestoreOperations(deps: {
         beginAfterCommit(context, await restores.prepareReturn(input, startedBy(context), context.tx)),
     }),
     "restores.checkAgain": operation({
+      api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],
       uses: "restore",
       input: checkAgainInput,
       ...running,
@@ -200,6 +214,7 @@ export function createRestoreOperations(deps: {
         beginAfterCommit(context, await restores.prepareCheck(input.id, input.token, context.tx)),
     }),
     "restores.writeAuthMethods": operation({
+      api: ["POST /restores/{id}/auth-methods", "Recreate the auth methods saved with the safety snapshot"],
       uses: "answer",
       input: writeAuthMethodsInput,
       output: writtenAuthMethods,
@@ -211,6 +226,7 @@ export function createRestoreOperations(deps: {
       run: (_, input) => restores.writeAuthMethods(input.id, input.token),
     }),
     "restores.finishWatch": operation({
+      api: ["POST /restores/{id}/finish", "End monitoring after a restore"],
       input: restoreRef,
       ...running,
       audit: "act",
@@ -222,6 +238,7 @@ export function createRestoreOperations(deps: {
       },
     }),
     "restores.cancel": operation({
+      api: ["POST /restores/{id}/cancel", "Cancel a restore before the first byte is sent to Consul"],
       input: restoreRef,
       ...running,
       audit: "act",

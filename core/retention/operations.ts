@@ -23,6 +23,7 @@ const auditFields = [...ruleNames, "leastDays", "timeZone", "enabled"];
 
 export const createOutlookOperations = (look: RetentionOutlook) => ({
   "retention.outlook": operation({
+    api: ["GET /retention/outlook", "Show what retention keeps and deletes next"],
     input: outlookInput,
     output: outlook,
     permission: "snapshot.read",
@@ -42,6 +43,7 @@ export function createRetentionOperations(deps: {
   const { retention, clusters, approvals, snapshots } = deps;
   return {
     "retention.list": operation({
+      api: ["GET /retention", "List retention rules and the last deletions"],
       output: retentionList,
       permission: "snapshot.read",
       audit: "none",
@@ -50,6 +52,7 @@ export function createRetentionOperations(deps: {
       run: (context) => retention.list(context.reach),
     }),
     "retention.preview": operation({
+      api: ["GET /retention/preview", "Preview the effect of retention rules"],
       uses: "preview",
       input: previewInput,
       output: preview,
@@ -60,6 +63,7 @@ export function createRetentionOperations(deps: {
       run: (context, input) => retention.preview(input, context.reach),
     }),
     "retention.why": operation({
+      api: ["GET /snapshots/{id}/retention", "Show why and until when a snapshot is kept"],
       uses: "preview",
       input: z.object({ id: z.string().min(1).max(60) }),
       output: whyKept,
@@ -71,6 +75,7 @@ export function createRetentionOperations(deps: {
       run: (_, { id }) => retention.why(id),
     }),
     "retention.save": operation({
+      api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
       input: saveRetentionInput,
       output: savedRef,
       permission: "schedule.manage",
@@ -91,6 +96,7 @@ export function createRetentionOperations(deps: {
       },
     }),
     "retention.remove": operation({
+      api: ["DELETE /retention/{id}", "Remove retention rules"],
       input: retentionRef,
       output: savedRef,
       permission: "schedule.manage",

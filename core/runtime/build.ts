@@ -9,10 +9,11 @@ import { createChainWatch } from "./chain-watch.ts";
 import { createConsulApi } from "./consul-api.ts";
 import { createDiskReserve } from "./disk-reserve.ts";
 import { endInterrupted } from "./end-interrupted.ts";
+import { endpointsOf } from "./endpoints.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
 import { signatureOf } from "./instance-signature.ts";
-import { matchEndpoint } from "./match-endpoint.ts";
+import { createMatchEndpoint } from "./match-endpoint.ts";
 import { createMetrics } from "./metrics.ts";
 import { createOpenActs } from "./open-acts.ts";
 import { createOpenApi } from "./open-api.ts";
@@ -59,6 +60,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     approvals,
     reschedule: () => scheduler.reschedule(),
   });
+  const endpoints = endpointsOf(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
   const executing = { db, audit, log, logFailure, limits };
@@ -129,8 +131,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     callerOf: createCallerOf({ ...base, sessions }),
     changes,
     limits,
-    matchEndpoint,
-    openApi: createOpenApi(operations, base),
+    endpoints,
+    matchEndpoint: createMatchEndpoint(endpoints),
+    openApi: createOpenApi({ ...base, operations, endpoints }),
     streams: createStreams(services),
     consulApi: createConsulApi({ ...services, execute }),
     /** The setup token to print if there are no users yet. */

@@ -3,12 +3,13 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { z } from "zod";
 import { operationNames } from "#testing/operation-table.ts";
 import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { endpoints, withoutEndpoint } from "./endpoints.ts";
-import { matchEndpoint } from "./match-endpoint.ts";
+import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
 
 let snapkeep: TestRuntime;
+let endpoints: readonly Endpoint[];
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
+  endpoints = snapkeep.runtime.endpoints;
 });
 afterAll(() => snapkeep?.remove());
 
@@ -19,6 +20,7 @@ type Described = {
   responses: Record<string, unknown>;
   "x-permission": string | null;
 };
+const matchEndpoint = (method: string, path: string) => snapkeep.runtime.matchEndpoint(method, path);
 const document = () => snapkeep.runtime.openApi() as { paths: Record<string, Record<string, Described>> };
 const describedAs = (method: string, path: string) => document().paths[path]?.[method.toLowerCase()];
 const inputOf = (name: OperationName) => {

@@ -1,19 +1,21 @@
-import { type Endpoint, endpoints } from "./endpoints.ts";
+import type { Endpoint } from "./endpoints.ts";
 
 type Match = { endpoint: Endpoint; params: Record<string, string> };
+type Pattern = { endpoint: Endpoint; parts: readonly string[] };
 
-const compiled = endpoints.map((endpoint) => ({
-  endpoint,
-  parts: endpoint.path.split("/").slice(1),
-}));
+const partsOf = (path: string): string[] => path.split("/").slice(1);
 
 /**
- * Finds the endpoint of a path below `/api/v1`. Fixed parts have priority over parameters.
- * @returns the endpoint, or the allowed methods of the path (none: the path doesn't exist).
+ * Finds the endpoint of a path below `/api/v1`. Fixed parts have priority over parameters. The result is the endpoint,
+ * or the allowed methods of the path (none: the path doesn't exist).
  */
-export function matchEndpoint(method: string, path: string): Match | { allowed: string[] } {
-  const parts = path.split("/").slice(1);
-  const fitting = compiled
+export function createMatchEndpoint(endpoints: readonly Endpoint[]) {
+  const patterns = endpoints.map((endpoint) => ({ endpoint, parts: partsOf(endpoint.path) }));
+  return (method: string, path: string) => match(patterns, method, partsOf(path));
+}
+
+function match(patterns: readonly Pattern[], method: string, parts: string[]): Match | { allowed: string[] } {
+  const fitting = patterns
     .filter(
       ({ parts: wanted }) =>
         wanted.length === parts.length && wanted.every((part, i) => isPart(part, parts[i])),

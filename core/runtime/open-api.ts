@@ -1,26 +1,26 @@
 import { z } from "zod";
 import { errorTable } from "#core/kernel/errors.ts";
-import { type Endpoint, endpoints } from "./endpoints.ts";
+import type { Endpoint } from "./endpoints.ts";
 import type { Operations } from "./operations.ts";
 
 type Json = Record<string, unknown>;
 type JsonObject = { properties?: Record<string, Json>; required?: string[] } & Json;
 
-type Options = { version: string; baseUrl: string };
+type Described = { operations: Operations; endpoints: readonly Endpoint[]; version: string; baseUrl: string };
 
 /**
  * The OpenAPI 3.1 document of the JSON API, generated from the schemas that validate inputs and outputs, so that it
  * always matches. Created on the first request.
  */
-export function createOpenApi(operations: Operations, options: Options): () => Json {
+export function createOpenApi(described: Described): () => Json {
   let made: Json | null = null;
   return () => {
-    made ??= documentOf(operations, options);
+    made ??= documentOf(described);
     return made;
   };
 }
 
-function documentOf(operations: Operations, options: Options): Json {
+function documentOf({ operations, endpoints, version, baseUrl }: Described): Json {
   const paths: Record<string, Json> = {};
   for (const endpoint of endpoints) {
     paths[endpoint.path] ??= {};
@@ -33,12 +33,12 @@ function documentOf(operations: Operations, options: Options): Json {
     openapi: "3.1.0",
     info: {
       title: "Snapkeep",
-      version: options.version,
+      version,
       description:
         "Take, verify, inspect, compare and restore Consul snapshots. Every request needs an API token and is recorded in the audit log like the same action in the browser. Programs made for Consul can also take a snapshot at `/consul/<cluster>/v1/snapshot`, with the answers of Consul's own API.",
       license: { name: "Apache-2.0", identifier: "Apache-2.0" },
     },
-    servers: [{ url: `${options.baseUrl}/api/v1` }],
+    servers: [{ url: `${baseUrl}/api/v1` }],
     security: [{ token: [] }],
     tags: [...new Set(endpoints.map(({ tag }) => tag))].map((name) => ({ name })),
     // First, because this adds to the components.
@@ -62,7 +62,7 @@ function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
     endpoint.bytes === undefined && (endpoint.method === "POST" || endpoint.method === "PUT");
   const rest = without(input, [...inPath, ...(endpoint.bytes?.requestType === undefined ? [] : ["bytes"])]);
   return {
-    operationId: operationId(endpoint),
+    operationId: operationId(endpoint, operation),
     summary: endpoint.summary,
     tags: [endpoint.tag],
     description: permissionWords(operation),
@@ -81,12 +81,11 @@ function toOperation(endpoint: Endpoint, operation: AnyOperation): Json {
   };
 }
 
-/** A unique name per endpoint: `snapshots.archive` has both a GET and a HEAD. */
-const operationId = (endpoint: Endpoint): string => {
-  const name = endpoint.operation.replace(".", "_");
-  const first = endpoints.find(({ operation }) => operation === endpoint.operation);
-  return first === endpoint ? name : `${name}_by_${endpoint.method.toLowerCase()}`;
-};
+/** A unique name per endpoint, also for a GET that is served as POST. */
+function operationId({ method }: Endpoint, { name, api }: AnyOperation): string {
+  const id = name.replace(".", "_");
+  return method === "POST" && api?.[2]?.alsoPost === true ? `${id}_by_post` : id;
+}
 
 function permissionWords({ permission }: AnyOperation): string {
   return permission === null ? "Any authenticated caller." : `Requires the \`${permission}\` permission.`;

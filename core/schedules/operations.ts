@@ -52,12 +52,14 @@ export function createScheduleOperations(deps: {
   const reading = { permission: "snapshot.read" as const, audit: "none" as const, target: () => all };
   return {
     "schedules.list": operation({
+      api: ["GET /schedules", "List schedules"],
       output: scheduleList,
       ...reading,
       auditAction: "schedule.list",
       run: (context) => schedules.list(context.reach),
     }),
     "schedules.runs": operation({
+      api: ["GET /schedules/runs", "List scheduled runs, newest first"],
       input: runListInput,
       output: scheduleRunPage,
       ...reading,
@@ -65,12 +67,14 @@ export function createScheduleOperations(deps: {
       run: (context, input) => schedules.runs(input, context.reach),
     }),
     "schedules.recent": operation({
+      api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
       output: recentRuns,
       ...reading,
       auditAction: "schedule.recent",
       run: (context) => schedules.recent(context.reach),
     }),
     "schedules.preview": operation({
+      api: ["GET /schedules/preview", "Describe a cron expression and its next runs"],
       uses: "preview",
       input: previewInput,
       output: preview,
@@ -79,6 +83,7 @@ export function createScheduleOperations(deps: {
       run: async (_, input) => schedules.preview(input),
     }),
     "schedules.save": operation({
+      api: ["PUT /schedules", "Set the schedule of a cluster or datacenter"],
       input: saveScheduleWithRulesInput,
       output: savedRef,
       permission: "schedule.manage",
@@ -105,6 +110,7 @@ export function createScheduleOperations(deps: {
       },
     }),
     "schedules.remove": operation({
+      api: ["DELETE /schedules/{id}", "Delete a schedule"],
       input: removeScheduleInput,
       output: savedRef,
       permission: "schedule.manage",

@@ -40,6 +40,7 @@ export function createSnapshotOperations(deps: {
 
   return {
     "snapshots.list": operation({
+      api: ["GET /snapshots", "List snapshots, newest first"],
       input: listInput,
       output: snapshotPage,
       permission: "snapshot.read",
@@ -49,6 +50,7 @@ export function createSnapshotOperations(deps: {
       run: (context, input) => snapshots.page(input, context.reach),
     }),
     "snapshots.get": operation({
+      api: ["GET /snapshots/{id}", "Get a snapshot"],
       input: snapshotRef,
       output: snapshotDetail,
       permission: "snapshot.read",
@@ -59,6 +61,7 @@ export function createSnapshotOperations(deps: {
       run: (_, input) => snapshots.get(input.id),
     }),
     "snapshots.summary": operation({
+      api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
       output: snapshotSummary,
       permission: "snapshot.read",
       audit: "none",
@@ -70,6 +73,7 @@ export function createSnapshotOperations(deps: {
       }),
     }),
     "snapshots.take": operation({
+      api: ["POST /snapshots", "Take a snapshot", { status: 202 }],
       uses: "snapshot",
       input: takeInput,
       output: snapshotRef,
@@ -103,6 +107,7 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.cancel": operation({
+      api: ["POST /snapshots/{id}/cancel", "Cancel a running snapshot"],
       input: snapshotRef,
       output: snapshotRef,
       permission: "snapshot.take",
@@ -116,6 +121,7 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.pin": operation({
+      api: ["PUT /snapshots/{id}/pin", "Pin or unpin a snapshot"],
       input: pinInput,
       output: snapshotRef,
       permission: "snapshot.pin",
@@ -139,6 +145,7 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.note": operation({
+      api: ["PUT /snapshots/{id}/note", "Change the note of a snapshot"],
       input: noteInput,
       output: snapshotRef,
       permission: "snapshot.pin",
@@ -155,6 +162,7 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.delete": operation({
+      api: ["DELETE /snapshots/{id}", "Delete a snapshot and its archive"],
       input: snapshotRef,
       output: snapshotRef,
       permission: "snapshot.delete",
@@ -168,6 +176,11 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.archive": operation({
+      api: [
+        "HEAD /snapshots/{id}/archive",
+        "Get the size and SHA-256 (ETag) of the archive",
+        { bytes: { responseTypes: ["application/x-gzip"] } },
+      ],
       input: snapshotRef,
       output: archiveFacts,
       permission: "snapshot.download",
@@ -181,6 +194,11 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.fetch": operation({
+      api: [
+        "POST /snapshots/{id}/fetch",
+        "Download a remote-only archive to the Snapkeep host",
+        { status: 202 },
+      ],
       uses: "fetch",
       input: snapshotRef,
       output: snapshotRef,
@@ -197,6 +215,11 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.download": operation({
+      api: [
+        "GET /snapshots/{id}/archive",
+        "Download the original archive; supports range requests",
+        { bytes: { responseTypes: ["application/x-gzip"] } },
+      ],
       uses: "transfer",
       input: snapshotRef,
       output: ticket,
@@ -220,6 +243,11 @@ export function createSnapshotOperations(deps: {
       },
     }),
     "snapshots.beginUpload": operation({
+      api: [
+        "POST /snapshots/upload",
+        "Upload an archive in the request body, with its details in the query",
+        { status: 201, bytes: { requestType: "application/octet-stream" } },
+      ],
       uses: "transfer",
       input: beginUploadInput,
       output: uploadTicket,

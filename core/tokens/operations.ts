@@ -7,6 +7,7 @@ const auditFields = ["name", "prefix", "grants", "expiresAt", "revokedAt"];
 export function createTokenOperations(tokens: TokenService) {
   return {
     "tokens.list": operation({
+      api: ["GET /tokens", "List API tokens, without the tokens themselves"],
       output: tokenList,
       permission: "token.make",
       audit: "none",
@@ -30,6 +31,7 @@ export function createTokenOperations(tokens: TokenService) {
       },
     }),
     "tokens.revoke": operation({
+      api: ["DELETE /tokens/{id}", "Revoke a token"],
       input: tokenRef,
       output: tokenRef,
       permission: "token.make",

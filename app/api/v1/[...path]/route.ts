@@ -1,6 +1,6 @@
 import { serveEndpoint } from "#app/_server/endpoint.ts";
 
-// The JSON API. Its paths are in core/runtime/endpoints.ts.
+// The JSON API. Each operation declares its path as `api`.
 export const GET = serveEndpoint;
 export const HEAD = serveEndpoint;
 export const POST = serveEndpoint;
