@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSyn
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
+import { missingCode } from "#core/snapshots/names.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
@@ -125,6 +126,25 @@ it("is shown as damaged when its last copy is, also when requested, and as good 
       return (await row()).state;
     })
     .toBe("verified");
+});
+
+it("stays missing, not damaged, when it is requested after its last copy is gone", async () => {
+  const file = copyFile();
+  const untilState = (state: string) =>
+    expect
+      .poll(async () => {
+        await snapkeep().runtime.copy();
+        return (await row()).state;
+      })
+      .toBe(state);
+  renameSync(file, `${file}.aside`);
+  nowMs += 31 * dayMs;
+  await untilState("corrupt");
+  await snapkeep().execute("snapshots.archive", { id: room.snapshotId });
+  expect(await row()).toMatchObject({ state: "corrupt", failureCode: missingCode });
+  renameSync(`${file}.aside`, file);
+  nowMs += 2 * dayMs;
+  await untilState("verified");
 });
 
 // The last: a restore holds its snapshot for a while after its end.

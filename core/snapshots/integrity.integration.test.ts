@@ -106,6 +106,21 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   });
 });
 
+it("an archive that is found while it is copied back is good again once it is complete", async () => {
+  const { id } = await snapkeep.take();
+  const file = snapkeep.archivePath(id);
+  const bytes = readFileSync(file);
+  await startAgain(() => renameSync(file, `${file}.aside`));
+  await stateOf(id, "corrupt");
+  writeFileSync(file, bytes.subarray(0, 100));
+  await waitFor("the first part to be noticed", async () => {
+    const { failureCode } = await snapkeep.execute("snapshots.get", { id });
+    return failureCode === "archive_invalid" || null;
+  });
+  writeFileSync(file, bytes.subarray(100), { flag: "a" });
+  expect(await stateOf(id, "verified")).toMatchObject({ failureCode: null, failureText: null });
+});
+
 it("a damaged index is created again", async () => {
   const { id } = await snapkeep.take();
   const index = snapkeep.archivePath(id).replace(/\.snap$/, ".contents");

@@ -51,12 +51,12 @@ export function createIntegrity(deps: IntegrityDeps) {
   let round: Promise<unknown> = Promise.resolve();
 
   /** Saves the result of a check, with an audit entry if the state changes. */
-  async function note(row: SnapshotRecord, fault: Fault | null, isRead: boolean): Promise<SnapshotRecord> {
-    const checkedAt = isRead ? { checkedAt: new Date(clock.nowMs()) } : {};
+  async function note(row: SnapshotRecord, fault: Fault | null, readAt?: Date): Promise<SnapshotRecord> {
+    const checkedAt = readAt === undefined ? {} : { checkedAt: readAt };
     const known = row.state === "corrupt" ? row.failureCode : null;
     const isNews = known !== (fault?.code ?? null);
     if (!isNews) {
-      if (isRead) await store.updateIf(row.id, [...keptStates], checkedAt);
+      if (readAt !== undefined) await store.updateIf(row.id, [...keptStates], checkedAt);
       return row;
     }
     const found =
@@ -84,11 +84,11 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function noteSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
-      return (await mountCheck.isThere()) ? note(row, missing(missingText), false) : row;
+      return (await mountCheck.isThere()) ? note(row, missing(missingText)) : row;
     }
     const { bytes, changedAtMs } = facts;
     const wanted = Number(row.archiveBytes ?? bytes);
-    if (bytes !== wanted) return note(row, damaged(sizeText(bytes, wanted)), false);
+    if (bytes !== wanted) return note(row, damaged(sizeText(bytes, wanted)));
     if (row.state !== "corrupt") return row;
     if (!isMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
     // The file is back, or was replaced by one with the right size. Reading it takes too long for a transaction.
@@ -100,8 +100,9 @@ export function createIntegrity(deps: IntegrityDeps) {
   async function read(id: string): Promise<void> {
     const row = await store.find(id);
     if (row === null || !keptStates.some((state) => state === row.state)) return;
-    const facts = await archives.stat(id);
-    if (facts === null) return void (await noteSize(row, null));
+    if ((await archives.stat(id)) === null) return void (await noteSize(row, null));
+    // The start counts, so that a damaged file is read again if it was written meanwhile.
+    const readAt = new Date(clock.nowMs());
     const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
     const found = await readWhole(archive, { signal: stopping.signal, fingerprintKey }).catch(
       (error: unknown) => {
@@ -113,12 +114,13 @@ export function createIntegrity(deps: IntegrityDeps) {
         throw error;
       },
     );
-    if (typeof found === "string") return void (await note(row, damaged(found), true));
-    if (found.isIndexed === false) {
+    if (typeof found !== "string" && found.isIndexed === false) {
       log.warn({ snapshotId: id }, "contents index was damaged and will be rebuilt when needed");
       await archives.removeContents(id);
     }
-    await note(row, damageIn(found.report, row), true);
+    // A failed download isn't damage. The checks of copies find out what is wrong.
+    if (typeof found === "string" && (await store.find(id))?.awayAt !== null) return;
+    await note(row, typeof found === "string" ? damaged(found) : damageIn(found.report, row), readAt);
   }
 
   /** Verifies a whole archive and saves the result. Parallel calls share one check. */
@@ -147,11 +149,15 @@ export function createIntegrity(deps: IntegrityDeps) {
     for (const id of doubtful) if (!stopping.signal.aborted) await check(id);
   }
 
-  /** A missing archive can come back at any time: someone restores the file, or the host that has it takes over. */
+  /**
+   * An archive can come back at any time: an administrator copies the file, or the host that has it takes over. A file
+   * that is still being copied has the wrong size, so damaged archives are included.
+   */
   async function findReturned(): Promise<void> {
-    for (const { id } of await store.missing()) {
+    for (const row of await store.unusable()) {
       if (stopping.signal.aborted) return;
-      if ((await archives.stat(id)) !== null) await check(id);
+      const facts = await archives.stat(row.id);
+      if (facts !== null) await noteSize(row, facts);
     }
   }
 
@@ -182,7 +188,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
       if (row === null || row.awayAt === null || row.state === "corrupt") return;
-      await note(row, isDamaged ? damaged(text) : missing(text), false);
+      await note(row, isDamaged ? damaged(text) : missing(text));
     },
     noteSize,
     start(): void {

@@ -124,8 +124,8 @@ export function createSnapshotStore(db: Database) {
         orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
         select: { id: true, archiveBytes: true },
       }),
-    /** Archives that should be here and aren't. */
-    missing: () => prisma.snapshot.findMany({ where: { ...missing, awayAt: null }, select: { id: true } }),
+    /** Local archives that are missing or damaged. */
+    unusable: () => prisma.snapshot.findMany({ where: { state: "corrupt", awayAt: null } }),
     async bytesReadSince(time: Date, now: Date): Promise<number> {
       const where = { ...kept, checkedAt: { gte: time, lte: now } };
       const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
