@@ -1,13 +1,9 @@
 import { Readable } from "node:stream";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Place } from "#core/kernel/permission.ts";
 import { administrator, type TestRuntime, testRequest } from "./runtime.ts";
 
 /** Uploads an archive like a user's browser. @returns the snapshot's ID. */
-export async function uploadArchive(
-  snapkeep: TestRuntime,
-  archive: Buffer,
-  place: Datacenter,
-): Promise<string> {
+export async function uploadArchive(snapkeep: TestRuntime, archive: Buffer, place: Place): Promise<string> {
   const about = { fileName: "a.snap", bytes: archive.length, ...place };
   const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", about);
   const ticket = url.split("/").at(-1) ?? "";

@@ -25,6 +25,7 @@ export const evidenceFile = z.object({ fileName: z.string(), sha256: z.string(),
 const at = z.string();
 const counted = z.object({ text: z.string(), count: z.number() });
 const span = z.object({ from: z.string(), to: z.string() });
+const deleted = z.array(z.object({ byName: z.string(), count: z.number(), newest: z.array(z.string()) }));
 const proof = z.object({
   id: z.string(),
   at,
@@ -53,6 +54,8 @@ export const evidence = z.object({
       datacenter: z.string(),
       /** When the cluster was added, if that was in this period. Earlier days don't count. */
       addedAt: at.nullable(),
+      /** When the cluster or datacenter was removed, if that was before the end. Later days don't count. */
+      removedAt: at.nullable(),
       objectiveMinutes: z.number().nullable(),
       schedule: z.string().nullable(),
       retention: z.string().nullable(),
@@ -78,7 +81,7 @@ export const evidence = z.object({
         corrupt: z.number(),
       }),
       /** Snapshots deleted in this period, by user, API token or part of Snapkeep. */
-      deleted: z.array(z.object({ byName: z.string(), count: z.number(), newest: z.array(z.string()) })),
+      deleted,
       copies: z.array(
         z.object({ destination: z.string(), good: z.number(), bad: z.number(), checked: z.number() }),
       ),
@@ -86,6 +89,8 @@ export const evidence = z.object({
       restores: z.array(proof.extend({ reason: z.string(), approvedBy: z.string().nullable() })),
     }),
   ),
+  /** Deleted uploads and imports that belonged to no datacenter. */
+  deletedOthers: deleted,
   /** Changes of rules, rights and settings. */
   changes: z.array(
     z.object({ entry: z.number(), at, byName: z.string(), action: z.string(), target: z.string() }),

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
@@ -6,6 +7,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { endedPreflight, quickRestores } from "#testing/restore-room.ts";
 import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../restore/contract.ts";
 import { type Evidence, evidence } from "./contract.ts";
@@ -85,11 +87,12 @@ afterAll(async () => {
 async function report(more: { format?: "html" | "json"; datacenter?: string } = {}) {
   return snapkeep.execute("evidence.report", { ...quarter(), ...more }, auditor);
 }
+const jsonReport = async () => evidence.parse(JSON.parse((await report({ format: "json" })).content));
 
 describe("a report over a quarter", () => {
   let found: Evidence;
   beforeAll(async () => {
-    found = evidence.parse(JSON.parse((await report({ format: "json" })).content));
+    found = await jsonReport();
   });
 
   it("counts the runs as the records have them", async () => {
@@ -145,7 +148,7 @@ describe("a report over a quarter", () => {
       grants: [{ role: "operator" }],
     });
     await snapkeep.execute("tokens.revoke", { id: token.id });
-    const { rolesHeld, people } = evidence.parse(JSON.parse((await report({ format: "json" })).content));
+    const { rolesHeld, people } = await jsonReport();
     const time = expect.stringMatching(/Z$/);
     expect(rolesHeld).toEqual([
       { name: "ops", kind: "person", role: "restorer: dc1 in prod", from: time, until: time },
@@ -157,7 +160,7 @@ describe("a report over a quarter", () => {
   it("names the days without a good snapshot, and who deleted some", async () => {
     const { id } = await snapkeep.take(place);
     await snapkeep.execute("snapshots.delete", { id }, ada);
-    const { datacenters } = evidence.parse(JSON.parse((await report({ format: "json" })).content));
+    const { datacenters } = await jsonReport();
     expect(datacenters[0]).toMatchObject({
       snapshots: { daysWithout: [] },
       deleted: [{ byName: "ada", count: 1, newest: [id] }],
@@ -174,11 +177,38 @@ describe("a report over a quarter", () => {
       const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
       return datacenters.some((one) => one.clusterId === clusterId) ? true : null;
     });
-    const { datacenters } = evidence.parse(JSON.parse((await report({ format: "json" })).content));
+    const { datacenters } = await jsonReport();
     expect(datacenters.find(({ clusterName }) => clusterName === "idle")).toMatchObject({
       datacenter: "dc1",
       addedAt: expect.stringMatching(/Z$/),
       snapshots: { good: 0, daysWithout: [{ from: quarter().to, to: quarter().to }] },
+    });
+  });
+
+  it("counts no uploads as good snapshots, and lists deleted ones without a datacenter", async () => {
+    const idle = (await snapkeep.execute("clusters.list", {})).clusters.find(({ name }) => name === "idle");
+    const there = { clusterId: idle?.id ?? "", datacenter: "dc1" };
+    const bytes = readFileSync(snapkeep.archivePath((await snapkeep.take(place)).id));
+    await uploadArchive(snapkeep, bytes, there);
+    const id = await uploadArchive(snapkeep, bytes, { clusterId: null, datacenter: null });
+    await snapkeep.execute("snapshots.delete", { id }, ada);
+    await snapkeep.runtime.summarize();
+    const found = await jsonReport();
+    expect(found.datacenters.find(({ clusterName }) => clusterName === "idle")).toMatchObject({
+      snapshots: { good: 0, daysWithout: [{ from: quarter().to, to: quarter().to }] },
+    });
+    expect(found.deletedOthers).toEqual([{ byName: "ada", count: 1, newest: [id] }]);
+  });
+
+  it("names a removed cluster, and when it was removed", async () => {
+    const cluster = { name: "old", addresses: [consul.target().httpAddress] };
+    const { id: clusterId } = await snapkeep.execute("clusters.create", cluster);
+    const { id } = await snapkeep.take({ clusterId, datacenter: "dc1" });
+    await snapkeep.execute("clusters.remove", { id: clusterId });
+    await snapkeep.execute("snapshots.delete", { id }, ada);
+    expect((await jsonReport()).datacenters.find(({ clusterName }) => clusterName === "old")).toMatchObject({
+      removedAt: expect.stringMatching(/Z$/),
+      deleted: [{ count: 1 }],
     });
   });
 

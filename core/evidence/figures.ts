@@ -43,13 +43,8 @@ export function countRuns(runs: readonly Run[]): Datacenter["runs"] {
   };
 }
 
-/** The longest time between good snapshots, including the last one before the period, its beginning and its end. */
-export function longestGap(
-  good: readonly { takenAt: Date; beforeAt: Date | null }[],
-  from: Date,
-  end: Date,
-): number {
-  const gaps = good.map(({ takenAt, beforeAt }) => takenAt.getTime() - (beforeAt ?? from).getTime());
-  const last = good.at(-1)?.takenAt ?? from;
-  return Math.round(Math.max(0, end.getTime() - last.getTime(), ...gaps) / minuteMs);
+/** The longest time between two of these times, which are in order, or between the last one and `end`. */
+export function longestGap(times: readonly Date[], end: Date): number {
+  const gaps = times.map((at, index) => (times[index + 1] ?? end).getTime() - at.getTime());
+  return Math.round(gaps.reduce((most, ms) => Math.max(most, ms), 0) / minuteMs);
 }

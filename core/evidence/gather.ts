@@ -5,8 +5,8 @@ import { cronWords } from "#core/kernel/cron.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { KeepRules } from "#core/retention/contract.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";
-import { daysWithout } from "./days-without.ts";
-import { countDeleted, countRuns, longestGap } from "./figures.ts";
+import { coverageOf } from "./coverage.ts";
+import { countDeleted, countRuns } from "./figures.ts";
 import { assumedNames, heldRoles } from "./held-roles.ts";
 import type { Holders } from "./holders.ts";
 import type { EvidenceStore } from "./store.ts";
@@ -35,15 +35,18 @@ export async function gatherEvidence(
   const until = new Date(Date.parse(`${input.to}T00:00:00Z`) + dayMs);
   const span = { from, until };
   const place = { clusterId: input.clusterId, datacenter: input.datacenter };
-  const [clusters, schedules, retentions, destinations] = await Promise.all([
+  const [clusters, known, removals, schedules, retentions, destinations] = await Promise.all([
     sources.clusters(),
+    sources.datacenters(),
+    store.removals(),
     store.schedules(),
     store.retentions(),
     store.destinations(),
   ]);
-  const [runs, good, stored, deletions, copies, drills, restores] = await Promise.all([
+  const [runs, good, earlier, stored, deletions, copies, drills, restores] = await Promise.all([
     store.runs(span, place),
     store.goodTimes(span, place),
+    store.lastGoodBefore(span, place),
     store.stored(span, place),
     store.deletions(span, place),
     store.copies(span, place),
@@ -53,9 +56,10 @@ export async function gatherEvidence(
   const nameOf = (id: string): string =>
     clusters.find((cluster) => cluster.id === id)?.name ??
     [...runs, ...stored, ...drills, ...restores].find((row) => row.clusterId === id)?.clusterName ??
+    removals.find((one) => one.clusterId === id && one.datacenter === null)?.target ??
     id;
   // A datacenter without any snapshot is what an auditor looks for.
-  const expected = (await sources.datacenters()).filter(
+  const expected = known.filter(
     ({ clusterId, datacenter }) =>
       clusters.some(({ id, createdAt }) => id === clusterId && new Date(createdAt) < until) &&
       clusterId === (input.clusterId ?? clusterId) &&
@@ -66,6 +70,7 @@ export async function gatherEvidence(
   const isChecked = ({ checkedAt }: { checkedAt: Date | null }): boolean =>
     checkedAt !== null && checkedAt >= from && checkedAt < until;
 
+  const perhapsNew: string[] = [];
   const datacenters = places.map(({ clusterId, datacenter }): Evidence["datacenters"][number] => {
     const here = (row: Row): boolean => row.clusterId === clusterId && row.datacenter === datacenter;
     const ofPlace = <Rule extends { clusterId: string; datacenter: string | null }>(rules: readonly Rule[]) =>
@@ -73,18 +78,27 @@ export async function gatherEvidence(
     const schedule = ofPlace(schedules);
     const rules = ofPlace(retentions);
     const ownCopies = copies.filter(here);
-    const goodTimes = [...good, ...stored.filter(({ state }) => state === "verified")]
-      .filter(here)
-      .map(({ takenAt }) => takenAt);
     const cluster = clusters.find(({ id }) => id === clusterId);
-    const createdAt = new Date(cluster?.createdAt ?? from);
-    // A cluster that was removed and added again can have older snapshots.
-    const isNew = createdAt > from && goodTimes.every((takenAt) => takenAt >= createdAt);
-    const since = isNew ? createdAt : from;
+    // A removal that waits for approval has an entry, too, and a removed datacenter can come back.
+    const removal =
+      cluster === undefined
+        ? removals.find((one) => one.clusterId === clusterId && one.datacenter === null)
+        : removals.find((one) => here(one) && !known.some(here));
+    const { mayBeNew, snapshots, ...covered } = coverageOf(
+      {
+        times: good.filter(here).map(({ takenAt }) => takenAt),
+        before: earlier.find(here)?.takenAt ?? null,
+        createdAt: cluster === undefined ? null : new Date(cluster.createdAt),
+        removedAt: removal?.at ?? null,
+      },
+      from,
+      end,
+    );
+    if (mayBeNew) perhapsNew.push(`${datacenter} in ${nameOf(clusterId)}`);
     return {
       clusterName: nameOf(clusterId),
       datacenter,
-      addedAt: isNew ? createdAt.toISOString() : null,
+      ...covered,
       objectiveMinutes: cluster?.objectiveMinutes ?? null,
       schedule:
         schedule === undefined
@@ -93,9 +107,7 @@ export async function gatherEvidence(
       retention: rules === undefined ? null : `${rulesWords(rules)}${rules.enabled ? "" : " (off)"}`,
       runs: countRuns(runs.filter(here)),
       snapshots: {
-        good: good.filter(here).length,
-        longestGapMinutes: longestGap(good.filter(here), since, end),
-        daysWithout: daysWithout(goodTimes, since, end),
+        ...snapshots,
         checked: stored.filter(here).filter(isChecked).length,
         corrupt: stored.filter(here).filter(({ state }) => state === "corrupt").length,
       },
@@ -143,9 +155,11 @@ export async function gatherEvidence(
     note: input.note,
     gaps: [
       ...(await gapsOf(store, from, until, now)),
+      ...perhapsNewWords(perhapsNew),
       ...assumedWords(assumedNames(holders.histories, span)),
     ],
     datacenters,
+    deletedOthers: countDeleted(deletions.filter((one) => one.clusterId === null || one.datacenter === null)),
     changes: (await store.changes(span)).map(({ entry, at, actorName, action, target }) => ({
       entry,
       at: at.toISOString(),
@@ -165,10 +179,17 @@ export async function gatherEvidence(
   };
 }
 
+function perhapsNewWords(names: readonly string[]): string[] {
+  if (names.length === 0) return [];
+  return [
+    `Snapkeep doesn't record when a datacenter joined its cluster. These have no earlier good snapshot, so they may not have existed on their first days without one: ${names.join(", ")}.`,
+  ];
+}
+
 function assumedWords(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
-    `Older versions of Snapkeep didn't record roles from groups of the identity provider. The report assumes that the first known roles of these users applied before, too: ${names.join(", ")}.`,
+    `Older versions of Snapkeep didn't record roles from groups of the identity provider. The report assumes that these users had their next known roles in the meantime, too: ${names.join(", ")}.`,
   ];
 }
 
@@ -205,7 +226,9 @@ async function gapsOf(store: EvidenceStore, from: Date, until: Date, now: Date):
     ...(run === null
       ? ["No scheduled runs are recorded."]
       : run > from
-        ? [`Scheduled runs are recorded since ${day(run)}.`]
+        ? [
+            `Scheduled runs are recorded since ${day(run)}. Earlier snapshots may not be counted if they were deleted.`,
+          ]
         : []),
     ...(until > now ? ["The period isn't over yet."] : []),
   ];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { daysWithout } from "./days-without.ts";
-import { assumedNames, type History, heldRoles } from "./held-roles.ts";
+import { assumedNames, type History, heldRoles, withUnrecorded } from "./held-roles.ts";
 
 const march = { from: new Date("2026-03-01T00:00:00Z"), until: new Date("2026-04-01T00:00:00Z") };
 const iso = (day: string): string => `2026-${day}T00:00:00.000Z`;
@@ -59,6 +59,15 @@ describe("roles from groups that older versions didn't record", () => {
     ["05-01", null, []],
   ])("are named for a user since %s, assumed until %s: %j", (since, assumedUntil, names) => {
     expect(assumedNames([grace(since, assumedUntil)], march)).toEqual(names);
+  });
+
+  it("are assumed since the last record, if the user had other roles at the next one", () => {
+    const recorded = grace("01-05", "01-05");
+    const knownMs = Date.parse(iso("05-01"));
+    expect(withUnrecorded(recorded, ["restorer"], knownMs)).toEqual(recorded);
+    const assumed = [withUnrecorded(recorded, ["administrator"], knownMs)];
+    expect(heldRoles(assumed, march).map(({ role }) => role)).toEqual(["restorer", "administrator"]);
+    expect(assumedNames(assumed, march)).toEqual(["grace"]);
   });
 });
 

@@ -5,7 +5,7 @@ export type History = {
   kind: "person" | "token";
   /** `holder` null: didn't exist. `sinceMs` -Infinity: before all changes. */
   states: readonly { sinceMs: number; holder: { name: string; roles: readonly string[] } | null }[];
-  /** Older versions didn't record roles from groups. Until then, the first known roles are assumed. */
+  /** Older versions didn't record roles from groups. Until then, the next known roles are assumed. */
   assumedUntilMs: number;
 };
 
@@ -19,6 +19,19 @@ export function assumedNames(histories: readonly History[], { from, until }: Per
       const known = states.findLast(({ sinceMs, holder }) => holder !== null && sinceMs < until.getTime());
       return known?.holder == null ? [] : [known.holder.name];
     });
+}
+
+/**
+ * Compares the last recorded roles of a user with those that they had at `knownMs`. If they differ, the identity
+ * provider changed them at an unknown time in between, so the user counts as having had both.
+ */
+export function withUnrecorded(history: History, roles: readonly string[], knownMs: number): History {
+  const last = history.states.at(-1);
+  if (last?.holder == null) return history;
+  const both = [...new Set([...last.holder.roles, ...roles])];
+  if (both.length === new Set(last.holder.roles).size && both.length === new Set(roles).size) return history;
+  const assumed = { ...last, holder: { ...last.holder, roles: both } };
+  return { ...history, states: [...history.states.slice(0, -1), assumed], assumedUntilMs: knownMs };
 }
 
 /** Finds who had which role in a period, and when. */

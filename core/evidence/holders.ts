@@ -6,7 +6,7 @@ import type { Grant } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/tokens/contract.ts";
 import type { TokenService } from "#core/tokens/index.ts";
 import type { Evidence } from "./contract.ts";
-import type { History } from "./held-roles.ts";
+import { type History, withUnrecorded } from "./held-roles.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type RoleChange = Awaited<ReturnType<EvidenceStore["roleChanges"]>>[number];
@@ -85,17 +85,27 @@ function recordedOf(
   ]);
   const toHolder = (found: z.output<typeof record>) =>
     found === null ? null : { name: found.name, roles: found.disabled ? [] : rolesOf(found.grants) };
+  const withKnown = (history: History, found: z.output<typeof record>, atMs: number): History =>
+    found !== null && isFromProvider(found.name)
+      ? withUnrecorded(history, toHolder(found)?.roles ?? [], atMs)
+      : history;
   const created = new Map(people.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
   const byId = new Map<string, History>();
   for (const { id, before, after, sinceMs } of parsed) {
     const key = id ?? ids.get(after?.name ?? "") ?? after?.name ?? "";
     const isFirst = before === null || !isFromProvider(before.name) || before.grants.length === 0;
-    const history = byId.get(key) ?? {
+    const earlier = byId.get(key) ?? {
       kind: "person",
       states: [{ sinceMs: created.get(key) ?? Number.NEGATIVE_INFINITY, holder: toHolder(before) }],
       assumedUntilMs: isFirst ? Number.NEGATIVE_INFINITY : sinceMs,
     };
+    const history = withKnown(earlier, before, sinceMs);
     byId.set(key, { ...history, states: [...history.states, { sinceMs, holder: toHolder(after) }] });
+  }
+  for (const { id, name, grants, disabledAt } of people) {
+    const history = byId.get(id);
+    const now = { name, grants, disabled: disabledAt !== null };
+    if (history !== undefined) byId.set(id, withKnown(history, now, Number.POSITIVE_INFINITY));
   }
   return byId;
 }

@@ -49,6 +49,7 @@ ${gaps.length === 0 ? "" : html`<h2>Not covered</h2><ul>${gaps.map((gap) => html
 <p class="n">These figures are evidence. They don't prove compliance.</p>
 ${table(["Control", "Figures"], controls)}
 ${datacenters.map(datacenterPart)}
+${found.deletedOthers.length === 0 ? "" : html`<h2>Deleted snapshots without a datacenter</h2>${deletedTable(found.deletedOthers)}`}
 <h2>Changes of rules and rights</h2>
 ${table(
   ["Entry", "Time", "By", "Action", "Target"],
@@ -144,16 +145,9 @@ ${
         runs.causes.map(({ text, count }) => [text, count]),
       )
 }
-<p>Days without a good snapshot${one.addedAt === null ? "" : ` since the cluster was added on ${day(one.addedAt)}`}: ${snapshots.daysWithout.length === 0 ? "none" : snapshots.daysWithout.map(daysWords).join(", ")}.</p>
+<p>Days without a good snapshot${one.addedAt === null ? "" : ` since the cluster was added on ${day(one.addedAt)}`}${one.removedAt === null ? "" : ` until it was removed on ${day(one.removedAt)}`}: ${snapshots.daysWithout.length === 0 ? "none" : snapshots.daysWithout.map(daysWords).join(", ")}.</p>
 <h3>Deleted snapshots</h3>
-${table(
-  ["Deleted by", "Number", "Snapshots"],
-  one.deleted.map(({ byName, count, newest }) => [
-    byName,
-    count,
-    `${newest.join(", ")}${count > newest.length ? ` and ${count - newest.length} more` : ""}`,
-  ]),
-)}
+${deletedTable(one.deleted)}
 <h3>Archives and copies</h3>
 ${table(
   ["Place", "Good", "Damaged or missing", "Read in full in this period"],
@@ -188,6 +182,16 @@ ${table(
   ]),
 )}`;
 }
+
+const deletedTable = (deleted: Datacenter["deleted"]): Markup =>
+  table(
+    ["Deleted by", "Number", "Snapshots"],
+    deleted.map(({ byName, count, newest }) => [
+      byName,
+      count,
+      `${newest.join(", ")}${count > newest.length ? ` and ${count - newest.length} more` : ""}`,
+    ]),
+  );
 
 function table(heads: readonly string[], rows: readonly (readonly Cell[])[]): Markup {
   if (rows.length === 0) return html`<p class="n">None.</p>`;

@@ -2,7 +2,12 @@ import type { Database } from "#core/db/index.ts";
 
 export type Span = { from: Date; until: Date };
 export type Place = { clusterId?: string | undefined; datacenter?: string | undefined };
+type GoodTime = { clusterId: string | null; datacenter: string | null; takenAt: Date };
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
+
+/** Stale snapshots and uploads aren't good snapshots. */
+const goodSnapshot = { state: "verified", NOT: { mode: "file" } };
+const goodRun = { state: "verified" };
 
 /** Actions that change the rules and permissions for backups. */
 const rulesActions = [
@@ -52,12 +57,59 @@ export function createEvidenceStore({ prisma }: Database) {
   return {
     runs: (span: Span, place: Place) =>
       prisma.scheduleRun.findMany({ where: { ...place, dueAt: within(span) }, orderBy: { dueAt: "asc" } }),
-    /** The good snapshots of the period, including deleted ones, and the last one before it. */
-    async goodTimes(span: Span, place: Place) {
-      const select = { clusterId: true, datacenter: true, takenAt: true, beforeAt: true };
-      const where = { ...place, takenAt: within(span) };
-      return prisma.snapshotChange.findMany({ where, select, orderBy: { takenAt: "asc" } });
+    /**
+     * The good snapshots of the period, oldest first. A deleted one is known from its comparison with the previous one,
+     * or from its scheduled run.
+     */
+    async goodTimes(span: Span, place: Place): Promise<GoodTime[]> {
+      const select = { id: true, clusterId: true, datacenter: true, takenAt: true };
+      const taken = { ...place, takenAt: within(span) };
+      const runs = await prisma.scheduleRun.findMany({
+        where: { ...place, ...goodRun, dueAt: within(span), finishedAt: within(span) },
+        select: { id: true, snapshotId: true, clusterId: true, datacenter: true, finishedAt: true },
+      });
+      const all = [
+        ...runs.map(({ id, snapshotId, finishedAt, ...run }) => ({
+          ...run,
+          id: snapshotId ?? id,
+          takenAt: finishedAt ?? span.from,
+        })),
+        ...(await prisma.snapshotChange.findMany({ where: { ...taken, isTaken: true }, select })),
+        ...(await prisma.snapshot.findMany({ where: { ...taken, ...goodSnapshot }, select })),
+      ];
+      const byId = new Map<string, GoodTime>(all.map((one) => [one.id, one]));
+      return [...byId.values()].sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
     },
+    /** The last good snapshot of each datacenter before the period, from each of the same sources. Newest first. */
+    async lastGoodBefore({ from }: Span, place: Place): Promise<GoodTime[]> {
+      const taken = { ...place, takenAt: { lt: from } };
+      const runs = await prisma.scheduleRun.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { ...place, ...goodRun, finishedAt: { lt: from } },
+        _max: { finishedAt: true },
+      });
+      const compared = await prisma.snapshotChange.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { ...taken, isTaken: true },
+        _max: { takenAt: true },
+      });
+      const stored = await prisma.snapshot.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { ...taken, ...goodSnapshot },
+        _max: { takenAt: true },
+      });
+      return [
+        ...runs.map(({ _max, ...one }) => ({ ...one, takenAt: _max.finishedAt ?? from })),
+        ...[...compared, ...stored].map(({ _max, ...one }) => ({ ...one, takenAt: _max.takenAt ?? from })),
+      ].sort((a, b) => b.takenAt.getTime() - a.takenAt.getTime());
+    },
+    /** When clusters and datacenters were removed from Snapkeep, newest first. */
+    removals: () =>
+      prisma.auditEntry.findMany({
+        where: { action: { in: ["cluster.remove", "cluster.remove_datacenter"] }, outcome: "ok" },
+        select: { at: true, clusterId: true, datacenter: true, target: true },
+        orderBy: { entry: "desc" },
+      }),
     stored: (span: Span, place: Place) =>
       prisma.snapshot.findMany({
         where: { ...place, state: { in: ["verified", "stale", "corrupt"] }, takenAt: within(span) },
@@ -66,7 +118,6 @@ export function createEvidenceStore({ prisma }: Database) {
           clusterName: true,
           datacenter: true,
           state: true,
-          takenAt: true,
           checkedAt: true,
         },
       }),
