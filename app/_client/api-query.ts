@@ -4,6 +4,7 @@ import {
   keepPreviousData,
   queryOptions,
 } from "@tanstack/react-query";
+import { type ActionResult, unwrapped } from "./action-result.ts";
 import { pollInterval } from "./changes.ts";
 
 /** The key of a query: its topic in the stream of changes, its path below `/api/v1`, and its input. */
@@ -52,6 +53,18 @@ export function apiPagesQuery<Page extends { nextCursor: string | null }>(
     queryKey: [topic, path, input],
     initialPageParam: null,
     getNextPageParam: (last) => last.nextCursor,
+  });
+}
+
+/** A query for an operation that the JSON API doesn't have. The browser calls its server action instead. */
+export function actionQuery<Answer>(
+  topic: string,
+  operation: string,
+  action: (input: Record<string, never>) => Promise<ActionResult<Answer>>,
+) {
+  return queryOptions<Answer, Error, Answer, ApiQueryKey>({
+    queryKey: [topic, operation, {}],
+    queryFn: () => unwrapped(action({})),
   });
 }
 

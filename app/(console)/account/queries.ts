@@ -1,20 +1,6 @@
-import { queryOptions } from "@tanstack/react-query";
-import { unwrapped } from "#app/_client/action-result.ts";
-import type { ApiQueryKey } from "#app/_client/api-query.ts";
+import { actionQuery } from "#app/_client/api-query.ts";
 import { getAccount, listPasskeys, listSessions } from "./actions.ts";
 
-/* The JSON API for programs has no user accounts, so these call server actions. */
-export const accountQuery = queryOptions({
-  queryKey: ["account", "account.get", {}] satisfies ApiQueryKey,
-  queryFn: () => unwrapped(getAccount({})),
-});
-
-export const sessionsQuery = queryOptions({
-  queryKey: ["account", "account.sessions", {}] satisfies ApiQueryKey,
-  queryFn: () => unwrapped(listSessions({})),
-});
-
-export const passkeysQuery = queryOptions({
-  queryKey: ["account", "account.passkeys", {}] satisfies ApiQueryKey,
-  queryFn: () => unwrapped(listPasskeys({})),
-});
+export const accountQuery = actionQuery("account", "account.get", getAccount);
+export const sessionsQuery = actionQuery("account", "account.sessions", listSessions);
+export const passkeysQuery = actionQuery("account", "account.passkeys", listPasskeys);
