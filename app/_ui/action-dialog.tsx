@@ -1,15 +1,27 @@
 "use client";
 
 import { Modal } from "@mantine/core";
+import type { ReactNode } from "react";
 import { ActionForm, type ActionFormProps } from "./action-form.tsx";
 
-type Props = ActionFormProps & { opened: boolean; title: string; size?: number };
+type FrameProps = { opened: boolean; onClose: () => void; title: string; size?: number; children: ReactNode };
 
-/** A dialog for one action, with a question or a form. A click outside doesn't close it, so nothing typed is lost. */
-export function ActionDialog({ opened, title, size = 480, ...form }: Props) {
+/** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. */
+export function FormDialog({ size = 480, ...frame }: FrameProps) {
+  return <Modal {...frame} size={size} closeOnClickOutside={false} />;
+}
+
+export type ActionDialogProps = ActionFormProps &
+  FrameProps & {
+    /** Replaces the form after the action, for example with a secret that is shown once. */
+    result?: ReactNode;
+  };
+
+/** A dialog for one action, with a question or a form. */
+export function ActionDialog({ opened, title, size = 480, result, ...form }: ActionDialogProps) {
   return (
-    <Modal opened={opened} onClose={form.onClose} title={title} size={size} closeOnClickOutside={false}>
-      <ActionForm {...form} />
-    </Modal>
+    <FormDialog opened={opened} onClose={form.onClose} title={title} size={size}>
+      {result ?? <ActionForm {...form} />}
+    </FormDialog>
   );
 }

@@ -1,67 +1,30 @@
 "use client";
-import { Button, Checkbox, Modal, TextInput } from "@mantine/core";
+import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionForm } from "#app/_ui/action-form.tsx";
-import { ModalFooter } from "#app/_ui/modal-footer.tsx";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import type { OneTimePassword } from "#core/access/contract.ts";
 import { createPerson } from "../actions.ts";
 import { firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
-import { OneTimeSecret } from "./one-time-secret.tsx";
+import { PasswordShown } from "./password-shown.tsx";
 
 type Props = { provider: string | null; opened: boolean; onClose: () => void };
 
-export function AddPersonDialog({ provider, opened, onClose }: Props) {
-  const [made, setMade] = useState<OneTimePassword | null>(null);
-  return (
-    <Modal
-      opened={opened}
-      onClose={onClose}
-      title={made === null ? "Add user" : `User ${made.name} added`}
-      closeOnClickOutside={false}
-    >
-      {made === null ? (
-        <PersonForm provider={provider} onMade={setMade} onClose={onClose} />
-      ) : (
-        <PasswordShown made={made} onClose={onClose} />
-      )}
-    </Modal>
-  );
-}
-
-/** For a new user and after a password reset. */
-export function PasswordShown({ made, onClose }: { made: OneTimePassword; onClose: () => void }) {
-  return (
-    <>
-      <OneTimeSecret label="One-time password" text={made.password}>
-        {`Send it to ${made.name} over a private channel. It works once, and they then choose their own password.`}
-      </OneTimeSecret>
-      <ModalFooter>
-        <Button variant="primary" onClick={onClose} data-autofocus>
-          Done
-        </Button>
-      </ModalFooter>
-    </>
-  );
-}
-
-type FormProps = {
-  provider: string | null;
-  onMade: (made: OneTimePassword) => void;
-  onClose: () => void;
-};
-
 const fields = ["name", "grants"] as const;
 
-function PersonForm({ provider, onMade, onClose }: FormProps) {
+export function AddPersonDialog({ provider, opened, onClose }: Props) {
+  const [made, setMade] = useState<OneTimePassword | null>(null);
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [firstDraft()]);
   const [breakGlass, setBreakGlass] = useState(false);
-  const create = useAction(createPerson, onMade);
+  const create = useAction(createPerson, setMade);
   const errors = fieldErrors(create.error, fields);
   return (
-    <ActionForm
+    <ActionDialog
+      opened={opened}
+      title={made === null ? "Add user" : `User ${made.name} added`}
+      size={600}
       act={create}
       verb="Add user"
       failed="Could not add the user."
@@ -69,6 +32,7 @@ function PersonForm({ provider, onMade, onClose }: FormProps) {
       hint="You get a one-time password in the next step."
       onAct={() => create.mutate({ name, grants: toGrants(grants), breakGlass })}
       onClose={onClose}
+      result={made && <PasswordShown made={made} onClose={onClose} />}
     >
       <TextInput
         label="Username"
@@ -92,6 +56,6 @@ function PersonForm({ provider, onMade, onClose }: FormProps) {
         checked={breakGlass}
         onChange={(event) => setBreakGlass(event.currentTarget.checked)}
       />
-    </ActionForm>
+    </ActionDialog>
   );
 }

@@ -1,9 +1,9 @@
 "use client";
-import { Button, Input, Modal, SegmentedControl, TextInput } from "@mantine/core";
+import { Button, Input, SegmentedControl, TextInput } from "@mantine/core";
 import { useId, useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionForm } from "#app/_ui/action-form.tsx";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { CliStrip, CliTabs } from "#app/_ui/cli-strip.tsx";
 import { ModalFooter } from "#app/_ui/modal-footer.tsx";
 import { Note } from "#app/_ui/note.tsx";
@@ -20,36 +20,20 @@ import { OneTimeSecret } from "./one-time-secret.tsx";
 type Props = { givable: Givable; opened: boolean; onClose: () => void };
 type Made = { token: TokenView; text: string };
 
-export function NewTokenDialog({ givable, opened, onClose }: Props) {
-  const [made, setMade] = useState<Made | null>(null);
-  return (
-    <Modal
-      opened={opened}
-      onClose={onClose}
-      title={made === null ? "New API token" : `Token ${made.token.name} created`}
-      closeOnClickOutside={false}
-    >
-      {made === null ? (
-        <TokenForm givable={givable} onMade={setMade} onClose={onClose} />
-      ) : (
-        <TokenShown made={made} onClose={onClose} />
-      )}
-    </Modal>
-  );
-}
-
 const fields = ["name", "grants", "lifeDays"] as const;
 
-type FormProps = { givable: Givable; onMade: (made: Made) => void; onClose: () => void };
-
-function TokenForm({ givable, onMade, onClose }: FormProps) {
+export function NewTokenDialog({ givable, opened, onClose }: Props) {
+  const [made, setMade] = useState<Made | null>(null);
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [firstDraft(givable)]);
   const [lifeDays, setLifeDays] = useState<number | null>(lifeDaysDefault);
-  const create = useAction(createToken, onMade);
+  const create = useAction(createToken, setMade);
   const errors = fieldErrors(create.error, fields);
   return (
-    <ActionForm
+    <ActionDialog
+      opened={opened}
+      title={made === null ? "New API token" : `Token ${made.token.name} created`}
+      size={600}
       act={create}
       verb="Create token"
       failed="Could not create the token."
@@ -57,6 +41,7 @@ function TokenForm({ givable, onMade, onClose }: FormProps) {
       hint="A token never has more permissions than you. If you lose a role, the token loses it too."
       onAct={() => create.mutate({ name, grants: toGrants(grants), lifeDays })}
       onClose={onClose}
+      result={made && <TokenShown made={made} onClose={onClose} />}
     >
       <TextInput
         label="Name"
@@ -84,7 +69,7 @@ function TokenForm({ givable, onMade, onClose }: FormProps) {
         </Note>
       )}
       <LifeField value={lifeDays} onChange={setLifeDays} error={errors.lifeDays} />
-    </ActionForm>
+    </ActionDialog>
   );
 }
 

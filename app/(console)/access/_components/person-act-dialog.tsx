@@ -1,9 +1,8 @@
 "use client";
-import { Modal } from "@mantine/core";
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionForm } from "#app/_ui/action-form.tsx";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import type { OneTimePassword, PersonView } from "#core/access/contract.ts";
 import { actWords, type PersonAct } from "../_lib/person-acts.ts";
 import {
@@ -15,7 +14,7 @@ import {
   resetSecondFactor,
   setBreakGlass,
 } from "../actions.ts";
-import { PasswordShown } from "./add-person-dialog.tsx";
+import { PasswordShown } from "./password-shown.tsx";
 
 const calls: Record<PersonAct, (id: string) => Promise<ActionResult<{ id: string }>>> = {
   password: (id) => resetPassword({ id }),
@@ -36,35 +35,26 @@ export function PersonActDialog({ act, person, opened, onClose }: Props) {
   const words = actWords(act, person);
   const run = useAction(calls[act], (answer) => (isOneTimePassword(answer) ? setMade(answer) : onClose()));
   return (
-    <Modal
+    <ActionDialog
       opened={opened}
-      onClose={onClose}
       title={made === null ? words.title : `Password reset for ${person.name}`}
-      size={480}
-      closeOnClickOutside={false}
+      act={run}
+      verb={words.confirm}
+      failed={words.failed}
+      danger={words.danger}
+      onAct={() => run.mutate(person.id)}
+      onClose={onClose}
+      result={made && <PasswordShown made={made} onClose={onClose} />}
     >
-      {made === null ? (
-        <ActionForm
-          act={run}
-          verb={words.confirm}
-          failed={words.failed}
-          danger={words.danger}
-          onAct={() => run.mutate(person.id)}
-          onClose={onClose}
-        >
-          {words.lines.map((line, at) => (
-            <p key={line} className={at === 0 ? undefined : "t2"}>
-              {line}
-            </p>
-          ))}
-          {person.you && words.danger && (
-            <p className="c-warn med">This is your own account. You will be signed out immediately.</p>
-          )}
-        </ActionForm>
-      ) : (
-        <PasswordShown made={made} onClose={onClose} />
+      {words.lines.map((line, at) => (
+        <p key={line} className={at === 0 ? undefined : "t2"}>
+          {line}
+        </p>
+      ))}
+      {person.you && words.danger && (
+        <p className="c-warn med">This is your own account. You will be signed out immediately.</p>
       )}
-    </Modal>
+    </ActionDialog>
   );
 }
 

@@ -1,5 +1,5 @@
 "use client";
-import { Modal, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { fieldErrors } from "#app/_client/field-errors.ts";
@@ -7,7 +7,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { agentWords } from "../_lib/agent-words.ts";
 import { registerPasskey } from "../_lib/register-passkey.ts";
 import { beginPasskey, finishPasskey } from "../actions.ts";
-import { PasswordStep } from "./password-step.tsx";
+import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 
 type Props = { opened: boolean; onClose: () => void };
 
@@ -18,27 +18,27 @@ export function AddPasskeyDialog({ opened, onClose }: Props) {
     return finishPasskey({ name, response: await registerPasskey(options) });
   }, onClose);
   return (
-    <Modal opened={opened} onClose={onClose} title="Add passkey" size={480} closeOnClickOutside={false}>
-      <PasswordStep
-        act={add}
-        verb="Add passkey"
-        failed="Could not add the passkey."
-        fields={["name"]}
-        hint="Your browser will ask you to confirm."
-        onAct={add.mutate}
-        onClose={onClose}
-      >
-        <TextInput
-          label="Name"
-          description="Helps you recognize this passkey later."
-          value={name}
-          error={fieldErrors(add.error, ["name"]).name}
-          required
-          maxLength={60}
-          autoComplete="off"
-          onChange={(event) => setName(event.currentTarget.value)}
-        />
-      </PasswordStep>
-    </Modal>
+    <ConfirmPasswordDialog
+      opened={opened}
+      title="Add passkey"
+      act={add}
+      verb="Add passkey"
+      failed="Could not add the passkey."
+      fields={["name"]}
+      hint="Your browser will ask you to confirm."
+      onAct={add.mutate}
+      onClose={onClose}
+    >
+      <TextInput
+        label="Name"
+        description="Helps you recognize this passkey later."
+        value={name}
+        error={fieldErrors(add.error, ["name"]).name}
+        required
+        maxLength={60}
+        autoComplete="off"
+        onChange={(event) => setName(event.currentTarget.value)}
+      />
+    </ConfirmPasswordDialog>
   );
 }

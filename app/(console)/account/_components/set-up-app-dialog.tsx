@@ -1,15 +1,16 @@
 "use client";
-import { Modal, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { FormDialog } from "#app/_ui/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/action-form.tsx";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { Stepper } from "#app/_ui/stepper.tsx";
 import type { TotpBegun } from "#core/access/contract.ts";
 import { beginTotp, confirmTotp } from "../actions.ts";
 import css from "./account.module.css";
-import { PasswordStep } from "./password-step.tsx";
+import { ConfirmPasswordStep } from "./confirm-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 
 type Props = { name: string; opened: boolean; onClose: () => void };
@@ -20,13 +21,7 @@ const places = { password: 0, scan: 1, codes: 2 } as const;
 export function SetUpAppDialog({ name, opened, onClose }: Props) {
   const [step, setStep] = useState<Step>({ at: "password" });
   return (
-    <Modal
-      opened={opened}
-      onClose={onClose}
-      title="Set up authenticator app"
-      size={560}
-      closeOnClickOutside={false}
-    >
+    <FormDialog opened={opened} onClose={onClose} title="Set up authenticator app" size={560}>
       <div className="stack" style={{ gap: 16 }}>
         <Stepper steps={["Password", "Scan and confirm", "Recovery codes"]} active={places[step.at]} />
         {step.at === "password" && (
@@ -41,7 +36,7 @@ export function SetUpAppDialog({ name, opened, onClose }: Props) {
         )}
         {step.at === "codes" && <RecoveryCodes codes={step.codes} name={name} onClose={onClose} />}
       </div>
-    </Modal>
+    </FormDialog>
   );
 }
 
@@ -50,7 +45,7 @@ type BeginProps = { onBegun: (begun: TotpBegun) => void; onClose: () => void };
 function BeginStep({ onBegun, onClose }: BeginProps) {
   const begin = useAction(beginTotp, onBegun);
   return (
-    <PasswordStep
+    <ConfirmPasswordStep
       act={begin}
       verb="Continue"
       failed="Could not start the setup."
@@ -58,7 +53,7 @@ function BeginStep({ onBegun, onClose }: BeginProps) {
       onClose={onClose}
     >
       <p className="t2">You need an authenticator app, on your phone or in a password manager.</p>
-    </PasswordStep>
+    </ConfirmPasswordStep>
   );
 }
 

@@ -1,5 +1,5 @@
 "use client";
-import { Modal } from "@mantine/core";
+import { FormDialog } from "#app/_ui/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/action-form.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import type { ClusterView } from "#core/clusters/contract.ts";
@@ -17,19 +17,18 @@ type Props = { saved: ClusterView | null; opened: boolean; onClose: () => void }
 /** Adds or edits a cluster. Renaming is safe, because snapshots refer to the cluster's ID. */
 export function ClusterDialog({ saved, opened, onClose }: Props) {
   return (
-    <Modal
+    <FormDialog
       opened={opened}
       onClose={onClose}
       title={saved === null ? "Add cluster" : `Edit ${saved.name}`}
       size={680}
-      closeOnClickOutside={false}
     >
       {saved?.source === "environment" ? (
         <EnvironmentClusterForm saved={saved} onClose={onClose} />
       ) : (
         <ClusterForm saved={saved} onClose={onClose} />
       )}
-    </Modal>
+    </FormDialog>
   );
 }
 

@@ -1,0 +1,41 @@
+"use client";
+import { PasswordInput } from "@mantine/core";
+import { useState } from "react";
+import { fieldErrors } from "#app/_client/field-errors.ts";
+import { ActionDialog, type ActionDialogProps } from "#app/_ui/action-dialog.tsx";
+import { ActionForm, type ActionFormProps } from "#app/_ui/action-form.tsx";
+
+type WithPassword<Props> = Omit<Props, "onAct" | "blocked"> & { onAct: (password: string) => void };
+
+/** Asks for the password again, so that an unlocked screen isn't enough to change the sign-in methods. */
+export function ConfirmPasswordDialog(props: WithPassword<ActionDialogProps>) {
+  return <ActionDialog {...props} {...usePassword(props)} />;
+}
+
+/** The same as one step of a longer dialog. */
+export function ConfirmPasswordStep(props: WithPassword<ActionFormProps>) {
+  return <ActionForm {...props} {...usePassword(props)} />;
+}
+
+function usePassword({ act, children, onAct, fields = [] }: WithPassword<ActionFormProps>) {
+  const [password, setPassword] = useState("");
+  return {
+    fields: ["password", ...fields],
+    blocked: password === "" ? "Enter your password" : null,
+    onAct: () => onAct(password),
+    children: (
+      <>
+        {children}
+        <PasswordInput
+          label="Your password"
+          value={password}
+          error={fieldErrors(act.error, ["password"]).password}
+          required
+          autoComplete="current-password"
+          visibilityToggleButtonProps={{ "aria-label": "Show password", tabIndex: 0 }}
+          onChange={(event) => setPassword(event.currentTarget.value)}
+        />
+      </>
+    ),
+  };
+}
