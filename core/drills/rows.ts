@@ -1,38 +1,27 @@
+import { oneOf, toJson } from "#core/db/index.ts";
 import { catalogVersion } from "#core/throwaway/index.ts";
-import { type DrillPhase, type DrillRow, drillPhases, drillReport, drillStates } from "./contract.ts";
+import {
+  type DrillPhase,
+  type DrillRow,
+  drillPhases,
+  drillReport,
+  drillRow,
+  drillStates,
+} from "./contract.ts";
 import type { DrillRecord } from "./store.ts";
-
-const toIso = (value: Date | null): string | null => (value === null ? null : value.toISOString());
-
-function oneOf<T extends string>(known: readonly T[], value: string, otherwise: T): T {
-  return known.find((candidate) => candidate === value) ?? otherwise;
-}
 
 /** A row for pages and programs. @param livePhase the current phase; null: the drill doesn't run in this process. */
 export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): DrillRow {
-  const { consulVersion, snapshotVersion } = row;
-  return {
-    id: row.id,
+  return toJson(drillRow, {
+    ...row,
     state: oneOf(drillStates, row.state, "failed"),
     phase: livePhase ?? oneOf(drillPhases, row.phase, "done"),
-    snapshotId: row.snapshotId,
-    clusterId: row.clusterId,
-    clusterName: row.clusterName,
-    datacenter: row.datacenter,
-    trigger: oneOf(["manual", "schedule"] as const, row.trigger, "manual"),
-    byName: row.byName,
-    startedAt: row.startedAt.toISOString(),
-    finishedAt: toIso(row.finishedAt),
-    durationMs: row.durationMs,
-    consulVersion,
-    snapshotVersion,
-    sameVersion: sameVersion(consulVersion, snapshotVersion),
+    trigger: oneOf(["manual", "schedule"], row.trigger, "manual"),
+    sameVersion: sameVersion(row.consulVersion, row.snapshotVersion),
     report: toReport(row.reportJson),
-    outcomeText: row.outcomeText,
     // While its files are removed, there is nothing left to cancel.
     cancellable: livePhase !== null && livePhase !== "removing" && livePhase !== "done",
-    correlationId: row.correlationId,
-  };
+  });
 }
 
 export function sameVersion(one: string | null, other: string | null): boolean | null {

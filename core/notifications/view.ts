@@ -1,6 +1,7 @@
 import { type ChannelConfig, channelKinds, secretFields } from "#core/channels/contract.ts";
 import { type Message, titleOf } from "#core/channels/index.ts";
-import type { AlarmView, ChannelView, DeliveryPage } from "./contract.ts";
+import { toJson } from "#core/db/index.ts";
+import { type AlarmView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
 import { severityOf } from "./names.ts";
 import type { AlarmRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
@@ -53,9 +54,9 @@ function settingsOf(config: ChannelConfig | null): Pick<ChannelView, "secrets" |
   };
 }
 
-export function toLast(delivery: DeliveryRecord | null): ChannelView["last"] {
-  if (delivery === null) return null;
-  const { at, state, text } = toDelivery(delivery);
+export function toLast(row: DeliveryRecord | null): ChannelView["last"] {
+  if (row === null) return null;
+  const { at, state, text } = toDelivery(row);
   return { at, state, text };
 }
 
@@ -67,20 +68,14 @@ export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlarmRecor
   datacenter,
 });
 
-export function toDelivery({
-  messageJson,
-  nextTryAt: _,
-  ...row
-}: DeliveryRecord): DeliveryPage["rows"][number] {
-  const { alarms, arrived = [] } = readMessage({ messageJson });
-  return {
+export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
+  const { alarms, arrived = [] } = readMessage(row);
+  return toJson(delivery, {
     ...row,
     kind: row.kind as Message["kind"],
     state: row.state as "waiting" | "sent" | "failed",
     title: titleOf([...arrived, ...alarms]),
-    at: row.at.toISOString(),
-    finishedAt: row.finishedAt?.toISOString() ?? null,
-  };
+  });
 }
 
 export function toAlarm(

@@ -1,8 +1,10 @@
+import { oneOf, toJson } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
   planKeptDays,
   type Recovery,
   type RecoveryCounts,
+  recovery,
   recoveryStates,
   type Selection,
   valuesKeptDays,
@@ -61,36 +63,25 @@ export type RecoveryProgress = {
 export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, nowMs: number): Recovery {
   const { counts: stored, notes, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
   const counts = live?.counts ?? stored;
-  const state = recoveryStates.find((one) => one === row.state) ?? "interrupted";
+  const state = oneOf(recoveryStates, row.state, "interrupted");
   const isKept = valuesKeptUntilMs(row) > nowMs;
   const couldUndo = undoableStates.some((one) => one === state) && counts.applied + counts.unknown > 0;
-  return {
-    id: row.id,
+  return toJson(recovery, {
+    ...row,
     state,
     progress: live?.progress ?? null,
     waitingText: live?.waitingText ?? null,
-    snapshotId: row.snapshotId,
     snapshotTakenAt,
     snapshotDatacenter,
-    clusterId: row.clusterId,
-    clusterName: row.clusterName,
-    datacenter: row.datacenter,
     selections: parseSelections(row),
-    reason: row.reason,
-    byName: row.byName,
-    plannedAt: row.plannedAt.toISOString(),
-    appliedAt: row.appliedAt?.toISOString() ?? null,
-    undoneAt: row.undoneAt?.toISOString() ?? null,
     counts,
     notes,
-    outcomeText: row.outcomeText,
     canApply: state === "planned" && isKept,
     canUndo: couldUndo && isKept,
     withoutUndoText:
       couldUndo && !isKept ? `The previous values were deleted after ${valuesKeptDays} days.` : null,
-    valuesKeptUntil: new Date(valuesKeptUntilMs(row)).toISOString(),
-    correlationId: row.correlationId,
-  };
+    valuesKeptUntil: new Date(valuesKeptUntilMs(row)),
+  });
 }
 
 /** Written by Snapkeep alone. */

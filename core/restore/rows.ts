@@ -1,5 +1,6 @@
 import { evaluate } from "#core/access/contract.ts";
 import type { IdentityReport } from "#core/archive/identity/index.ts";
+import { oneOf, toJson } from "#core/db/index.ts";
 import { identityView } from "#core/drills/contract.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
@@ -9,10 +10,11 @@ import {
   type RestoreDetail,
   type RestoreRow,
   type RestoreSample,
-  type RestoreState,
   type RestoreStep,
   type RestoreStepView,
   restorePhases,
+  restoreRow,
+  restoreSample,
   restoreStates,
   restoreSteps,
   type WithoutSafety,
@@ -27,34 +29,15 @@ const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
 const verdicts = ["snapshot", "safety", "both", "neither"] as const;
 
 export function toRow(row: RestoreRecord, live: RestoreProgress | null): RestoreRow {
-  return {
-    id: row.id,
-    state: stateOf(row),
-    phase: live?.phase ?? restorePhases.find((phase) => phase === row.phase) ?? "done",
-    snapshotId: row.snapshotId,
-    snapshotTakenAt: iso(row.snapshotTakenAt),
-    snapshotDatacenter: row.snapshotDatacenter,
-    clusterId: row.clusterId,
-    clusterName: row.clusterName,
-    datacenter: row.datacenter,
-    reason: row.reason,
-    byName: row.byName,
-    startedAt: row.startedAt.toISOString(),
-    finishedAt: iso(row.finishedAt),
-    bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : Number(row.bytesSent),
-    bytesTotal: Number(row.bytesTotal),
-    consulStatus: row.consulStatus,
-    outcomeText: row.outcomeText,
+  return toJson(restoreRow, {
+    ...row,
+    state: oneOf(restoreStates, row.state, "unknown"),
+    phase: live?.phase ?? oneOf(restorePhases, row.phase, "done"),
+    bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
     verdict: verdicts.find((verdict) => verdict === row.verdict) ?? null,
-    returnOf: row.returnOf,
-    watchUntil: row.phase === "watching" ? iso(row.watchUntil) : null,
+    watchUntil: row.phase === "watching" ? row.watchUntil : null,
     cancellable: row.state === "waiting" || (row.state === "running" && live !== null && !live.firstByteSent),
-    correlationId: row.correlationId,
-  };
-}
-
-function stateOf(row: RestoreRecord): RestoreState {
-  return restoreStates.find((state) => state === row.state) ?? "unknown";
+  });
 }
 
 export type DetailParts = {
@@ -80,7 +63,7 @@ export function toDetail(
 ): RestoreDetail {
   const shown = toRow(row, live);
   const found = findingsOf(row);
-  const samples = parts.samples.map(toSample);
+  const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
   const whyNoReturn = noReturn(row, parts.safety, parts);
   return {
     ...shown,
@@ -191,11 +174,6 @@ function toStep(event: EventRecord): RestoreStepView[] {
       tookMs: event.tookMs,
     },
   ];
-}
-
-function toSample(sample: SampleRecord): RestoreSample {
-  const { at, raftIndex, restoreId: _, ...rest } = sample;
-  return { ...rest, at: at.toISOString(), raftIndex: raftIndex === null ? null : Number(raftIndex) };
 }
 
 function leaderChanges(samples: readonly RestoreSample[]): number {

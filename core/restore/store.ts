@@ -10,7 +10,7 @@ import type { Database, Tx } from "#core/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 
-export type RestoreRecord = Restore;
+export type RestoreRecord = Omit<Restore, keyof typeof omit>;
 export type EventRecord = RestoreEvent;
 export type SampleRecord = RestoreSample;
 export type PreflightRecord = RestorePreflight;
@@ -18,6 +18,8 @@ export type RestoreStore = ReturnType<typeof createRestoreStore>;
 
 /** States in which data may be being sent, or the result is being verified. */
 const busy = { in: ["running", "interrupted"] };
+/** Only `sealedAuthMethods` of this store reads the encrypted column. */
+const omit = { sealedAuthMethods: true } as const;
 
 export function createRestoreStore(db: Database) {
   const { prisma } = db;
@@ -27,10 +29,13 @@ export function createRestoreStore(db: Database) {
     { tx = prisma }: { tx?: Tx } = {},
   ) => tx.restore.count({ where: { clusterId, datacenter, sendNumber: { gt: sendNumber } } });
   return {
-    create: (row: Prisma.RestoreUncheckedCreateInput, tx: Tx = prisma) => tx.restore.create({ data: row }),
-    find: (id: string, tx: Tx = prisma) => tx.restore.findUnique({ where: { id } }),
+    create: (row: Prisma.RestoreUncheckedCreateInput, tx: Tx = prisma) =>
+      tx.restore.create({ data: row, omit }),
+    find: (id: string, tx: Tx = prisma) => tx.restore.findUnique({ where: { id }, omit }),
+    sealedAuthMethods: async (id: string): Promise<string | null> =>
+      (await prisma.restore.findUnique({ where: { id } }))?.sealedAuthMethods ?? null,
     update: (id: string, data: Prisma.RestoreUncheckedUpdateInput, tx: Tx = prisma) =>
-      tx.restore.update({ where: { id }, data }),
+      tx.restore.update({ where: { id }, data, omit }),
     /** Changes the row only in this state. @returns whether it was changed */
     async updateIf(
       id: string,
@@ -43,17 +48,23 @@ export function createRestoreStore(db: Database) {
     },
     /** The restore whose safety snapshot this is. */
     bySafety: (snapshotId: string) =>
-      prisma.restore.findFirst({ where: { safetySnapshotId: snapshotId }, orderBy: { startedAt: "desc" } }),
-    busy: () => prisma.restore.findMany({ where: { state: busy } }),
-    waiting: async () => prisma.restore.findMany({ where: { state: "waiting" } }),
-    watching: () => prisma.restore.findMany({ where: { phase: "watching", state: "succeeded" } }),
+      prisma.restore.findFirst({
+        where: { safetySnapshotId: snapshotId },
+        orderBy: { startedAt: "desc" },
+        omit,
+      }),
+    busy: () => prisma.restore.findMany({ where: { state: busy }, omit }),
+    waiting: async () => prisma.restore.findMany({ where: { state: "waiting" }, omit }),
+    watching: () => prisma.restore.findMany({ where: { phase: "watching", state: "succeeded" }, omit }),
     /**
      * Restores since then with an unknown result. Excludes those followed by a later restore, and those where the data
      * was the same before.
      */
     async unsettled(since: Date): Promise<RestoreRecord[]> {
       const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } };
-      const found = (await prisma.restore.findMany({ where })).filter(({ verdict }) => verdict !== "both");
+      const found = (await prisma.restore.findMany({ where, omit })).filter(
+        ({ verdict }) => verdict !== "both",
+      );
       const isLast = await Promise.all(
         found.map(async (row) => row.sendNumber === null || (await sentSince(row, row.sendNumber)) === 0),
       );
@@ -150,7 +161,10 @@ export function createRestoreStore(db: Database) {
         select: { id: true, safetySnapshotId: true },
       }),
     watchingIn: (clusterId: string, datacenter: string) =>
-      prisma.restore.findMany({ where: { clusterId, datacenter, phase: "watching", state: "succeeded" } }),
+      prisma.restore.findMany({
+        where: { clusterId, datacenter, phase: "watching", state: "succeeded" },
+        omit,
+      }),
     returnsOf: (id: string) =>
       prisma.restore.findMany({
         where: { returnOf: id },
@@ -163,6 +177,7 @@ export function createRestoreStore(db: Database) {
         where: { AND: [behind("startedAt", before), withinReach(reach)] },
         orderBy: [{ startedAt: "desc" }, { id: "desc" }],
         take: limit + 1,
+        omit,
       }),
 
     addEvent: (event: Prisma.RestoreEventUncheckedCreateInput, tx: Tx = prisma) =>

@@ -3,7 +3,7 @@ import { type Reach, touches } from "#core/access/contract.ts";
 import { type Effect, placesIn, stateOf } from "#core/approvals/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import { holdsFor } from "#core/clusters/names.ts";
-import type { Tx } from "#core/db/index.ts";
+import { oneOf, type Tx, toJson } from "#core/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimetable, cronWords, nextTimes, type Timetable, timesUntil } from "#core/kernel/cron.ts";
@@ -12,16 +12,17 @@ import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type {
-  Preview,
-  RecentRuns,
-  runListInput,
-  Schedule,
-  ScheduledPlace,
-  ScheduleList,
-  ScheduleRun,
-  ScheduleRunPage,
-  saveScheduleInput,
+import {
+  type Preview,
+  type RecentRuns,
+  type runListInput,
+  type Schedule,
+  type ScheduledPlace,
+  type ScheduleList,
+  type ScheduleRun,
+  type ScheduleRunPage,
+  type saveScheduleInput,
+  scheduleRun,
 } from "./contract.ts";
 import { badStates, type RunState, runStates } from "./names.ts";
 import { inKinds } from "./recent.ts";
@@ -218,14 +219,6 @@ function toSchedule(
   };
 }
 
-const stateIn = (state: string): RunState => runStates.find((known) => known === state) ?? "failed";
+const stateIn = (state: string): RunState => oneOf(runStates, state, "failed");
 
-function toRun({ requestId: _, ...run }: RunRecord): ScheduleRun {
-  return {
-    ...run,
-    state: stateIn(run.state),
-    dueAt: run.dueAt.toISOString(),
-    nextTryAt: run.nextTryAt?.toISOString() ?? null,
-    finishedAt: run.finishedAt?.toISOString() ?? null,
-  };
-}
+const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, { ...run, state: stateIn(run.state) });

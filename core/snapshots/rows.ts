@@ -1,10 +1,13 @@
 import { z } from "zod";
+import { oneOf, toJson } from "#core/db/index.ts";
 import {
   raftServer,
   recordCount,
   type SnapshotDetail,
   type SnapshotRow,
+  snapshotDetail,
   snapshotModes,
+  snapshotRow,
   snapshotSources,
   snapshotStates,
   takePhases,
@@ -34,52 +37,29 @@ const metaSchema = z.object({
     .nullish(),
 });
 
+const storedDetail = snapshotDetail.omit({ fetching: true, fetchFault: true });
 const suffrages = ["voter", "nonvoter", "staging"] as const;
 
 const toNumber = (value: bigint | null): number | null => (value === null ? null : Number(value));
-const toIso = (value: Date | null): string | null => (value === null ? null : value.toISOString());
-
-function oneOf<T extends string>(known: readonly T[], value: string, otherwise: T): T {
-  return known.find((candidate) => candidate === value) ?? otherwise;
-}
 
 /** Converts a row for pages and programs. `live` is newer than the row while an operation runs here. */
 export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): SnapshotRow {
   const state = oneOf(snapshotStates, row.state, "failed");
   const inProgress = state === "taking" || state === "uploading";
-  return {
-    id: row.id,
+  return toJson(snapshotRow, {
+    ...row,
     state,
-    takenAt: row.takenAt.toISOString(),
-    clusterId: row.clusterId,
-    clusterName: row.clusterName,
-    datacenter: row.datacenter,
     source: oneOf(snapshotSources, row.source, "manual"),
     mode: oneOf(snapshotModes, row.mode, "file"),
-    maxStaleMs: row.maxStaleMs,
-    note: row.note,
-    pinned: row.pinned,
-    pinnedUntil: toIso(row.pinnedUntil),
-    byName: row.byName,
-    raftIndex: toNumber(row.raftIndex),
-    leader: row.leader,
-    knownLeader: row.knownLeader,
-    lastContactMs: toNumber(row.lastContactMs),
-    archiveBytes: toNumber(row.archiveBytes),
-    awayAt: toIso(row.awayAt),
-    changeBytes: toNumber(row.changeBytes),
     recordChanges: toRecordChanges(row.recordChangesJson),
-    verifiedAt: toIso(row.verifiedAt),
     drill: toDrill(row),
     restored:
       row.restoredBy === null || row.restoredAt === null
         ? null
         : { id: row.restoredBy, at: row.restoredAt.toISOString() },
     loadProblem: toLoadProblem(row.loadProblemJson),
-    failureCode: row.failureCode,
-    failureText: row.failureText,
     progress: inProgress ? progressOf(row, live) : null,
-  };
+  });
 }
 
 const recordChanges = z.object({
@@ -101,7 +81,7 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
   if (drillId === null || drilledAt === null) return null;
   return {
     id: drillId,
-    state: oneOf(["passed", "differs", "failed"] as const, drillState ?? "", "failed"),
+    state: oneOf(["passed", "differs", "failed"], drillState, "failed"),
     at: drilledAt.toISOString(),
     ms: drillMs ?? 0,
     consulVersion: drillConsulVersion,
@@ -124,32 +104,19 @@ export function toSnapshotDetail(
   row: SnapshotRecord,
   live: Progress | null,
   copies: readonly string[],
-): Omit<SnapshotDetail, "fetching" | "fetchFault"> {
-  return {
+): z.output<typeof storedDetail> {
+  return toJson(storedDetail, {
+    ...row,
     ...toSnapshotRow(row, live),
     responseHeaders: headersSchema.catch([]).parse(JSON.parse(row.responseHeadersJson)),
-    responseStatus: row.responseStatus,
-    requestLine: row.requestLine,
-    answeredBy: row.answeredBy,
-    durationMs: row.durationMs,
-    firstByteMs: row.firstByteMs,
     transfer:
       row.transferMs === null || row.transferLimitMs === null
         ? null
         : { ms: row.transferMs, limitMs: row.transferLimitMs },
     meta: row.metaJson === null ? null : toMeta(row.metaJson),
-    stateBytes: toNumber(row.stateBytes),
-    consulVersion: row.consulVersion,
-    checkedAt: toIso(row.checkedAt),
-    archiveSha256: row.archiveSha256,
-    metaSha256: row.metaSha256,
-    stateSha256: row.stateSha256,
     records: recordsSchema.catch([]).parse(JSON.parse(row.recordsJson)),
-    fileName: row.fileName,
-    requestId: row.requestId,
-    correlationId: row.correlationId,
     copies: [...copies],
-  };
+  });
 }
 
 function toMeta(json: string): SnapshotDetail["meta"] {
@@ -163,7 +130,7 @@ function toMeta(json: string): SnapshotDetail["meta"] {
     version: meta.Version,
     configurationIndex: meta.ConfigurationIndex,
     sizeBytes: meta.Size,
-    createdAt: toIso(createdAtOf(meta.ID)),
+    createdAt: createdAtOf(meta.ID)?.toISOString() ?? null,
     servers: (meta.Configuration?.Servers ?? []).map((server) =>
       raftServer.parse({
         id: server.ID,

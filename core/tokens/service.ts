@@ -1,14 +1,14 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { z } from "zod";
 import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/access/contract.ts";
-import type { Tx } from "#core/db/index.ts";
+import { type Tx, toJson } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { everywhere, type Grant } from "#core/kernel/permission.ts";
-import { type createTokenInput, shownChars, type TokenView, tokenPrefix } from "./contract.ts";
+import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 
 /** 256 random bits: no dictionary helps, so a plain SHA-256 is enough to keep. */
@@ -36,20 +36,11 @@ export function createTokenService(deps: {
     return within === null ? "maker gone" : "active";
   }
 
-  const toView = async (row: TokenRow): Promise<TokenView> => ({
-    id: row.id,
-    name: row.name,
-    prefix: row.prefix,
-    grants: parseGrants(row.grantsJson),
-    makerId: row.makerId,
-    makerName: row.makerName,
-    createdAt: row.createdAt.toISOString(),
-    expiresAt: row.expiresAt?.toISOString() ?? null,
-    lastUsedAt: row.lastUsedAt?.toISOString() ?? null,
-    lastUsedBy: row.lastUsedBy,
-    revokedAt: row.revokedAt?.toISOString() ?? null,
-    state: stateOf(row, await makersGrants(row)),
-  });
+  async function toView(row: TokenRow): Promise<TokenView> {
+    const { hash: _, grantsJson, ...shown } = row;
+    const state = stateOf(row, await makersGrants(row));
+    return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), state });
+  }
 
   return {
     /**

@@ -41,7 +41,7 @@ export function createKeptMethods(deps: {
   /** The methods that were saved with the restored snapshot, or otherwise those from before this restore. */
   async function setOf(row: RestoreRecord): Promise<RestoreRecord | null> {
     const beside = await store.bySafety(row.snapshotId);
-    return [beside, row].find((each) => each?.sealedAuthMethods != null) ?? null;
+    return [beside, row].find((each) => each?.authMethodsJson != null) ?? null;
   }
 
   async function whyNot(row: RestoreRecord): Promise<string | null> {
@@ -90,12 +90,11 @@ export function createKeptMethods(deps: {
      */
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
       const set = await setOf(row);
-      if (set?.sealedAuthMethods == null) throw conflict("No auth methods were saved with this restore.");
+      const sealed = set && (await store.sealedAuthMethods(set.id));
+      if (set === null || sealed === null) throw conflict("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
       if (problem !== null) throw conflict(problem);
-      const methods = authMethod
-        .array()
-        .parse(JSON.parse(box.open(set.sealedAuthMethods, contextOf(set.id))));
+      const methods = authMethod.array().parse(JSON.parse(box.open(sealed, contextOf(set.id))));
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const there = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
