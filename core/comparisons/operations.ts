@@ -6,6 +6,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { type Caller, ticketOwnerId } from "#core/kernel/operation.ts";
 import type { Datacenter, Place } from "#core/kernel/permission.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import { snapshotLabel } from "#core/snapshots/index.ts";
 import {
   comparison,
   comparisonRef,
@@ -160,7 +161,7 @@ function mayTake(caller: Caller, place: Place): void {
 function nameOf(side: { snapshotId: string | null; datacenter: string | null }): string {
   return side.snapshotId === null
     ? `${side.datacenter} (live)`
-    : `${side.datacenter ?? "archive"}, ${side.snapshotId}`;
+    : snapshotLabel(side.datacenter, side.snapshotId);
 }
 
 const toPlace = ({ clusterId, datacenter }: Place): Place => ({ clusterId, datacenter });

@@ -1,7 +1,12 @@
 import type { ClusterService } from "#core/clusters/index.ts";
 import { operation } from "#core/db/index.ts";
 import { beginAfterCommit } from "#core/jobs/index.ts";
-import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/snapshots/index.ts";
+import {
+  datacenterTarget,
+  type SnapshotService,
+  snapshotLabel,
+  snapshotTarget,
+} from "#core/snapshots/index.ts";
 import {
   drillAbility,
   drillListInput,
@@ -25,7 +30,7 @@ export function createDrillOperations(deps: {
   const reading = { permission: "snapshot.read" as const, audit: "none" as const };
   const targetOf = async (id: string) => {
     const { snapshotId, clusterId, datacenter } = await drills.get(id);
-    const label = `${datacenter ?? "archive"}, ${snapshotId}`;
+    const label = snapshotLabel(datacenter, snapshotId);
     return { kind: "drill", id, label, snapshotId, places: [{ clusterId, datacenter }] };
   };
   return {

@@ -6,6 +6,7 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import { snapshotLabel } from "#core/snapshots/index.ts";
 import {
   findConsulBinary,
   runThrowaway,
@@ -180,7 +181,7 @@ export async function endInterrupted(
 
 function subjectOfLeft(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
-  const label = `${datacenter ?? "archive"}, ${snapshotId}`;
+  const label = snapshotLabel(datacenter, snapshotId);
   const target = { id, label, snapshotId, places: [{ clusterId, datacenter }] };
   return systemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
 }

@@ -8,6 +8,7 @@ import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kern
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import { snapshotLabel } from "#core/snapshots/index.ts";
 import type { ExecuteByName } from "./operations.ts";
 
 /** The values in the address of a request; null: not given. */
@@ -95,7 +96,7 @@ export function createConsulApi(deps: {
         action: "snapshot.download",
         caller,
         request,
-        target: { id, label: `${place.datacenter}, ${id}`, places: [place] },
+        target: { id, label: snapshotLabel(place.datacenter, id), places: [place] },
         reason: null,
         correlationId: newCorrelationId(),
       };

@@ -21,7 +21,7 @@ import {
 } from "#core/kernel/operation.ts";
 import { everywhere, type Permission, type Place } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import { lengthDiffers, type SnapshotService, uploadContext } from "#core/snapshots/index.ts";
+import { lengthDiffers, type SnapshotService, snapshotLabel, uploadContext } from "#core/snapshots/index.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
 
 const actions: Record<TicketKind, string> = {
@@ -118,7 +118,7 @@ export function createStreams(deps: {
         if (use !== "look") await writeRefusal(about(ticket.objectId), error);
         throw error;
       });
-      const named = about(`${archive.datacenter ?? "archive"}, ${ticket.objectId}`);
+      const named = about(snapshotLabel(archive.datacenter, ticket.objectId));
       const before = ticket.isResumed ? "resumed: " : "";
       return {
         archive,

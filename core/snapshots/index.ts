@@ -5,7 +5,7 @@ export type { FromCopies } from "./remote-archives.ts";
 export { createRestoreTarget } from "./restore-target.ts";
 export { createSnapshotService, type SnapshotService } from "./service.ts";
 export type { KeptSnapshot } from "./store.ts";
-export { datacenterTarget, snapshotTarget } from "./targets.ts";
+export { datacenterTarget, snapshotLabel, snapshotTarget } from "./targets.ts";
 export { lengthDiffers, uploadContext } from "./upload.ts";
 export type { StoredArchive } from "./verify-stored.ts";
 export { verifyStored } from "./verify-stored.ts";

@@ -10,6 +10,7 @@ import type { MountCheck } from "./mount-check.ts";
 import { isMissing, keptStates, missingCode } from "./names.ts";
 import { goodStateOf } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
+import { snapshotLabel } from "./targets.ts";
 import { readWhole } from "./verify-stored.ts";
 
 const everyMsDefault = 60_000;
@@ -64,7 +65,7 @@ export function createIntegrity(deps: IntegrityDeps) {
         ? { state: goodStateOf(row), failureCode: null, failureText: null }
         : { state: "corrupt", failureCode: fault.code, failureText: fault.text };
     const { id, clusterId, datacenter } = row;
-    const target = { id, label: `${datacenter ?? "archive"}, ${id}`, places: [{ clusterId, datacenter }] };
+    const target = { id, label: snapshotLabel(datacenter, id), places: [{ clusterId, datacenter }] };
     const text = fault?.text ?? "The archive is intact again.";
     if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
     else log.error({ snapshotId: id, text }, "archive is missing or damaged");

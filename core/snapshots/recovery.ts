@@ -10,6 +10,7 @@ import { loadProblemColumn } from "./load-problem.ts";
 import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
+import { snapshotLabel } from "./targets.ts";
 
 export type RecoveryReport = {
   kept: number;
@@ -109,6 +110,6 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
 
 function subjectOf({ id, state, datacenter, correlationId }: SnapshotRecord): AuditSubject {
   const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
-  const target = { id, label: `${datacenter ?? "archive"}, ${id}` };
+  const target = { id, label: snapshotLabel(datacenter, id) };
   return systemSubject({ action, by: "restart", target, correlationId });
 }

@@ -1,10 +1,14 @@
 import type { ClusterService } from "#core/clusters/index.ts";
-import type { SnapshotService } from "./service.ts";
+import type { Place } from "#core/kernel/permission.ts";
 
-/** The target of an operation on a snapshot: `dc1, s-7f3k…`. */
-export async function snapshotTarget(snapshots: Pick<SnapshotService, "placeOf">, id: string) {
+/** A snapshot in the audit log: `dc1, s-7f3k…`. */
+export const snapshotLabel = (datacenter: string | null, id: string): string =>
+  `${datacenter ?? "archive"}, ${id}`;
+
+/** The target of an operation on a snapshot. */
+export async function snapshotTarget(snapshots: { placeOf(id: string): Promise<Place> }, id: string) {
   const place = await snapshots.placeOf(id);
-  return { kind: "snapshot", id, label: `${place.datacenter ?? "archive"}, ${id}`, places: [place] };
+  return { kind: "snapshot", id, label: snapshotLabel(place.datacenter, id), places: [place] };
 }
 
 /**
