@@ -31,7 +31,7 @@ export function CliTabs({ label = "Run from the command line", commands }: Props
   return (
     <div>
       <div className={css.head}>
-        <span className={css.label}>{label}</span>
+        <span className="fs12 med">{label}</span>
         {commands.length > 1 && (
           <SegmentedControl
             size="xs"

@@ -117,7 +117,7 @@ function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick">) 
   const { side } = own;
   if (side === null) {
     return (
-      <span className={classes.face}>
+      <span className="stack grow">
         <span className={chosen === null ? "med" : "t3"}>
           {chosen === null ? "Choose a snapshot" : own.error === null ? "Loading…" : "Not found"}
         </span>
@@ -131,7 +131,7 @@ function Face({ name, chosen, own, other, running }: Omit<CardProps, "onPick">) 
   }
   return (
     <>
-      <span className={classes.face}>
+      <span className="stack grow">
         <span className={classes.first}>
           <b className="med nowrap trunc">{sideName(side, now)}</b>
           {side.raftIndex !== null && (

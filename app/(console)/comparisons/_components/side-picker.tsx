@@ -118,7 +118,7 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
       onClick={() => why === null && onPick(row.id)}
     >
       <StateIcon state={snapshotState(row)} label={stateSpec(snapshotState(row)).word} />
-      <span className={classes.words}>
+      <span className="stack grow">
         <span className={classes.first}>
           <span className="med trunc">{sideName(side, now)}</span>
           <span className="t3 fs12 tn nowrap">
@@ -151,7 +151,7 @@ function LiveChoice(props: LiveProps) {
       onClick={() => take.allowed && props.onPick()}
     >
       <IconBroadcast aria-hidden />
-      <span className={classes.words}>
+      <span className="stack grow">
         <span className="med">Live cluster {props.place.datacenter}, now</span>
         <span className="fs12 t3">
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}

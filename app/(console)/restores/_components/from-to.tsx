@@ -48,7 +48,7 @@ function From({ review }: { review: ReviewState }) {
   ].filter((part) => part !== "");
   return (
     <div className={classes.side}>
-      <div className={classes.sideLabel}>Snapshot</div>
+      <div className="t3 fs12">Snapshot</div>
       <div className="row">
         <b className="med nowrap">
           {datacenterOf(snapshot)}, <span className="tn">{pointInTime(snapshot.takenAt, now)}</span>
@@ -85,7 +85,7 @@ function To({ review, onTarget }: Props) {
   }
   return (
     <div className={classes.side}>
-      <div className={classes.sideLabel}>Target (live)</div>
+      <div className="t3 fs12">Target (live)</div>
       <div className="row">
         <b className="med nowrap">{`${placeName(target)}, now`}</b>
         {preflight !== undefined && <Health target={preflight.target} />}

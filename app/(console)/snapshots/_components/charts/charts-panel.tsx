@@ -109,7 +109,7 @@ function AdvanceHalf({ lanes, span }: { lanes: Lane[]; span: Span }) {
     return (
       <section className={classes.half} aria-label="Raft index growth">
         <div className={classes.head}>
-          <h2 className={classes.title}>Raft index growth</h2>
+          <h2 className="fs12 med">Raft index growth</h2>
         </div>
         <div className={classes.none}>Needs at least two snapshots of the same datacenter.</div>
       </section>
@@ -153,7 +153,7 @@ function Half({ title, caption, keys, table, children }: HalfProps) {
   return (
     <section className={classes.half} aria-label={title}>
       <div className={classes.head}>
-        <h2 className={classes.title}>{title}</h2>
+        <h2 className="fs12 med">{title}</h2>
         <span className={classes.caption}>{caption}</span>
         <span className={classes.grow} />
         {!asTable && keys}
