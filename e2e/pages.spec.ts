@@ -1,9 +1,11 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import type { Page } from "@playwright/test";
+import type { AuditPage } from "#core/audit/contract.ts";
 import type { Preflight } from "#core/restore/contract.ts";
 import type { ScheduleList } from "#core/schedules/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
+import { startFaultProxy } from "#testing/fault-proxy.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -62,14 +64,19 @@ const parts: Record<string, Row> = {
   },
 };
 
-/** Pages that start an operation and show its result. The response of their action contains everything. */
-const starting: Record<string, Row> = {
+/**
+ * Pages that start an operation and show its result. The response of their action contains everything. Without scripts
+ * they start nothing, and show `before`.
+ */
+const starting: Record<string, Row & { before: string }> = {
   "restores/new": {
     address: ({ snapshot }) => `restores/new?snapshot=${snapshot}`,
+    before: "Preflight",
     says: "Type dc1 to confirm",
   },
   comparisons: {
     address: ({ snapshot }) => `comparisons?a=${snapshot}&b=live`,
+    before: "Live",
     says: "Nothing has changed since",
   },
 };
@@ -108,8 +115,12 @@ test("every page can be read without scripts, and comes with all of its data", a
     }).toPass({ timeout: 60_000 });
   }
 
-  for (const [folder, { address, says }] of Object.entries(starting)) {
+  for (const [folder, { address, before, says }] of Object.entries(starting)) {
     await expect(async () => {
+      const { rows: entries } = await stored<AuditPage>(page, "/api/v1/audit");
+      await reader.goto(addressOf(address, ids));
+      await expect(reader.getByRole("main"), folder).toContainText(before, { timeout: 1_000 });
+      expect((await stored<AuditPage>(page, "/api/v1/audit")).rows, folder).toEqual(entries);
       expect(await askedAfterLoad(page, addressOf(address, ids)), folder).toEqual([]);
       await expect(page.getByRole("main"), folder).toContainText(says, { timeout: 1_000 });
     }).toPass({ timeout: 60_000 });
@@ -119,6 +130,50 @@ test("every page can be read without scripts, and comes with all of its data", a
   await plain.close();
   await usual.close();
   await snapkeep.stop();
+});
+
+test("the setup and the sign-in can be read without scripts, and request no data", async ({ browser }) => {
+  const snapkeep = await startSnapkeep();
+  const reader = await browser.newPage({ baseURL: snapkeep.baseUrl, javaScriptEnabled: false });
+  const page = await browser.newPage({ baseURL: snapkeep.baseUrl });
+  const expectComplete = async (address: string, field: string) => {
+    await reader.goto(address);
+    await expect(reader.getByLabel(field), address).toBeVisible();
+    expect(await askedAfterLoad(page, address), address).toEqual([]);
+  };
+  await expectComplete("/setup", "Setup token");
+  await signUp(snapkeep);
+  await expectComplete("/sign-in", "Username");
+  await reader.close();
+  await page.close();
+  await snapkeep.stop();
+});
+
+test("a page doesn't wait for Consul, and gets the rest when Consul responds", async ({
+  browser,
+  world: { dc1 },
+}) => {
+  const proxy = await startFaultProxy({ target: dc1.httpAddress });
+  await proxy.hold("answer");
+  const snapkeep = await startSnapkeep({
+    CONSUL_HTTP_ADDR: proxy.address,
+    CONSUL_HTTP_TOKEN: dc1.token ?? "",
+  });
+  const person = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
+  const reader = await browser.newPage({ ...person, javaScriptEnabled: false });
+  await reader.goto("/");
+  await expect(reader.getByRole("link", { name: "Snapshots" }).first()).toBeVisible();
+  await expect(reader.getByRole("main").locator("[aria-busy=true]").first()).toBeVisible();
+
+  const page = await browser.newPage(person);
+  await page.goto("/");
+  await proxy.clear();
+  await expect(page.getByRole("main")).toContainText("dc1", { timeout: 30_000 });
+  await expect(page.getByRole("main").locator("[aria-busy=true]")).toHaveCount(0);
+  await reader.close();
+  await page.close();
+  await snapkeep.stop();
+  await proxy.stop();
 });
 
 const addressOf = (address: Row["address"], ids: Ids): string =>

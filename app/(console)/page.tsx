@@ -12,17 +12,21 @@ import { approvalsQuery } from "./schedules/index.ts";
 
 export const metadata: Metadata = { title: "Overview" };
 
-export default async function OverviewPage() {
-  const healths = (await prefetched(datacentersQuery))?.datacenters ?? [];
-  const summaries = (await prefetched(summaryQuery))?.datacenters ?? [];
+export default function OverviewPage() {
   const { demo } = getRuntime();
-  const copies = summaries.flatMap(({ lastGood }) => (lastGood === null ? [] : [copiesOfQuery(lastGood.id)]));
   return (
-    <Prefetch
-      queries={[alertsQuery, approvalsQuery, schedulesQuery, ...copies, ...healths.map(badCopyQuery)]}
-    >
+    <Prefetch queries={[alertsQuery, approvalsQuery, schedulesQuery, latestCopies(), badCopies()]}>
       <Overview />
       {demo !== null && <TryIt stopCommand={demo} />}
     </Prefetch>
   );
+}
+
+async function latestCopies() {
+  const datacenters = (await prefetched(summaryQuery))?.datacenters ?? [];
+  return datacenters.flatMap(({ lastGood }) => (lastGood === null ? [] : [copiesOfQuery(lastGood.id)]));
+}
+
+async function badCopies() {
+  return ((await prefetched(datacentersQuery))?.datacenters ?? []).map(badCopyQuery);
 }

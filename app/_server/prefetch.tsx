@@ -8,20 +8,32 @@ import { type Asked, loadQuery } from "./load-query.ts";
 /** The browser requests anything that takes longer, so pages don't wait for Consul or a slow disk. */
 const patienceMs = 200;
 
-/** Counts results that arrived while the process was busy. */
-async function patience(): Promise<void> {
+/** One limit for all queries of a request, also for those that depend on others. */
+const patience = cache(async (): Promise<void> => {
   await sleep(patienceMs);
+  // Counts results that arrived while the process was busy.
   await nextTurn();
-}
+});
 
 /** Shared, because layout and page use some of the same data. */
 const clientOfRequest = cache(() => new QueryClient());
 
+type Props = {
+  /** A promise has the queries that depend on a result of `prefetched`. The others don't wait for it. */
+  queries: readonly (Asked | Promise<readonly Asked[]>)[];
+  children: ReactNode;
+};
+
 /** Renders its children with the results of these queries, limited to what the user may see. */
-export async function Prefetch({ queries, children }: { queries: readonly Asked[]; children: ReactNode }) {
+export async function Prefetch({ queries, children }: Props) {
   const client = clientOfRequest();
-  await Promise.race([Promise.all(queries.map((query) => loadQuery(client, query))), patience()]);
-  const named = new Set(queries.map(({ queryKey }) => hashKey(queryKey)));
+  const named = new Set<string>();
+  const load = (query: Asked) => {
+    named.add(hashKey(query.queryKey));
+    return loadQuery(client, query);
+  };
+  const loading = queries.map(async (some) => Promise.all([await some].flat().map(load)));
+  await Promise.race([Promise.all(loading), patience()]);
   const state = dehydrate(client, {
     shouldDehydrateQuery: ({ queryHash, state: { status } }) => status === "success" && named.has(queryHash),
   });
