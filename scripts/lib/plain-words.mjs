@@ -46,8 +46,8 @@ function toRule([phrase, use]) {
 }
 
 const comments = /^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*$)/gm;
-/** `snapshot.take` or `/api/v1/custody`: a name for programs keeps its words. */
-const isName = (text) => /^["'`]?[^\sA-Z]*$/.test(text);
+/** `snapshot.take` or `GET /api/v1/custody`: a name for programs keeps its words. */
+const isName = (text) => /^["'`]?(?:[A-Z]+ \/)?[^\sA-Z]*$/.test(text);
 const isText = (node) =>
   ts.isStringLiteralLike(node) ||
   ts.isTemplateHead(node) ||
