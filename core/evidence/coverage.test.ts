@@ -6,10 +6,19 @@ const daily = (first: number, last: number): Date[] =>
   Array.from({ length: last - first + 1 }, (_, at) => march(first + at, 3));
 const inMarch = (known: Partial<Parameters<typeof coverageOf>[0]>) =>
   coverageOf(
-    { times: [], before: null, createdAt: march(-90), removedAt: null, ...known },
+    {
+      times: [],
+      before: null,
+      createdAt: march(-90),
+      isListed: true,
+      clusterRemovals: [],
+      ownRemovals: [],
+      ...known,
+    },
     march(1),
     march(32),
   );
+const removed = (at: Date) => ({ createdAt: null, isListed: false, clusterRemovals: [at] });
 const dayMinutes = 24 * 60;
 
 it("the longest gap begins with the last good snapshot before the period", () => {
@@ -25,13 +34,33 @@ it("the longest gap begins with the last good snapshot before the period", () =>
 
 it("days after a removal don't count", () => {
   const covered = { longestGapMinutes: dayMinutes, daysWithout: [] };
-  expect(inMarch({ times: daily(1, 10), removedAt: march(10, 12) }).snapshots).toMatchObject(covered);
-  expect(inMarch({ before: march(-40), removedAt: march(-30) }).snapshots).toEqual({
+  expect(inMarch({ times: daily(1, 10), ...removed(march(10, 12)) }).snapshots).toMatchObject(covered);
+  expect(inMarch({ before: march(-40), ...removed(march(-30)) }).snapshots).toEqual({
     good: 0,
     longestGapMinutes: 0,
     daysWithout: [],
   });
 });
+
+it("a datacenter that was removed before its cluster ends with its own removal", () => {
+  const known = { times: daily(1, 10), ...removed(march(90)), ownRemovals: [march(10, 12)] };
+  expect(inMarch(known).snapshots.daysWithout).toEqual([]);
+});
+
+it("a removal that was only requested, or a datacenter that came back, hides no days", () => {
+  const known = { times: daily(1, 10), clusterRemovals: [march(10, 12)], ownRemovals: [march(10, 12)] };
+  expect(inMarch(known).snapshots.daysWithout).toEqual([{ from: "2026-03-11", to: "2026-03-31" }]);
+});
+
+it.each([{ before: march(-1, 3) }, { clusterRemovals: [march(19)] }])(
+  "adding a cluster again hides no earlier days: %j",
+  (earlier) => {
+    expect(inMarch({ times: daily(20, 31), createdAt: march(20), ...earlier })).toMatchObject({
+      addedAt: null,
+      snapshots: { daysWithout: [{ from: "2026-03-01", to: "2026-03-19" }] },
+    });
+  },
+);
 
 it("days before a cluster was added don't count", () => {
   expect(inMarch({ times: daily(20, 31), createdAt: march(20) })).toMatchObject({

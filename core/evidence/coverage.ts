@@ -8,9 +8,13 @@ type Known = {
   /** The times of the good snapshots in the period, oldest first, and of the last one before it. */
   times: readonly Date[];
   before: Date | null;
-  /** When the cluster was added, if it still exists, and when it or the datacenter was removed. */
+  /** When the cluster was last added. null: it was removed. */
   createdAt: Date | null;
-  removedAt: Date | null;
+  /** Whether Snapkeep monitors the datacenter now. */
+  isListed: boolean;
+  /** The audit entries about removing the cluster and the datacenter, newest first. */
+  clusterRemovals: readonly Date[];
+  ownRemovals: readonly Date[];
 };
 
 export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
@@ -20,14 +24,9 @@ export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
 };
 
 /** Finds the times without a good snapshot, while Snapkeep was responsible for the datacenter. */
-export function coverageOf(
-  { times, before, createdAt, removedAt }: Known,
-  from: Date,
-  until: Date,
-): Coverage {
-  // A cluster that was removed and added again can have older snapshots.
-  const addedAt =
-    createdAt !== null && createdAt > from && times.every((at) => at >= createdAt) ? createdAt : null;
+export function coverageOf(known: Known, from: Date, until: Date): Coverage {
+  const { times, before } = known;
+  const [addedAt, removedAt] = [firstAddedAt(known, from), lastRemovedAt(known)];
   const endedAt = removedAt !== null && removedAt < until ? removedAt : null;
   const [since, end] = [addedAt ?? from, endedAt ?? until];
   const isCovered = since < end;
@@ -42,4 +41,17 @@ export function coverageOf(
     },
     mayBeNew: before === null && days[0]?.from === since.toISOString().slice(0, 10),
   };
+}
+
+/** A cluster that was removed and added again isn't new: its earlier days count. */
+function firstAddedAt({ createdAt, times, before, clusterRemovals }: Known, from: Date): Date | null {
+  if (createdAt === null || createdAt <= from || before !== null) return null;
+  return [...times, ...clusterRemovals].every((at) => at >= createdAt) ? createdAt : null;
+}
+
+/** A removed datacenter can come back, and the removal of a cluster has an entry while it waits for approval. */
+function lastRemovedAt({ createdAt, isListed, times, clusterRemovals, ownRemovals }: Known): Date | null {
+  const [own] = ownRemovals;
+  if (!isListed && own !== undefined && times.every((at) => at <= own)) return own;
+  return createdAt === null ? (clusterRemovals[0] ?? null) : null;
 }

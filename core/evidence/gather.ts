@@ -70,6 +70,10 @@ export async function gatherEvidence(
   const isChecked = ({ checkedAt }: { checkedAt: Date | null }): boolean =>
     checkedAt !== null && checkedAt >= from && checkedAt < until;
 
+  const removedAt = (clusterId: string, datacenter: string | null): Date[] =>
+    removals
+      .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
+      .map(({ at }) => at);
   const perhapsNew: string[] = [];
   const datacenters = places.map(({ clusterId, datacenter }): Evidence["datacenters"][number] => {
     const here = (row: Row): boolean => row.clusterId === clusterId && row.datacenter === datacenter;
@@ -79,17 +83,15 @@ export async function gatherEvidence(
     const rules = ofPlace(retentions);
     const ownCopies = copies.filter(here);
     const cluster = clusters.find(({ id }) => id === clusterId);
-    // A removal that waits for approval has an entry, too, and a removed datacenter can come back.
-    const removal =
-      cluster === undefined
-        ? removals.find((one) => one.clusterId === clusterId && one.datacenter === null)
-        : removals.find((one) => here(one) && !known.some(here));
+    const times = good.filter(here).map(({ takenAt }) => takenAt);
     const { mayBeNew, snapshots, ...covered } = coverageOf(
       {
-        times: good.filter(here).map(({ takenAt }) => takenAt),
+        times,
         before: earlier.find(here)?.takenAt ?? null,
         createdAt: cluster === undefined ? null : new Date(cluster.createdAt),
-        removedAt: removal?.at ?? null,
+        isListed: cluster !== undefined && known.some(here),
+        clusterRemovals: removedAt(clusterId, null),
+        ownRemovals: removedAt(clusterId, datacenter),
       },
       from,
       end,
