@@ -1,4 +1,5 @@
 import { AsyncResource } from "node:async_hooks";
+import { isDeepStrictEqual } from "node:util";
 import type { VerifyReport } from "#core/archive/index.ts";
 import { systemSubject } from "#core/audit/index.ts";
 import type { JobEnd } from "#core/jobs/index.ts";
@@ -46,6 +47,8 @@ export function createIntegrity(deps: IntegrityDeps) {
   const { store, archives, mountCheck, settle, clock, log, fingerprintKey } = deps;
   const everyMs = deps.checksEveryMs ?? everyMsDefault;
   const checking = new Map<string, Promise<void>>();
+  /** The damaged files as last seen. If the disk's clock is ahead, they would otherwise be read in every round. */
+  const judged = new Map<string, ArchiveFacts>();
   const stopping = new AbortController();
   const outside = new AsyncResource("integrity");
   let timer: NodeJS.Timeout | null = null;
@@ -158,7 +161,10 @@ export function createIntegrity(deps: IntegrityDeps) {
     for (const row of await store.unusable()) {
       if (stopping.signal.aborted) return;
       const facts = await archives.stat(row.id);
-      if (facts !== null) await noteSize(row, facts);
+      if (facts === null || (!isMissing(row) && isDeepStrictEqual(judged.get(row.id), facts))) continue;
+      const { state } = await noteSize(row, facts);
+      if (state === "corrupt") judged.set(row.id, facts);
+      else judged.delete(row.id);
     }
   }
 
