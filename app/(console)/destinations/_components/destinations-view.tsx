@@ -62,7 +62,7 @@ export function DestinationsView() {
           // A folder that isn't mounted or a wrong key shows now, not with the next snapshot.
           test.mutate(destination.id, {
             onSuccess: () => {
-              if (destination.older > 0) dialog.open({ act: "older", destination });
+              if (destination.older > 0) dialog.offer({ act: "older", destination });
             },
           })
         }
