@@ -2,6 +2,7 @@
 
 import { type QueryKey, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { untilSilent } from "./until-silent.ts";
 
 export type Results = [QueryKey, unknown][];
 
@@ -10,6 +11,8 @@ export type Followed = { id: string; results: AsyncIterable<Results> };
 
 /** The server reports a change up to a second later, and the page already has it. */
 const lateChangeMs = 2_000;
+/** The server sends results four times a second. */
+const silentMs = 5_000;
 
 /** Stores the results that an action streams. The query of `followedId` should be disabled. */
 export function useFollowed() {
@@ -19,7 +22,8 @@ export function useFollowed() {
   async function follow({ id, results }: Followed): Promise<void> {
     setFollowedId(id);
     try {
-      for await (const some of results) for (const [key, data] of some) client.setQueryData(key, data);
+      for await (const some of untilSilent(results, silentMs))
+        for (const [key, data] of some) client.setQueryData(key, data);
       await new Promise((resolve) => setTimeout(resolve, lateChangeMs));
     } catch {
       // The connection was cut. The query requests the rest.

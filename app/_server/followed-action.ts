@@ -7,6 +7,7 @@ import type { Followed, Results } from "#app/_client/use-followed.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { action } from "./action.ts";
 import { type Asked, loadQuery } from "./load-query.ts";
+import { isSameCaller } from "./session.ts";
 
 const everyMs = 250;
 
@@ -38,7 +39,8 @@ async function* resultsOf<State extends { state: string }>(
   id: string,
   { query, next }: Follow<State>,
 ): AsyncGenerator<Results> {
-  for (;;) {
+  // Otherwise the browser requests the rest, with its current permissions.
+  while (await isSameCaller()) {
     const client = new QueryClient();
     const { queryKey } = query(id);
     await loadQuery(client, { queryKey });

@@ -1,4 +1,5 @@
 import "server-only";
+import { isDeepStrictEqual } from "node:util";
 import { parseSetCookieHeader } from "better-auth/cookies";
 import { cookies, headers } from "next/headers";
 import { redirect } from "next/navigation";
@@ -13,10 +14,14 @@ import { getRuntime } from "./runtime.ts";
 type SignInAnswer = Awaited<ReturnType<Runtime["sessions"]["signIn"]>>;
 type SignedInPerson = Awaited<ReturnType<Runtime["sessions"]["createFirstAdmin"]>>;
 
+const readCaller = async () => getRuntime().sessions.authenticate(new Headers(await headers()));
+
 /** The user of this request, or null. Cached per request. */
-export const currentCaller = cache(async () =>
-  getRuntime().sessions.authenticate(new Headers(await headers())),
-);
+export const currentCaller = cache(readCaller);
+
+/** For a long response: whether the session still exists, with the same roles. */
+export const isSameCaller = async (): Promise<boolean> =>
+  isDeepStrictEqual(await readCaller(), await currentCaller());
 
 /** The user as shown on pages, or null. */
 export async function currentViewer(): Promise<Viewer | null> {
