@@ -1,4 +1,6 @@
 import type { Metadata } from "next";
+import { clustersQuery } from "#app/_client/cluster-queries.ts";
+import { Prefetch } from "#app/_server/prefetch.tsx";
 import { currentViewer } from "#app/_server/session.ts";
 import { AuthFrame, Brand } from "#app/_ui/auth-frame.tsx";
 import { TlsState } from "#app/_ui/tls-state.tsx";
@@ -10,7 +12,9 @@ export default async function SetupPage() {
   const viewer = await currentViewer();
   return (
     <AuthFrame compact foot={<TlsState />}>
-      <FirstRun brand={<Brand />} viewer={viewer} />
+      <Prefetch queries={viewer === null ? [] : [clustersQuery]}>
+        <FirstRun brand={<Brand />} viewer={viewer} />
+      </Prefetch>
     </AuthFrame>
   );
 }

@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, useState } from "react";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
+import { LazyContent } from "#app/_ui/lazy.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import type { Viewer } from "#core/access/contract.ts";
@@ -71,23 +72,27 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
               title="Connect a Consul cluster"
               sub={cluster?.name ?? clusterSub}
             >
-              <ClusterStep
-                onDone={(connected) => {
-                  setCluster(connected);
-                  setStep(3);
-                }}
-              />
+              <LazyContent>
+                <ClusterStep
+                  onDone={(connected) => {
+                    setCluster(connected);
+                    setStep(3);
+                  }}
+                />
+              </LazyContent>
             </Step>
             <Step number={3} state={stateOf(3)} title="Set the recovery point objective" sub={objectiveSub}>
               {cluster !== null && (
-                <ObjectiveStep
-                  cluster={cluster}
-                  onBack={() => setStep(2)}
-                  onDone={(changed) => {
-                    setCluster(changed);
-                    setStep(4);
-                  }}
-                />
+                <LazyContent>
+                  <ObjectiveStep
+                    cluster={cluster}
+                    onBack={() => setStep(2)}
+                    onDone={(changed) => {
+                      setCluster(changed);
+                      setStep(4);
+                    }}
+                  />
+                </LazyContent>
               )}
             </Step>
             <Step
@@ -96,7 +101,11 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
               title="Take your first snapshot"
               sub="Snapkeep verifies its checksums."
             >
-              {cluster !== null && <TakeStep cluster={cluster} onBack={() => setStep(3)} />}
+              {cluster !== null && (
+                <LazyContent>
+                  <TakeStep cluster={cluster} onBack={() => setStep(3)} />
+                </LazyContent>
+              )}
             </Step>
           </ol>
         </Panel>
