@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { Suspense } from "react";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { LazyControl } from "#app/_ui/lazy.tsx";
 import {
   chooseAll,
   isRecoverable,
@@ -37,9 +37,9 @@ export function RecoverDifference({
   const from = comparison.a.snapshotId;
   if (row === null || choice === null || from === null) return null;
   return (
-    <Suspense>
+    <LazyControl>
       <RecoveryButton id={from} choice={choice} label={row.label} />
-    </Suspense>
+    </LazyControl>
   );
 }
 

@@ -40,7 +40,9 @@ export function sideFacts(side: Side, against: Side | null): string {
     return ["Live cluster (temporary snapshot for this comparison)", ...size].join(", ");
   }
   const source = (sourceWords as Record<string, string>)[side.source] ?? side.source;
-  const facts = [side.source === "schedule" ? `${source} ${side.byName}` : `${source} by ${side.byName}`];
+  const facts = [
+    side.byName === "schedule" && side.source === "schedule" ? "Scheduled" : `${source} by ${side.byName}`,
+  ];
   if (side.note !== "") facts.push(side.note);
   if (side.archiveBytes !== null) facts.push(formatBytes(side.archiveBytes));
   if (against !== null && against.archiveBytes !== null && side.archiveBytes !== null) {
