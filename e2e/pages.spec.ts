@@ -51,6 +51,7 @@ const pages: Record<string, Row> = {
 
 /** Contents that a page loads on demand or shows at another address. */
 const parts: Record<string, Row> = {
+  "second step of the setup": { address: "setup", says: "from CONSUL_HTTP_ADDR" },
   charts: { address: "snapshots", says: "Raft index growth" },
   "record table": { address: ({ snapshot }) => `snapshots/${snapshot}?records=node`, says: "ModifyIndex" },
   "key search": { address: ({ snapshot }) => `snapshots/${snapshot}?pattern=read/`, says: "scripts" },
@@ -71,7 +72,7 @@ const parts: Record<string, Row> = {
 const starting: Record<string, Row & { before: string }> = {
   "restores/new": {
     address: ({ snapshot }) => `restores/new?snapshot=${snapshot}`,
-    before: "Preflight",
+    before: "A restore replaces all data in dc1",
     says: "Type dc1 to confirm",
   },
   comparisons: {
@@ -111,6 +112,7 @@ test("every page can be read without scripts, and comes with all of its data", a
       await reader.goto(target);
       await expect(reader.getByRole("main"), folder).toContainText(says, { timeout: 1_000 });
       expect(await reader.getByRole("main").locator("[aria-busy=true]").count(), folder).toBe(0);
+      expect(await textForScripts(reader), folder).toBe("");
       expect(await askedAfterLoad(page, target), folder).toEqual([]);
     }).toPass({ timeout: 60_000 });
   }
@@ -178,6 +180,10 @@ test("a page doesn't wait for Consul, and gets the rest when Consul responds", a
 
 const addressOf = (address: Row["address"], ids: Ids): string =>
   `/${typeof address === "string" ? address : address(ids)}`;
+
+/** React sends the content of a `<Suspense>` hidden, and a script shows it. */
+const textForScripts = async (reader: Page): Promise<string> =>
+  (await reader.locator("[hidden][id^='S:']").allTextContents()).join("");
 
 /** The requests of a page to the JSON API after it has loaded. */
 async function askedAfterLoad(page: Page, address: string): Promise<string[]> {

@@ -7,7 +7,12 @@ import { untilSilent } from "./until-silent.ts";
 export type Results = [QueryKey, unknown][];
 
 /** The response of an action that started a long operation. */
-export type Followed = { id: string; results: AsyncIterable<Results> };
+export type Followed = {
+  id: string;
+  /** The query for its state. */
+  queryKey: QueryKey;
+  results: AsyncIterable<Results>;
+};
 
 /** The server reports a change up to a second later, and the page already has it. */
 const lateChangeMs = 2_000;
@@ -19,12 +24,16 @@ export function useFollowed() {
   const client = useQueryClient();
   const [followedId, setFollowedId] = useState<string | null>(null);
 
-  async function follow({ id, results }: Followed): Promise<void> {
+  async function follow({ id, queryKey, results }: Followed): Promise<void> {
     setFollowedId(id);
     try {
       for await (const some of untilSilent(results, silentMs))
         for (const [key, data] of some) client.setQueryData(key, data);
       await new Promise((resolve) => setTimeout(resolve, lateChangeMs));
+      // That report has marked the state as outdated. Setting it again saves a request.
+      client.setQueryData<{ state: string }>(queryKey, (last) =>
+        last?.state === "running" ? undefined : last,
+      );
     } catch {
       // The connection was cut. The query requests the rest.
     }

@@ -31,7 +31,7 @@ export function followedAction<Name extends keyof Operations, State extends { st
     const result = await start(input);
     if (!result.ok) return result;
     const { id } = result.data as { id: string };
-    return { ok: true, data: { id, results: resultsOf(id, follow) } };
+    return { ok: true, data: { id, queryKey: follow.query(id).queryKey, results: resultsOf(id, follow) } };
   };
 }
 
