@@ -117,6 +117,10 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
         ["waiting", "copying"].includes(state),
       ).length;
     await expect.poll(waiting, { timeout: 60_000 }).toBe(0);
+    // Nor the first backup of the database. The next one is ten minutes later.
+    const backedUpAt = async () =>
+      (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0]?.backup?.lastAt;
+    await expect.poll(backedUpAt, { timeout: 60_000 }).toBeTruthy();
 
     renameSync(folder, aside);
     mkdirSync(folder);

@@ -1,14 +1,17 @@
 import {
   chownSync,
   cpSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   truncateSync,
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { SaveDestinationInput } from "#core/copies/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -295,6 +298,25 @@ describe("backups in a destination", () => {
     cpSync(aside, place.address, { recursive: true });
     rmSync(aside, { recursive: true });
     await snapkeep.runtime.copy();
+  });
+
+  it("don't count if the disk is unmounted while they are written, and begin again", async () => {
+    const { destinations } = await snapkeep.execute("copies.destinations", {});
+    const packed = path.join(snapkeep.dataFolder, "backups", `${destinations[0]?.id}.tar.gz`);
+    const aside = `${place.address}-aside`;
+    await liveOn(snapkeep, "4");
+    const before = await stateOf(snapkeep);
+    passedMs += 11 * 60_000;
+    const round = snapkeep.runtime.backUp();
+    while (!existsSync(packed)) await nextTurn();
+    renameSync(place.address, aside);
+    mkdirSync(place.address);
+    await round;
+    expect(await stateOf(snapkeep)).toEqual(before);
+    rmSync(place.address, { recursive: true });
+    renameSync(aside, place.address);
+    await liveOn(snapkeep, "5");
+    expect(path.basename(parts().at(-1) ?? "")).toBe("000000.tar.gz");
   });
 
   it("an error of a destination is reported, and the backup is repeated", async () => {

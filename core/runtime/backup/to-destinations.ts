@@ -142,9 +142,10 @@ export function createDestinationBackups(deps: {
     const isSealed = places.isSealed(destination);
     const place = await places.open(destination, stopping.signal);
     const file = path.join(folder, `${destination.id}.tar.gz`);
+    const isHeld = async () => (await ownership.whyHeld(destination, place, { atOnce: true })) !== null;
     try {
       // An unmounted location would fill the disk below it, and look like a destination with other contents.
-      if ((await ownership.whyHeld(destination, place, { atOnce: true })) !== null) return false;
+      if (await isHeld()) return false;
       let known = written.get(destination.id) ?? null;
       const isGoingOn = known !== null && !isOver(known) && known.location === locationOf(destination);
       // A user or a lifecycle rule may have deleted the parts that the next one needs.
@@ -169,6 +170,11 @@ export function createDestinationBackups(deps: {
         else target.laterBytes += bytes;
         target.parts += 1;
         target.sums = sums;
+      }
+      // If the disk was unmounted meanwhile, this part is missing on it, and later parts couldn't be restored.
+      if (destination.kind === "folder" && (await isHeld())) {
+        written.delete(destination.id);
+        return false;
       }
       written.set(destination.id, target);
       return true;
