@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { askConsul, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
 import { recoveryWords } from "#testing/recovery-room.ts";
 import { createLookingToken, openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
@@ -34,6 +34,12 @@ beforeAll(async () => {
   deleted = await createGlobal("deleted since");
   await callConsul(dc1(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "web", Protocol: "http" });
   await replicated(deleted, true);
+  // Consul replicates each record type separately. One that arrives after the snapshot would count as a difference.
+  for (const path of ["/v1/acl/policies", "/v1/acl/roles", "/v1/config/service-defaults"])
+    await waitFor(`dc2 to have ${path}`, async () => {
+      const count = async (target: ConsulTarget) => (await callConsul<unknown[]>(target, "GET", path)).length;
+      return (await count(dc2())) === (await count(dc1())) || null;
+    });
   const taken = await room.snapkeep().take({ datacenter: "dc2" });
   expect(taken).toMatchObject({ state: "verified", datacenter: "dc2" });
   snapshotId = taken.id;
@@ -59,7 +65,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     await replicated(later, true);
     await replicated(deleted, false);
     const found = await room.preflight({ snapshotId, datacenter: "dc2" });
-    expect(line(found, "primary")).toMatchObject({
+    expect(line(found, "primary"), JSON.stringify(line(found, "primary"))).toMatchObject({
       result: "warning",
       title: "ACLs and config entries belong to dc1",
       detail: expect.stringMatching(
