@@ -4,7 +4,13 @@ import { Modal } from "@mantine/core";
 import type { ReactNode } from "react";
 import { ActionForm, type ActionFormProps } from "./action-form.tsx";
 
-type FrameProps = { opened: boolean; onClose: () => void; title: string; size?: number; children: ReactNode };
+type FrameProps = {
+  opened: boolean;
+  onClose: () => void;
+  title: string;
+  size?: number | undefined;
+  children: ReactNode;
+};
 
 /** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. */
 export function FormDialog({ size = 480, ...frame }: FrameProps) {
@@ -18,7 +24,7 @@ export type ActionDialogProps = ActionFormProps &
   };
 
 /** A dialog for one action, with a question or a form. */
-export function ActionDialog({ opened, title, size = 480, result, ...form }: ActionDialogProps) {
+export function ActionDialog({ opened, title, size, result, ...form }: ActionDialogProps) {
   return (
     <FormDialog opened={opened} onClose={form.onClose} title={title} size={size}>
       {result ?? <ActionForm {...form} />}

@@ -5,7 +5,6 @@ import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { CliStrip, CliTabs } from "#app/_ui/cli-strip.tsx";
-import { ModalFooter } from "#app/_ui/modal-footer.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import type { TokenView } from "#core/tokens/contract.ts";
 import { backupCommands } from "../_lib/backup-script.ts";
@@ -14,6 +13,7 @@ import { curlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
 import { usePlaces } from "../_lib/use-places.ts";
 import { createToken } from "../actions.ts";
 import css from "./access.module.css";
+import { DoneFooter } from "./done-footer.tsx";
 import { draftOf, firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
@@ -118,11 +118,7 @@ function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: (
           <CliTabs label="Paste into the script (with the token in CONSUL_HTTP_TOKEN)" commands={forScript} />
         )}
       </div>
-      <ModalFooter>
-        <Button variant="primary" onClick={onClose} data-autofocus>
-          Done
-        </Button>
-      </ModalFooter>
+      <DoneFooter onClose={onClose} />
     </>
   );
 }

@@ -1,6 +1,5 @@
-import { Button } from "@mantine/core";
-import { ModalFooter } from "#app/_ui/modal-footer.tsx";
 import type { OneTimePassword } from "#core/access/contract.ts";
+import { DoneFooter } from "./done-footer.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
 /** For a new user and after a password reset. */
@@ -10,11 +9,7 @@ export function PasswordShown({ made, onClose }: { made: OneTimePassword; onClos
       <OneTimeSecret label="One-time password" text={made.password}>
         {`Send it to ${made.name} over a private channel. It works once, and they then choose their own password.`}
       </OneTimeSecret>
-      <ModalFooter>
-        <Button variant="primary" onClick={onClose} data-autofocus>
-          Done
-        </Button>
-      </ModalFooter>
+      <DoneFooter onClose={onClose} />
     </>
   );
 }
