@@ -17,6 +17,13 @@ const sha256 = (file: string): string => createHash("sha256").update(readFileSyn
 const snapkeep = () => room.snapkeep();
 const here = (): boolean => existsSync(snapkeep().archivePath(room.snapshotId));
 const row = () => snapkeep().execute("snapshots.get", { id: room.snapshotId });
+const untilState = (state: string) =>
+  expect
+    .poll(async () => {
+      await snapkeep().runtime.copy();
+      return (await row()).state;
+    })
+    .toBe(state);
 /** The copy of the first snapshot. */
 function copyFile(): string {
   const name = readdirSync(folder, { recursive: true }).find((one) => String(one).includes(room.snapshotId));
@@ -110,33 +117,16 @@ it("is shown as damaged when its last copy is, also when requested, and as good 
     .toMatch(/second disk: The copy doesn't match the original archive/);
   nowMs += 31 * dayMs;
   // One copy is verified at a time, the one verified longest ago first.
-  await expect
-    .poll(async () => {
-      await snapkeep().runtime.copy();
-      return (await row()).state;
-    })
-    .toBe("corrupt");
+  await untilState("corrupt");
   expect((await row()).failureText).toContain("no copy is intact");
   rmSync(file);
   renameSync(`${file}.aside`, file);
   nowMs += 2 * dayMs;
-  await expect
-    .poll(async () => {
-      await snapkeep().runtime.copy();
-      return (await row()).state;
-    })
-    .toBe("verified");
+  await untilState("verified");
 });
 
 it("stays missing, not damaged, when it is requested after its last copy is gone", async () => {
   const file = copyFile();
-  const untilState = (state: string) =>
-    expect
-      .poll(async () => {
-        await snapkeep().runtime.copy();
-        return (await row()).state;
-      })
-      .toBe(state);
   renameSync(file, `${file}.aside`);
   nowMs += 31 * dayMs;
   await untilState("corrupt");

@@ -1,3 +1,4 @@
+import { oneOf } from "#core/db/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { placeKinds, placeWords, shownPlace } from "#core/storage/contract.ts";
 import type { Destination, HeldReason } from "./contract.ts";
@@ -45,7 +46,7 @@ export function createDestinationView(deps: {
     const good = counts.find(({ state }) => state === "good");
     return {
       ...rest,
-      kind: placeKinds.find((kind) => kind === record.kind) ?? "folder",
+      kind: oneOf(placeKinds, record.kind, "folder"),
       place: config === null ? "unknown" : placeWords(config),
       placeFields: config === null ? {} : shownPlace(config),
       fixed: managed.why(record.id),

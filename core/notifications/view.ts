@@ -1,6 +1,6 @@
 import { type ChannelConfig, channelKinds, secretFields } from "#core/channels/contract.ts";
 import { type Message, titleOf } from "#core/channels/index.ts";
-import { toJson } from "#core/db/index.ts";
+import { oneOf, toJson } from "#core/db/index.ts";
 import { type AlarmView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
 import { severityOf } from "./names.ts";
@@ -23,7 +23,7 @@ export function toChannel(
 ): ChannelView {
   return {
     ...rest,
-    kind: channelKinds.find((kind) => kind === rest.kind) ?? "webhook",
+    kind: oneOf(channelKinds, rest.kind, "webhook"),
     only: JSON.parse(onlyJson) as ChannelView["only"],
     fixed,
     host: config === null ? lostText : hostOf(config),
