@@ -6,6 +6,7 @@ const integration = "**/*.integration.test.ts";
  * differently.
  */
 const onBoth = [
+  "core/**/*guards",
   "core/audit/{hosts,odd-texts,pages,segments,service,verify}",
   "core/changes/{changes,removals}",
   "core/clusters/seen",

@@ -1,7 +1,7 @@
 import pg from "pg";
 import { migratePostgresql } from "#core/db/postgresql/migrations.ts";
 import bundlePrograms from "./bundled-programs.ts";
-import { createDatabase, startPostgres } from "./postgres.ts";
+import { createDatabase, postgresqlPrograms, startPostgres } from "./postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 
 /** Before the first integration test on PostgreSQL: one server for all of them, with a database to copy. */
@@ -13,6 +13,7 @@ export default async function preparePostgresql(): Promise<() => Promise<void>> 
   await client.connect();
   await migratePostgresql(client, { url, folder: postgresqlMigrations, mayMigrate: true });
   await client.end();
+  process.env.POSTGRESQL_BIN = postgresqlPrograms;
   process.env.TEST_POSTGRESQL = server.url;
   return async () => {
     removePrograms();

@@ -1,13 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { chmodSync } from "node:fs";
 import pg from "pg";
+import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
 import { startPostgresqlServer } from "./postgresql-server.mjs";
 
-/** The folder with PostgreSQL's programs. */
-const programs = process.env.POSTGRESQL_BIN ?? "";
-export const hasPostgres = programs !== "";
+/** The folder with PostgreSQL's programs. `npm test` has looked for it already, but a plain `vitest` hasn't. */
+export const postgresqlPrograms = process.env.POSTGRESQL_BIN ?? (await findPostgresql()) ?? "";
+export const hasPostgres = postgresqlPrograms !== "";
 
 export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
 
@@ -17,7 +18,12 @@ export async function startPostgres({ isDurable = false } = {}) {
   chmodSync(folder, 0o755);
   const block = await reservePorts(1);
   const port = block.ports[0] ?? 0;
-  const { child, url } = await startPostgresqlServer({ programs, folder, port, isDurable });
+  const { child, url } = await startPostgresqlServer({
+    programs: postgresqlPrograms,
+    folder,
+    port,
+    isDurable,
+  });
   registerChild(child);
   const ended = new Promise((resolve) => child.once("exit", resolve));
   return {

@@ -1,0 +1,1 @@
+export function findPostgresql(options?: { say?: (text: string) => void }): Promise<string | null>;
