@@ -1,13 +1,16 @@
+import { once } from "node:events";
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { describe, expect, it } from "vitest";
+import type { Worker } from "node:worker_threads";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
 import { openContentsIndex } from "../contents-index/index.ts";
 import { verifyArchive } from "../verify/verify-archive.ts";
 import { type ArchiveThread, openArchiveThread } from "./host.ts";
 import type { VerifyJob } from "./messages.ts";
+import { idleMs, takeThread } from "./pool.ts";
 
 const keys = Array.from({ length: 3_000 }, (_, at) => `app/${String(at).padStart(5, "0")}`);
 const archiveOf = (names: readonly string[], value = "x") =>
@@ -153,5 +156,72 @@ describe("an archive thread", () => {
       ["app/00000", "removed"],
       ["zz/new", "added"],
     ]);
+  });
+});
+
+describe("a thread that has finished its job", () => {
+  /** Ends the idle thread of earlier tests and stops the time. @returns the threads that start from now on. */
+  async function watchThreads(): Promise<Worker[]> {
+    await takeThread("normal").terminate();
+    const started: Worker[] = [];
+    const note = (worker: Worker) => void started.push(worker);
+    process.on("worker", note);
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    onTestFinished(() => {
+      process.off("worker", note);
+      vi.useRealTimers();
+    });
+    return started;
+  }
+
+  function verify(bytes: Buffer) {
+    const thread = openArchiveThread({ kind: "verify" });
+    const isOk = (async () => {
+      await thread.sources[0].write(bytes);
+      thread.sources[0].end();
+      return (await thread.result).report.ok;
+    })();
+    return { thread, isOk };
+  }
+
+  it("takes the next one, and nothing of the earlier job affects it", async () => {
+    const started = await watchThreads();
+    const damaged = verify(archive.subarray(0, -9));
+    expect(await damaged.isOk).toBe(false);
+    const next = verify(archive);
+    damaged.thread.sources[0].end();
+    damaged.thread.abort();
+    expect(await next.isOk).toBe(true);
+    expect(started).toHaveLength(1);
+  });
+
+  it("is given to only one of two jobs at the same time", async () => {
+    const started = await watchThreads();
+    await verify(archive).isOk;
+    const both = [verify(archive.subarray(0, -9)).isOk, verify(archive).isOk];
+    expect(await Promise.all(both)).toEqual([false, true]);
+    expect(started).toHaveLength(2);
+  });
+
+  const large = writeArchive({
+    records: [{ type: 2, value: kvsEntry("large", seedBytes("large", 5 * 1024 * 1024), 1) }],
+  });
+  it.each([
+    { when: "after a large archive", bytes: large, waitedMs: 0 },
+    { when: "if no further job comes", bytes: archive, waitedMs: idleMs },
+  ])("ends $when, which frees its memory", async ({ bytes, waitedMs }) => {
+    const started = await watchThreads();
+    await verify(bytes).isOk;
+    const ended = Promise.all(started.map((worker) => once(worker, "exit")));
+    vi.advanceTimersByTime(waitedMs);
+    expect(await ended).toHaveLength(1);
+    expect(await verify(archive).isOk).toBe(true);
+  });
+
+  it("is replaced if it has ended while it waited", async () => {
+    const started = await watchThreads();
+    await verify(archive).isOk;
+    await started[0]?.terminate();
+    expect(await verify(archive).isOk).toBe(true);
   });
 });

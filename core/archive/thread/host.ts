@@ -1,6 +1,6 @@
-import type { Worker } from "node:worker_threads";
-import { startThread } from "#core/kernel/start-thread.ts";
-import type { FromThread, ThreadJob, ThreadResults, ToThread } from "./messages.ts";
+import { MessageChannel } from "node:worker_threads";
+import type { FromThread, JobOrder, ThreadJob, ThreadResults, ToThread } from "./messages.ts";
+import { returnThread, takeThread } from "./pool.ts";
 import { createThreadSource, type ThreadSource } from "./source.ts";
 
 export type ArchiveThread<Result> = {
@@ -10,7 +10,7 @@ export type ArchiveThread<Result> = {
   readonly follow: (file: string, bytes: number, isWhole: boolean) => void;
   /** Rejects with the thread's error, with an error of `onOutput`, or with an AbortError after `abort`. */
   readonly result: Promise<Result>;
-  /** Stops the thread immediately. Can be called at any time and repeatedly. */
+  /** Stops the job immediately. Can be called at any time and repeatedly. */
   readonly abort: () => void;
 };
 
@@ -19,32 +19,38 @@ export type ThreadOptions = {
   readonly onOutput?: (bytes: Buffer) => Promise<void> | void;
 };
 
+/** A thread holds on to the memory that its job needed, so it ends after a larger archive. */
+const reusedUpToBytes = 4 * 1024 * 1024;
+
 /**
- * Starts a thread for one job on the bytes of some archives, so that hashing and decoding don't block the event loop
- * and its pages. The thread ends with its job.
+ * Runs one job on the bytes of some archives in a thread, so that hashing and decoding don't block the event loop and
+ * its pages. Each job has its own channel, so that a late message can't reach the thread's next job.
  */
 export function openArchiveThread<Kind extends ThreadJob["kind"]>(
   job: Extract<ThreadJob, { kind: Kind }>,
   { onOutput }: ThreadOptions = {},
 ): ArchiveThread<ThreadResults[Kind]> {
-  const worker = startWorker(job);
-  const sources = [createThreadSource(worker, 0), createThreadSource(worker, 1)] as const;
+  const { port, release } = assign(job, (reason) => fail(reason));
+  const sources = [createThreadSource(port, 0), createThreadSource(port, 1)] as const;
   const answer = createAnswer<ThreadResults[Kind]>();
   const fail = (reason: unknown): void => {
     answer.reject(reason);
     for (const source of sources) source.fail(reason);
-    void worker.terminate();
+    release({ isReusable: false });
   };
+  let takenBytes = 0;
+  let followedBytes = 0;
   let output = Promise.resolve();
   const write = async (bytes: Uint8Array): Promise<void> => {
     // A message turns a Buffer into a Uint8Array.
     await onOutput?.(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
     const message: ToThread = { say: "written", bytes: bytes.length };
-    worker.postMessage(message);
+    port.postMessage(message);
   };
-  const hear = (message: FromThread): void => {
+  port.on("message", (message: FromThread) => {
     switch (message.say) {
       case "taken":
+        takenBytes += message.bytes;
         sources[message.source]?.taken(message.bytes);
         return;
       case "output":
@@ -54,7 +60,7 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
       case "result":
         // The last of the output has been heard before, but perhaps not been written.
         output.then(() => answer.resolve(message.value as ThreadResults[Kind]), fail);
-        void worker.terminate();
+        release({ isReusable: takenBytes + followedBytes <= reusedUpToBytes });
         return;
       case "failed":
         fail(message.error);
@@ -62,25 +68,39 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
       default:
         message satisfies never;
     }
-  };
-  let isAnswered = false;
-  worker.on("message", (message: FromThread) => {
-    isAnswered ||= message.say === "result";
-    hear(message);
-  });
-  worker.on("error", fail);
-  worker.on("exit", () => {
-    if (!isAnswered) fail(new Error("The archive thread ended before its work was done."));
   });
   return {
     sources,
     follow: (file, bytes, isWhole) => {
+      followedBytes = bytes;
       const message: ToThread = { say: "grown", file, bytes, isWhole };
-      worker.postMessage(message);
+      port.postMessage(message);
     },
     result: answer.promise,
     abort: () => fail(new DOMException("The work was aborted.", "AbortError")),
   };
+}
+
+/** Gives a job to a thread. After the first `release`, the thread is no longer the job's. */
+function assign(job: ThreadJob, onLost: (reason: unknown) => void) {
+  // Comparisons and drills can run slower than pages. A new snapshot can't, because Consul waits for it.
+  const priority = job.kind === "verify" ? "normal" : "low";
+  const worker = takeThread(priority);
+  const { port1: port, port2 } = new MessageChannel();
+  const order: JobOrder = { job, port: port2 };
+  worker.postMessage(order, [port2]);
+  const onExit = (): void => onLost(new Error("The archive thread ended before its work was done."));
+  worker.on("error", onLost).on("exit", onExit);
+  let isReleased = false;
+  const release = ({ isReusable }: { isReusable: boolean }): void => {
+    if (isReleased) return;
+    isReleased = true;
+    worker.off("error", onLost).off("exit", onExit);
+    port.close();
+    if (isReusable) returnThread(priority, worker);
+    else void worker.terminate();
+  };
+  return { port, release };
 }
 
 /** A promise that is settled from outside. Its rejection can stay unhandled. */
@@ -94,10 +114,3 @@ function createAnswer<T>() {
   promise.catch(() => undefined);
   return { promise, resolve, reject };
 }
-
-const startWorker = (job: ThreadJob): Worker =>
-  startThread("archive-thread", "core/archive/thread/worker.ts", {
-    workerData: job,
-    // Buffers are freed whenever the young generation is full, so it is as small as possible.
-    resourceLimits: { maxYoungGenerationSizeMb: 1 },
-  });

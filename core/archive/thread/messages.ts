@@ -1,3 +1,4 @@
+import type { MessagePort } from "node:worker_threads";
 import type { CompareResult, Primary } from "../compare/contract.ts";
 import type { ArchiveLimits, VerifyReport } from "../contract.ts";
 import type { RestoreFacts } from "../identity/restore-facts.ts";
@@ -30,6 +31,11 @@ export type FactsJob = { readonly kind: "facts"; readonly sampleKeys: number; re
 
 /** The jobs of an archive thread. */
 export type ThreadJob = VerifyJob | CompareJob | FactsJob;
+
+export type ThreadPriority = "normal" | "low";
+
+/** Starts a job. All further messages about it go through its port. */
+export type JobOrder = { readonly job: ThreadJob; readonly port: MessagePort };
 
 export type VerifyJobResult = {
   readonly report: VerifyReport;

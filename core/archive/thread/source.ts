@@ -1,4 +1,4 @@
-import type { Worker } from "node:worker_threads";
+import type { MessagePort } from "node:worker_threads";
 import type { ToThread } from "./messages.ts";
 
 /** Bytes are sent in blocks of this size, because a message takes about ten microseconds, whatever its size. */
@@ -21,7 +21,7 @@ export type HostedSource = ThreadSource & {
   readonly fail: (reason: unknown) => void;
 };
 
-export function createThreadSource(worker: Worker, source: number): HostedSource {
+export function createThreadSource(port: MessagePort, source: number): HostedSource {
   let block = Buffer.allocUnsafeSlow(blockBytes);
   let filled = 0;
   let underWayBytes = 0;
@@ -32,7 +32,7 @@ export function createThreadSource(worker: Worker, source: number): HostedSource
     if (filled === 0) return;
     underWayBytes += filled;
     const message: ToThread = { say: "data", source, bytes: block.subarray(0, filled) };
-    worker.postMessage(message, [block.buffer]);
+    port.postMessage(message, [block.buffer]);
     block = Buffer.allocUnsafeSlow(blockBytes);
     filled = 0;
   };
@@ -63,7 +63,7 @@ export function createThreadSource(worker: Worker, source: number): HostedSource
       flush();
       block = Buffer.alloc(0);
       const message: ToThread = { say: "end", source };
-      worker.postMessage(message);
+      port.postMessage(message);
     },
     taken: (bytes) => {
       underWayBytes -= bytes;

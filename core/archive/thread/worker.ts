@@ -1,19 +1,15 @@
-// The program of an archive thread: it reads bytes, processes them and sends one result. Started by host.ts.
-import { setPriority } from "node:os";
+// The program of an archive thread. For each job, it reads bytes, processes them and sends one result. Started by pool.ts.
+import { getPriority, setPriority } from "node:os";
 import { parentPort, workerData } from "node:worker_threads";
 import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
 import { createFollower } from "./follower.ts";
 import type { Job } from "./job.ts";
-import type { FromThread, ThreadJob, ToThread } from "./messages.ts";
+import type { FromThread, JobOrder, ThreadJob, ThreadPriority, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { startVerifyJob } from "./verify-job.ts";
 
-const port = parentPort;
-if (port === null) throw new Error("This is the program of a thread.");
-const say = (message: FromThread): void => port.postMessage(message);
-const fail = (error: unknown): void =>
-  say({ say: "failed", error: error instanceof Error ? error : new Error(String(error)) });
+const lowPriority = 10;
 
 function start(job: ThreadJob, output: ThreadOutput): Job {
   switch (job.kind) {
@@ -28,33 +24,44 @@ function start(job: ThreadJob, output: ThreadOutput): Job {
   }
 }
 
-// On Linux, this changes the priority of the thread, elsewhere that of the whole process. Comparisons and drills can
-// run slower than pages. A new snapshot can't, because Consul waits for it.
-if (process.platform === "linux" && (workerData as ThreadJob).kind !== "verify") setPriority(10);
-const output = createThreadOutput(say);
-const job = start(workerData as ThreadJob, output);
-let follower: ReturnType<typeof createFollower> | null = null;
-job.result.then((value) => say({ say: "result", value }), fail);
+function run({ job: wanted, port }: JobOrder): void {
+  const say = (message: FromThread): void => port.postMessage(message);
+  const fail = (error: unknown): void =>
+    say({ say: "failed", error: error instanceof Error ? error : new Error(String(error)) });
+  const output = createThreadOutput(say);
+  const job = start(wanted, output);
+  let follower: ReturnType<typeof createFollower> | null = null;
+  job.result.then((value) => say({ say: "result", value }), fail);
 
-async function hear(message: ToThread): Promise<void> {
-  switch (message.say) {
-    case "data":
-      await job.write(message.source, message.bytes);
-      say({ say: "taken", source: message.source, bytes: message.bytes.length });
-      return;
-    case "end":
-      job.end(message.source);
-      return;
-    case "grown":
-      follower ??= createFollower(job);
-      await follower.grown(message.file, message.bytes, message.isWhole);
-      return;
-    case "written":
-      output.written(message.bytes);
-      return;
-    default:
-      message satisfies never;
+  async function hear(message: ToThread): Promise<void> {
+    switch (message.say) {
+      case "data":
+        await job.write(message.source, message.bytes);
+        say({ say: "taken", source: message.source, bytes: message.bytes.length });
+        return;
+      case "end":
+        job.end(message.source);
+        return;
+      case "grown":
+        follower ??= createFollower(job);
+        await follower.grown(message.file, message.bytes, message.isWhole);
+        return;
+      case "written":
+        output.written(message.bytes);
+        return;
+      default:
+        message satisfies never;
+    }
   }
+
+  port.on("message", (message: ToThread) => void hear(message).catch(fail));
 }
 
-port.on("message", (message: ToThread) => void hear(message).catch(fail));
+/** Only Linux has a priority per thread. If the service already runs with a lower one, only root could set this one. */
+function lowerPriority(): void {
+  if (process.platform === "linux" && getPriority() < lowPriority) setPriority(lowPriority);
+}
+
+if (parentPort === null) throw new Error("This is the program of a thread.");
+if ((workerData as ThreadPriority) === "low") lowerPriority();
+parentPort.on("message", run);
