@@ -18,8 +18,16 @@ const onBoth = [
   "core/snapshots/large-history",
 ].map((name) => `${name}.integration.test.ts`);
 
+/** Integration tests that start the built app. Only these wait for `next build`. */
+const needBuild = [
+  "core/cli/admin/commands",
+  "server/{actions,api,doors,matrix-doors,service-unit,start,take-over}",
+].map((name) => `${name}.integration.test.ts`);
+const excluded = [...configDefaults.exclude, "**/.cache/**"];
+const withoutBuild = { TEST_WITHOUT_BUILD: "1" };
+
 const integrationTests = {
-  exclude: [...configDefaults.exclude, "**/.cache/**"],
+  exclude: excluded,
   // Each file starts Consul servers of its own, and often waits for them. With three at once, elections still held.
   pool: "forks" as const,
   maxWorkers: 3,
@@ -56,6 +64,17 @@ export default defineConfig({
           include: [integration],
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
+          exclude: [...excluded, ...needBuild],
+          env: { ...withoutBuild },
+        },
+      },
+      {
+        test: {
+          name: "built",
+          sequence: { groupOrder: 1 },
+          include: needBuild,
+          globalSetup: ["testing/built-program.ts"],
+          ...integrationTests,
         },
       },
       {
@@ -65,6 +84,7 @@ export default defineConfig({
           include: onBoth,
           globalSetup: ["testing/on-postgresql.ts"],
           ...integrationTests,
+          env: { ...withoutBuild },
         },
       },
     ],

@@ -3,6 +3,7 @@
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/archive
 import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
+import { runInLanes } from "./lib/lanes.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
 import { checkSecrets } from "./lib/secrets-check.mjs";
@@ -21,9 +22,7 @@ function chooseChecks(args, checks) {
     const known = checks.map((check) => check.id).join(", ");
     throw new Trouble(`Unknown step "${args[1] ?? ""}". Steps: ${known}.`);
   }
-  // A step that uses the built app also runs the build.
-  const build = checks.filter((check) => check.id === "build" && chosen[0].after?.includes("build"));
-  return { chosen: [...build, ...chosen], filters: args.slice(2) };
+  return { chosen, filters: args.slice(2) };
 }
 
 /** Runs a check, catches all errors, and prints its failures immediately. */
@@ -49,30 +48,18 @@ function indent(text) {
 
 /** If one of these fails, all later ones would fail for the same reason. */
 const vital = new Set(["packages", "build"]);
-const isMissing = (outcome) => vital.has(outcome?.id) && outcome.result.failed > 0;
+const isMissing = (outcome) => vital.has(outcome.id) && outcome.result.failed > 0;
 
 /**
  * Runs two checks at a time, in order. Tests with real servers often wait for elections or pages, and another check can
- * use the processor meanwhile. A check starts after those in its `after`.
+ * use the processor meanwhile.
  */
-async function runAll(chosen, context) {
-  const queue = [...chosen];
-  const begun = new Map();
-  const begin = async (check) => {
-    const before = await Promise.all((check.after ?? []).map((id) => begun.get(id)));
+function runAll(chosen, context) {
+  return runInLanes(chosen, 2, async (check, before) => {
     const missing = before.find(isMissing);
     const run = async () => failedOnce(check.name, `Skipped because "${missing.name}" failed.`);
     return { id: check.id, ...(await runCheck(missing ? { ...check, run } : check, context)) };
-  };
-  const lane = async () => {
-    for (let check = queue.shift(); check !== undefined; check = queue.shift()) {
-      const outcome = begin(check);
-      begun.set(check.id, outcome);
-      await outcome;
-    }
-  };
-  await Promise.all([lane(), lane()]);
-  return Promise.all(chosen.map(({ id }) => begun.get(id)));
+  });
 }
 
 async function closeRoom(room) {
@@ -98,6 +85,9 @@ function printSummary(outcomes, total, startedAt) {
   }
   printSlowest(outcomes);
   for (const name of total.skips) say(`  skipped: ${name}`);
+  for (const { name, text } of total.retried) {
+    say(`  passed only on the second try: ${name}\n${indent(firstLines(text, 12))}`);
+  }
   if (total.failures.length > 0) say(`\n${progress.paint("bold", "Failures")}`);
   for (const { name, text } of total.failures) {
     say(`${progress.paint("red", "✗")} ${name}\n${indent(firstLines(text, 12))}`);

@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, it } from "vitest";
+import { builtProgram } from "#testing/built-program.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
@@ -40,7 +41,7 @@ describe.skipIf(process.env.SYSTEMD_ANALYZE === "")(
     it("the server starts, answers and stops", async () => {
       const folder = makeTempFolder("snapkeep-unit-");
       const { ports, release } = await reservePorts(1);
-      const server = startAsService([inRepo("dist/main.mjs")], {
+      const server = startAsService([builtProgram("main")], {
         SNAPKEEP_DATA: folder,
         SNAPKEEP_PORT: String(ports[0]),
       });
@@ -56,7 +57,7 @@ describe.skipIf(process.env.SYSTEMD_ANALYZE === "")(
     it("a drill starts its Consul and proves a restore", async () => {
       const folder = makeTempFolder("snapkeep-unit-");
       const archive = inRepo("testing/consul-snapshots/1.8.7/full.snap");
-      const drill = startAsService([inRepo("dist/snapkeep.mjs"), "drill", archive], { TMPDIR: folder });
+      const drill = startAsService([builtProgram("snapkeep"), "drill", archive], { TMPDIR: folder });
       expect({ end: await drill.ended, said: drill.said() }).toMatchObject({
         end: 0,
         said: expect.stringContaining("proven"),

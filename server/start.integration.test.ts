@@ -1,14 +1,14 @@
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { builtProgram } from "#testing/built-program.ts";
 import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-const main = fileURLToPath(new URL("../dist/main.mjs", import.meta.url));
+const main = builtProgram("main");
 
 /** The built server with these settings. `said` contains all of its output. */
 function start(env: Record<string, string>) {

@@ -1,14 +1,14 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { builtProgram } from "#testing/built-program.ts";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild } from "#testing/leftovers.ts";
 import { hasPostgres, startPostgres } from "#testing/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-const main = fileURLToPath(new URL("../dist/main.mjs", import.meta.url));
+const main = builtProgram("main");
 
 /** Starts the built server. */
 function start(port: number, env: Record<string, string>) {

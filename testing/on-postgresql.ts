@@ -1,20 +1,25 @@
 import pg from "pg";
+import type { TestProject } from "vitest/node";
 import { migratePostgresql } from "#core/db/postgresql/migrations.ts";
+import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import bundlePrograms from "./bundled-programs.ts";
-import { createDatabase, postgresqlPrograms, startPostgres } from "./postgres.ts";
+import { createDatabase, startPostgres } from "./postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 
 /** Before the first integration test on PostgreSQL: one server for all of them, with a database to copy. */
-export default async function preparePostgresql(): Promise<() => Promise<void>> {
+export default async function preparePostgresql(project: TestProject): Promise<() => Promise<void>> {
+  const programs = await findPostgresql();
+  if (programs === null)
+    throw new Error("PostgreSQL isn't installed. On Debian or Ubuntu: apt-get install postgresql");
   const removePrograms = await bundlePrograms();
-  const server = await startPostgres();
+  const server = await startPostgres({ programs });
   const url = await createDatabase(server.url, { name: templateName });
   const client = new pg.Client({ connectionString: url });
   await client.connect();
   await migratePostgresql(client, { url, folder: postgresqlMigrations, mayMigrate: true });
   await client.end();
-  process.env.POSTGRESQL_BIN = postgresqlPrograms;
-  process.env.TEST_POSTGRESQL = server.url;
+  // Only for this project, because the tests on SQLite can be a part of the same run.
+  Object.assign(project.config.env, { POSTGRESQL_BIN: programs, TEST_POSTGRESQL: server.url });
   return async () => {
     removePrograms();
     await server.stop();

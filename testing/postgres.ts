@@ -1,29 +1,23 @@
 import { randomUUID } from "node:crypto";
 import { chmodSync } from "node:fs";
 import pg from "pg";
-import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
 import { startPostgresqlServer } from "./postgresql-server.mjs";
 
-/** The folder with PostgreSQL's programs. `npm test` has looked for it already, but a plain `vitest` hasn't. */
-export const postgresqlPrograms = process.env.POSTGRESQL_BIN ?? (await findPostgresql()) ?? "";
-export const hasPostgres = postgresqlPrograms !== "";
+/** The folder with PostgreSQL's programs. */
+const found = process.env.POSTGRESQL_BIN ?? "";
+export const hasPostgres = found !== "";
 
 export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
 
 /** Starts an empty PostgreSQL on loopback, for as long as this process or test file runs. */
-export async function startPostgres({ isDurable = false } = {}) {
+export async function startPostgres({ isDurable = false, programs = found } = {}) {
   const folder = makeTempFolder("snapkeep-postgresql-");
   chmodSync(folder, 0o755);
   const block = await reservePorts(1);
   const port = block.ports[0] ?? 0;
-  const { child, url } = await startPostgresqlServer({
-    programs: postgresqlPrograms,
-    folder,
-    port,
-    isDurable,
-  });
+  const { child, url } = await startPostgresqlServer({ programs, folder, port, isDurable });
   registerChild(child);
   const ended = new Promise((resolve) => child.once("exit", resolve));
   return {

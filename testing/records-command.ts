@@ -1,12 +1,11 @@
 import { spawn } from "node:child_process";
-import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { builtProgram } from "./built-program.ts";
 import { bundledProgram } from "./bundled-programs.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { registerChild } from "./leftovers.ts";
 
-const program = fileURLToPath(new URL("../dist/snapkeep-admin.mjs", import.meta.url));
-const projectFolder = path.dirname(path.dirname(program));
+const projectFolder = fileURLToPath(new URL("..", import.meta.url));
 
 export interface CommandResult {
   code: number | null;
@@ -19,7 +18,8 @@ export const runRecordsCommand = (
   dataFolder: string,
   args: string[],
   env: Record<string, string> = {},
-): Promise<CommandResult> => start(dataFolder, [process.execPath, program, ...args], env).ended;
+): Promise<CommandResult> =>
+  start(dataFolder, [process.execPath, builtProgram("snapkeep-admin"), ...args], env).ended;
 
 /**
  * The same from the sources, for commands that need no build: `snapkeep import …` and others. Returns the process.

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { builtProgram } from "./built-program.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
@@ -28,10 +28,7 @@ export interface ServerProcess {
  * @throws if there is no build, so that tests can't pass without one.
  */
 export async function startServerProcess(env: Record<string, string> = {}): Promise<ServerProcess> {
-  const main = path.join(projectFolder, "dist", "main.mjs");
-  for (const file of [main, path.join(projectFolder, ".next", "BUILD_ID")]) {
-    if (!existsSync(file)) throw new Error(`${file} is missing. Run \`npm run build\` first.`);
-  }
+  const main = builtProgram("main");
   const block = await reservePorts(1);
   const dataFolder = makeTempFolder("snapkeep-server-");
   const child = spawn(process.execPath, [main], {

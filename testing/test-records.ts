@@ -7,7 +7,7 @@ import { type Database, openDatabase } from "#core/db/index.ts";
 import { numbered } from "#core/db/postgresql/numbered.ts";
 import { openPostgresql } from "#core/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
-import { askPostgres, postgresqlPrograms } from "./postgres.ts";
+import { askPostgres } from "./postgres.ts";
 
 /** The empty, migrated database that new ones are copied from. */
 export const templateName = "snapkeep_template";
@@ -42,7 +42,7 @@ export function dropTestDatabases(): void {
 
 /** Data folders are made without waiting, so this is, too. */
 function psql(text: string): void {
-  const program = path.join(postgresqlPrograms, "psql");
+  const program = path.join(process.env.POSTGRESQL_BIN ?? "", "psql");
   execFileSync(program, ["-q", "-X", "-v", "ON_ERROR_STOP=1", "-c", text, server], {
     stdio: ["ignore", "ignore", "inherit"],
   });

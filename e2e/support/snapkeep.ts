@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { chownSync, existsSync } from "node:fs";
+import { chownSync } from "node:fs";
 import { request } from "@playwright/test";
+import { builtProgram } from "#testing/built-program.ts";
 import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
@@ -16,7 +17,6 @@ export type Snapkeep = {
   stop(): Promise<void>;
 };
 
-const bundle = "dist/main.mjs";
 /** The program for Node with its arguments, and the user to run it as, if not the current one. */
 type Program = { args: string[]; uid?: number };
 
@@ -27,9 +27,8 @@ type Program = { args: string[]; uid?: number };
 export async function startSnapkeep(
   env: Record<string, string> = {},
   own?: string,
-  { args, uid }: Program = { args: [bundle] },
+  { args, uid }: Program = { args: [builtProgram("main")] },
 ): Promise<Snapkeep> {
-  if (!existsSync(bundle)) throw new Error("The app isn't built. Run: npm run build");
   const dataFolder = makeTempFolder("snapkeep-e2e-");
   if (uid !== undefined) chownSync(dataFolder, uid, uid);
   const reserved = own === undefined ? await reservePorts(1) : null;

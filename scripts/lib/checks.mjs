@@ -66,8 +66,8 @@ async function runTests(name, { file, args, env, read, times }, step) {
   return { ...judgeRun(name, read(report), ended), times: times(report) };
 }
 
-function runVitest(name, project, { environment, filters }, step) {
-  const file = inRepo("test-results", `${project}.json`);
+function runVitest(name, projects, { environment, filters }, step) {
+  const file = inRepo("test-results", `${projects[0]}.json`);
   const reporters = ["--reporter=verbose", "--reporter=json", `--outputFile.json=${file}`];
   return runTests(
     name,
@@ -76,7 +76,7 @@ function runVitest(name, project, { environment, filters }, step) {
       args: [
         tool("vitest/vitest.mjs"),
         "run",
-        `--project=${project}`,
+        ...projects.map((project) => `--project=${project}`),
         "--allowOnly=false",
         ...reporters,
         ...filters,
@@ -103,17 +103,18 @@ async function integrationEnvironment(context) {
 
 async function runIntegrationTests(name, context, step) {
   const environment = await integrationEnvironment(context);
-  return runVitest(name, "integration", { ...context, environment }, step);
+  return runVitest(name, ["integration", "built"], { ...context, environment }, step);
 }
 
 /** Tests of the stores and features once more, with PostgreSQL instead of SQLite. */
 async function runOnPostgresql(name, context, step) {
   const environment = await integrationEnvironment(context);
   if (environment.POSTGRESQL_BIN === "") return skippedOnce(`${name}: PostgreSQL isn't installed`);
-  return runVitest(name, "postgresql", { ...context, environment }, step);
+  return runVitest(name, ["postgresql"], { ...context, environment }, step);
 }
 
 async function runBrowserTests(name, { environment, filters }, step) {
+  await ensureBuilt();
   const consul = await needConsul();
   const chromium = await needChromium();
   const browser = chromium.path === null ? {} : { CHROMIUM_BIN: chromium.path };
@@ -187,6 +188,13 @@ export const checks = [
       return passedOnce();
     },
   },
+  {
+    id: "unit",
+    name: "unit",
+    fast: true,
+    after: ["packages"],
+    run: (name, context, step) => runVitest(name, ["unit"], context, step),
+  },
   // tsc needs the generated types of the routes.
   sourceCheck("types", "types", [
     { args: [tool("next/dist/bin/next"), "typegen"] },
@@ -223,14 +231,7 @@ export const checks = [
       return passedOnce();
     },
   },
-  { id: "integration", name: "integration", after: ["build"], run: runIntegrationTests },
-  { id: "e2e", name: "end to end", after: ["build"], run: runBrowserTests },
-  { id: "postgresql", name: "on PostgreSQL", after: ["integration"], run: runOnPostgresql },
-  {
-    id: "unit",
-    name: "unit",
-    fast: true,
-    after: ["packages"],
-    run: (name, context, step) => runVitest(name, "unit", context, step),
-  },
+  { id: "integration", name: "integration", after: ["programs", "build"], run: runIntegrationTests },
+  { id: "e2e", name: "end to end", after: ["programs", "build"], run: runBrowserTests },
+  { id: "postgresql", name: "on PostgreSQL", after: ["packages", "programs"], run: runOnPostgresql },
 ];

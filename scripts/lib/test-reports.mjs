@@ -10,11 +10,12 @@ import { lastLines } from "./text.mjs";
  * @property {number} skipped
  * @property {{ name: string, text: string }[]} failures
  * @property {string[]} skips names of skipped tests
+ * @property {{ name: string, text: string }[]} retried tests that passed only on their second try, with the first failure
  */
 
 /** @returns {Result} */
 export function emptyResult() {
-  return { passed: 0, failed: 0, skipped: 0, failures: [], skips: [] };
+  return { passed: 0, failed: 0, skipped: 0, failures: [], skips: [], retried: [] };
 }
 
 /** @returns {Result} */
@@ -41,6 +42,7 @@ export function addResults(results) {
     skipped: sum("skipped"),
     failures: results.flatMap((result) => result.failures),
     skips: results.flatMap((result) => result.skips),
+    retried: results.flatMap((result) => result.retried),
   };
 }
 
@@ -51,6 +53,12 @@ export function totalLine({ passed, failed, skipped }) {
 function addFailure(result, name, text) {
   result.failed += 1;
   result.failures.push({ name, text: stripVTControlCharacters(text) });
+}
+
+/** @param {string} earlier the failure of an earlier try, or an empty text */
+function addPass(result, name, earlier) {
+  result.passed += 1;
+  if (earlier !== "") result.retried.push({ name, text: stripVTControlCharacters(earlier) });
 }
 
 function addSkip(result, name) {
@@ -66,8 +74,10 @@ export function readVitestReport(report, root = "") {
     const failedBefore = result.failed;
     for (const test of file.assertionResults ?? []) {
       const name = `${fileName} › ${test.fullName || test.title}`;
-      if (test.status === "passed") result.passed += 1;
-      else if (test.status === "failed") addFailure(result, name, (test.failureMessages ?? []).join("\n"));
+      // Vitest keeps the errors of earlier tries.
+      const errors = (test.failureMessages ?? []).join("\n");
+      if (test.status === "passed") addPass(result, name, errors);
+      else if (test.status === "failed") addFailure(result, name, errors);
       else addSkip(result, name);
     }
     if (file.status === "failed" && result.failed === failedBefore) {
@@ -78,13 +88,12 @@ export function readVitestReport(report, root = "") {
 }
 
 function addBrowserTest(result, name, test) {
-  // A flaky test passed in its only retry.
-  if (test.status === "expected" || test.status === "flaky") result.passed += 1;
+  const errorsOf = (at) =>
+    (test.results?.at(at)?.errors ?? []).map((error) => error.message ?? "").join("\n");
+  if (test.status === "expected") addPass(result, name, "");
+  else if (test.status === "flaky") addPass(result, name, errorsOf(0) || "It failed without a message.");
   else if (test.status === "skipped") addSkip(result, name);
-  else {
-    const errors = (test.results ?? []).at(-1)?.errors ?? [];
-    addFailure(result, name, errors.map((error) => error.message ?? "").join("\n"));
-  }
+  else addFailure(result, name, errorsOf(-1));
 }
 
 /** Playwright's JSON report. Errors outside of a test (a global set-up that fails) count as failures. */

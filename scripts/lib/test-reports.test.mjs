@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   addResults,
+  emptyResult,
   failedOnce,
   judgeRun,
   passedOnce,
@@ -17,6 +18,7 @@ const vitestReport = {
       status: "failed",
       assertionResults: [
         { status: "passed", fullName: "a works" },
+        { status: "passed", fullName: "a races", failureMessages: ["expected 3 to be 4"] },
         { status: "failed", fullName: "a fails", failureMessages: ["expected 1 to be 2"] },
         { status: "skipped", fullName: "a waits" },
         { status: "todo", fullName: "a will" },
@@ -36,7 +38,10 @@ const playwrightReport = {
         {
           title: "restore",
           specs: [
-            { title: "is flaky", tests: [{ status: "flaky" }] },
+            {
+              title: "is flaky",
+              tests: [{ status: "flaky", results: [{ errors: [{ message: "too early" }] }, { errors: [] }] }],
+            },
             { title: "is skipped", tests: [{ status: "skipped" }] },
             {
               title: "fails",
@@ -55,9 +60,9 @@ const playwrightReport = {
 };
 
 describe("the counts of a test run", () => {
-  it("counts Vitest's tests, and a file that can't be loaded as one failure", () => {
+  it("counts Vitest's tests, names those that needed a second try, and counts a file that can't be loaded as one failure", () => {
     expect(readVitestReport(vitestReport, "/repo")).toEqual({
-      passed: 1,
+      passed: 2,
       failed: 2,
       skipped: 2,
       failures: [
@@ -65,6 +70,7 @@ describe("the counts of a test run", () => {
         { name: "core/b.test.ts", text: "Cannot find module" },
       ],
       skips: ["core/a.test.ts › a waits", "core/a.test.ts › a will"],
+      retried: [{ name: "core/a.test.ts › a races", text: "expected 3 to be 4" }],
     });
   });
 
@@ -78,16 +84,17 @@ describe("the counts of a test run", () => {
         { name: "outside of the tests", text: "global set-up failed" },
       ],
       skips: ["take.spec.ts › restore › is skipped"],
+      retried: [{ name: "take.spec.ts › restore › is flaky", text: "too early" }],
     });
   });
 
   it("never lets a run without tests pass", () => {
-    const nothing = { passed: 0, failed: 0, skipped: 3, failures: [], skips: [] };
+    const nothing = { ...emptyResult(), skipped: 3 };
     expect(judgeRun("unit", nothing, { code: 0, output: "" })).toMatchObject({ failed: 1, skipped: 3 });
   });
 
   it("never lets a run pass that ended badly without a failed test", () => {
-    const fine = { passed: 5, failed: 0, skipped: 0, failures: [], skips: [] };
+    const fine = { ...emptyResult(), passed: 5 };
     const judged = judgeRun("unit", fine, { code: 1, output: "Unhandled rejection" });
     expect(judged).toMatchObject({ passed: 5, failed: 1 });
     expect(judged.failures[0].text).toContain("Unhandled rejection");
