@@ -1,8 +1,8 @@
-import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import { type ColumnTypes, type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 
 export type NewTicket = {
   id: string;
-  kind: string;
+  kind: ColumnTypes["Ticket"]["kind"];
   objectId: string;
   userId: string;
   contextJson: string;

@@ -1,5 +1,5 @@
 import { timingSafeEqual } from "node:crypto";
-import type { Tx } from "#core/db/index.ts";
+import type { ColumnTypes, Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newTicketId } from "#core/kernel/ids.ts";
@@ -13,7 +13,7 @@ const resumeMs = 12 * 3_600_000;
 
 /** `look` doesn't use up the ticket. `resume` also accepts a used one, for the rest of its download. */
 export type TicketUse = "once" | "look" | "resume";
-export type TicketKind = "download" | "upload" | "export" | "audit-export";
+export type TicketKind = ColumnTypes["Ticket"]["kind"];
 export type Redeemed = {
   objectId: string;
   userId: string;

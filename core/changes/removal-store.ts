@@ -13,7 +13,7 @@ export type CountedSnapshot = Counted & { id: string };
 
 const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
 /** Removals that are neither confirmed nor over. */
-const standing = { state: { in: ["suspected", "open"] } };
+const standing = { state: { in: ["suspected", "open"] } } as const;
 const keptPage = 500;
 
 const countedSql = (words: SqlWords, condition: string) => `

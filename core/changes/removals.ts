@@ -167,7 +167,7 @@ export function createRemovals(deps: RemovalDeps) {
       // A user has confirmed it in the meantime.
       if (row === null || row.state !== standing.state) return null;
       const change = isOver
-        ? { state: "over", endedAt: new Date(clock.nowMs()) }
+        ? { state: "over" as const, endedAt: new Date(clock.nowMs()) }
         : { state, lostJson: JSON.stringify(lost), fullSnapshotId: full?.id ?? row.fullSnapshotId };
       await store.put({ ...row, ...change }, tx);
       return isOver ? null : row.id;
@@ -234,7 +234,7 @@ export function createRemovals(deps: RemovalDeps) {
         reason: by.reason,
         confirmedAt: new Date(clock.nowMs()),
         confirmedSeen: new Date(clock.seenMs()),
-      };
+      } as const;
       await store.put({ ...row, ...confirmed }, tx);
       await store.countAgain(id, tx);
     },

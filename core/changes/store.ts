@@ -16,7 +16,7 @@ export type ChangeFilter = {
   reach: Reach;
 };
 
-const good = { state: { in: ["verified", "stale"] } };
+const good = { state: { in: ["verified", "stale"] } } as const;
 /** Good snapshots that weren't compared yet or need it again. */
 const uncompared = {
   ...good,

@@ -51,7 +51,7 @@ export function createEnvironmentCluster({
       const next = {
         id: environmentClusterId,
         name: before?.name ?? ((await store.findByName("default")) === null ? "default" : "environment"),
-        source: "environment",
+        source: "environment" as const,
         addressesJson: JSON.stringify(wanted.addresses),
         ...seal(environmentClusterId, wanted),
         caPem: wanted.caPem,

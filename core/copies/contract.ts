@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/retention/contract.ts";
 import { placeConfig, placeKinds } from "#core/storage/contract.ts";
-import { copyStates, coverageStates, heldReasons, lostWith, restoreNeeds } from "./names.ts";
+import { coverageStates, heldReasons, listedCopyStates, lostWith, restoreNeeds } from "./names.ts";
 
 export * from "./names.ts";
 
@@ -153,7 +153,7 @@ export const coverage = z.object({
       destinationId: z.string(),
       clusterName: z.string(),
       datacenter: z.string().nullable(),
-      state: z.enum(copyStates),
+      state: z.enum(listedCopyStates),
       copies: z.number(),
       bytes: z.number(),
       /** The latest of these snapshots, and the problem of its copy. */
@@ -177,7 +177,7 @@ export const copy = z.object({
   datacenter: z.string().nullable(),
   takenAt: z.string(),
   bytes: z.number(),
-  state: z.enum(copyStates),
+  state: z.enum(listedCopyStates),
   copiedAt: z.string().nullable(),
   checkedAt: z.string().nullable(),
   /** When its snapshot was deleted. It can be restored to the history. */

@@ -152,7 +152,7 @@ export function createCopier(deps: CopierDeps) {
     failure: AppError,
   ): Promise<void> {
     const { userMessage: text, said } = failure;
-    const again = { state: "waiting", text, said };
+    const again = { state: "waiting", text, said } as const;
     // A stop says nothing about the destination.
     if (stopping.signal.aborted) return void (await store.update(copy.id, { ...again, nextTryAt: now() }));
     log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");

@@ -1,4 +1,5 @@
 import type { Database, Tx } from "#core/db/index.ts";
+import type { CopyState } from "./names.ts";
 
 type Destination = Place & { id: string; since: Date; createdAt: Date };
 /** A time as plain SQL returns it: text from SQLite, a date from PostgreSQL. Both are compared and read by `new Date()` alike. */
@@ -16,7 +17,7 @@ export type GapRow = { place: bigint; behind: bigint; bad: bigint | null; tried:
 export type TroubleRow = Place & {
   destinationId: string;
   clusterName: string;
-  state: string;
+  state: Extract<CopyState, "waiting" | "damaged" | "gone">;
   copies: bigint;
   bytes: bigint;
   takenAt: StoredTime;

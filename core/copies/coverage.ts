@@ -2,7 +2,7 @@ import { type Reach, touches } from "#core/access/contract.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Coverage } from "./contract.ts";
 import type { Gap, GapRow, PlaceRow, StoredTime } from "./coverage-store.ts";
-import type { CopyState, CoverageState, LostWith } from "./names.ts";
+import type { CoverageState, LostWith } from "./names.ts";
 import type { Places } from "./places.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
@@ -96,9 +96,8 @@ export function createCoverage(deps: {
         .filter((one) => touches(reach, one))
         // The destination's own message already explains why they fail.
         .filter(({ destinationId }) => !all.some((record) => record.id === destinationId && isOnHold(record)))
-        .map(({ clusterId: _, said, state, copies, bytes, takenAt, nextTryAt, text, ...rest }) => ({
+        .map(({ clusterId: _, said, copies, bytes, takenAt, nextTryAt, text, ...rest }) => ({
           ...rest,
-          state: state as CopyState,
           copies: Number(copies),
           bytes: Number(bytes),
           takenAt: new Date(takenAt).toISOString(),

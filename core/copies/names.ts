@@ -3,7 +3,10 @@
 import { hourMs } from "#core/kernel/durations.ts";
 
 /** `good`: the whole copy was read back with the archive's checksum. `gone`: it no longer exists. */
-export const copyStates = ["waiting", "copying", "good", "damaged", "gone"] as const;
+export const listedCopyStates = ["waiting", "copying", "good", "damaged", "gone"] as const;
+export type ListedCopyState = (typeof listedCopyStates)[number];
+/** `expired`: deleted by Snapkeep, or about to be. Pages and the API never list such a copy. */
+export const copyStates = [...listedCopyStates, "expired"] as const;
 export type CopyState = (typeof copyStates)[number];
 
 /**

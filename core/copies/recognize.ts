@@ -40,7 +40,7 @@ export function copyRow(destinationId: string, found: Snapshot) {
     takenAt: new Date(found.takenAt),
     bytes: BigInt(found.archiveBytes ?? 0),
     sha256: found.archiveSha256 ?? "",
-    state: "waiting",
+    state: "waiting" as const,
     isStale: found.state === "stale",
   };
 }

@@ -159,7 +159,7 @@ export function createCopyService(deps: {
     async confirm(id: string, tx: Tx): Promise<void> {
       const record = await find(id);
       if (record.heldFor === null) throw conflict("The destination isn't on hold.");
-      const confirmed = { heldFor: "confirmed", heldText: null, placedAt: new Date(clock.nowMs()) };
+      const confirmed = { heldFor: "confirmed", heldText: null, placedAt: new Date(clock.nowMs()) } as const;
       await store.putDestination({ ...record, ...confirmed }, tx);
       await store.readAllAgain(id, { isMoved: false }, tx);
     },
@@ -207,7 +207,10 @@ export function createCopyService(deps: {
     /** @param isInFull include the destinations' own words. */
     async page(input: z.output<typeof copyListInput>, reach: Reach, isInFull: boolean): Promise<CopyPage> {
       const { cursor, limit, bad, ...of } = input;
-      const where = { ...of, ...(bad === true ? { state: { in: ["damaged", "gone"] }, leftAt: null } : {}) };
+      const where = {
+        ...of,
+        ...(bad === true ? ({ state: { in: ["damaged", "gone"] }, leftAt: null } as const) : {}),
+      };
       const found = await store.page(where, readTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
       const destinations = (await store.destinations()).map(async (record) => ({

@@ -7,8 +7,9 @@ import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { byDatacenter, withClocks } from "./copy-rules.ts";
 import { createCoverageStore } from "./coverage-store.ts";
 import { heldSql, toHeldCopy } from "./held-sql.ts";
-import type { HeldFor } from "./names.ts";
+import type { CopyState, HeldFor, ListedCopyState } from "./names.ts";
 
+export type ListedCopy = CopyRecord & { state: ListedCopyState };
 export type CopyRecord = Copy;
 export type DestinationRecord = Destination;
 export type CopyStore = ReturnType<typeof createCopyStore>;
@@ -222,7 +223,7 @@ export function createCopyStore({ prisma, words }: Database) {
       const now = { wallMs: clock.nowMs(), seenMs: clock.seenMs() };
       return byDatacenter(found).map(({ copies, ...its }) => ({ ...its, copies: withClocks(copies, now) }));
     },
-    async setStates(ids: readonly string[], from: string, state: string): Promise<void> {
+    async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
       for (let at = 0; at < ids.length; at += atOnce) {
         const where = { id: { in: ids.slice(at, at + atOnce) }, state: from };
         await prisma.copy.updateMany({ where, data: { state, attempts: 0, nextTryAt: null } });
@@ -317,13 +318,15 @@ export function createCopyStore({ prisma, words }: Database) {
         where: { destinationId, state: "good", attempts: { gt: 0 } },
         data: { attempts: 0, text: null, said: null },
       }),
-    page: (where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) =>
-      prisma.copy.findMany({
+    async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
+      const found = await prisma.copy.findMany({
         where: {
           AND: [where, { NOT: { state: "expired" } }, behind("takenAt", before), withinReach(reach)],
         },
         orderBy: newestFirst,
         take: limit + 1,
-      }),
+      });
+      return found.filter((row): row is ListedCopy => row.state !== "expired");
+    },
   };
 }

@@ -1,7 +1,7 @@
 import { toJson } from "#core/db/index.ts";
 import { fullText } from "#core/kernel/errors.ts";
 import { type CopyPage, copy } from "./contract.ts";
-import type { CopyRecord, DestinationRecord } from "./store.ts";
+import type { CopyRecord, DestinationRecord, ListedCopy } from "./store.ts";
 
 export const isOnHold = ({ heldFor }: Pick<DestinationRecord, "heldFor">): boolean =>
   heldFor !== null && heldFor !== "confirmed";
@@ -16,7 +16,7 @@ export const faultText = (
 
 /** A good copy in a destination on hold doesn't count, and shows the reason. */
 export function toCopy(
-  row: CopyRecord,
+  row: ListedCopy,
   place: { record: DestinationRecord; isElsewhere: boolean } | undefined,
   /** Whether to include the destination's own words. */
   isInFull: boolean,
@@ -27,7 +27,7 @@ export function toCopy(
     ...row,
     destinationName: destination?.name ?? "",
     isElsewhere: place?.isElsewhere ?? false,
-    state: isHeld && row.state === "good" ? "waiting" : (row.state as CopyPage["rows"][number]["state"]),
+    state: isHeld && row.state === "good" ? "waiting" : row.state,
     text: isHeld ? destination.heldText : faultText(row, isInFull),
   });
 }

@@ -1,6 +1,7 @@
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
 export { copyDatabase, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
+export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
 export { lockInstance } from "./instance-lock.ts";
 export { readKeyMark, writeKeyMark } from "./key-mark.ts";

@@ -8,7 +8,7 @@ export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectNam
 
 /** For destination "d": the settings haven't changed since a copy was read there. */
 const isSame = `"d"."heldFor" IS NULL AND "d"."sealedConfig" = ? AND "d"."sealedKeys" IS NOT DISTINCT FROM ?`;
-const listed = ["verified", "stale", "corrupt"];
+const listed = ["verified", "stale", "corrupt"] as const;
 
 /**
  * Each statement contains the conditions for its change, because a separate check could be outdated by the time of the

@@ -40,12 +40,13 @@ export type DrillJob = Job<DrillProgress>;
  * failed.
  */
 type Outcome = {
-  state: Exclude<DrillState, "running">;
   text: string;
   result: ThrowawayResult | null;
   consulVersion: string | null;
-  isProof: boolean;
-};
+} & (
+  | { isProof: true; state: ThrowawayResult["outcome"] }
+  | { isProof: false; state: Exclude<DrillState, "running"> }
+);
 
 const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
 
@@ -132,10 +133,9 @@ function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): J
     reportJson: result?.report ? JSON.stringify(result.report) : null,
     outcomeText: text,
     runner: null,
-  };
+  } as const;
   const drill = {
     drillId: row.id,
-    drillState: state,
     drilledAt: finishedAt,
     drillMs: durationMs,
     drillConsulVersion: consulVersion,
@@ -146,7 +146,8 @@ function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): J
     text,
     row: async (tx) => {
       await deps.store.update(row.id, ended, tx);
-      if (outcome.isProof) await deps.snapshots.setDrill(row.snapshotId, drill, tx);
+      if (outcome.isProof)
+        await deps.snapshots.setDrill(row.snapshotId, { ...drill, drillState: outcome.state }, tx);
     },
   };
 }

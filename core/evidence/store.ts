@@ -6,8 +6,8 @@ type GoodTime = { clusterId: string | null; datacenter: string | null; takenAt: 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 
 /** Stale snapshots and uploads aren't good snapshots. */
-const goodSnapshot = { state: "verified", NOT: { mode: "file" } };
-const goodRun = { state: "verified" };
+const goodSnapshot = { state: "verified", NOT: { mode: "file" } } as const;
+const goodRun = { state: "verified" } as const;
 
 /** Actions that change the rules and permissions for backups. */
 const rulesActions = [

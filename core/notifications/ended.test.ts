@@ -14,9 +14,10 @@ const row = (
   alarms: AlarmText[],
   more: Partial<StoredMessage> = {},
 ) => {
-  const [kind = "", state = ""] = text.split(" ");
+  const kind = (["raised", "repeated"] as const).find((one) => text.startsWith(one)) ?? "resolved";
+  const state = (["waiting", "sent"] as const).find((one) => text.endsWith(one)) ?? "failed";
   const message = { id: text, kind, alarms, link: "", ...more };
-  return { id: text, kind, state, messageJson: JSON.stringify(message) };
+  return { id: text, kind, state, messageJson: JSON.stringify(message) } as const;
 };
 /** The remaining alerts of each changed message. */
 const leftOf = (...rows: ReturnType<typeof row>[]) =>

@@ -25,7 +25,7 @@ it.each([
   ["notice", "notice", ["raised"]],
   ["notice", "critical", ["raised"]],
   ["critical", "warning", []],
-])("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
+] as const)("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
   const alarm = { severity, condition: "approval", toldJson: "{}" } as AlarmRecord;
   const due = pendingMessages({ ...every24h, leastSeverity }, { open: [alarm], ended: [] }, new Date());
   expect(due.map(({ kind }) => kind)).toEqual(kinds);

@@ -5,6 +5,7 @@ import { conflict } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
+import type { RestoreState } from "./names.ts";
 import type { createNewRows, NewRowDeps } from "./new-row.ts";
 import { whyNotApprove } from "./rows.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
@@ -62,9 +63,9 @@ export function createRestoreApprovals(deps: Deps) {
   }
 
   /** Ends a request without anything having been sent. */
-  async function end(id: string, state: string, text: string, tx?: Tx): Promise<boolean> {
+  async function end(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
     const finishedAt = new Date(clock.nowMs());
-    const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null };
+    const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null } as const;
     if (!(await store.updateIf(id, "waiting", data, tx))) return false;
     jobs.typedSecrets.delete(id);
     return true;
@@ -83,7 +84,7 @@ export function createRestoreApprovals(deps: Deps) {
         approvedByName: approver.name,
         approvedAt: now,
         runner: deps.runner,
-      };
+      } as const;
       if (!(await store.updateIf(found.id, "waiting", data, tx)))
         throw conflict("This restore is no longer waiting for approval.");
       const text = `${approver.name} approved the request by ${found.byName}`;

@@ -73,7 +73,7 @@ export function createPreflights(deps: PreflightsDeps) {
       comparisonId,
       failureText,
       runner: null,
-    };
+    } as const;
     return {
       subject,
       outcome: failureText === null ? "ok" : "failed",

@@ -215,7 +215,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       });
       if (whyNot !== null) throw conflict(whyNot);
       await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
-      const data = { state: "interrupted", phase: "comparing", runner: deps.runner };
+      const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIf(id, found.state, data, tx)))
         throw conflict("A comparison is already running.");
       const secrets = secretsFrom({ tokenAfter: token });

@@ -9,6 +9,7 @@ import type {
 import type { Database, Tx } from "#core/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { RestoreState } from "./names.ts";
 
 export type RestoreRecord = Omit<Restore, keyof typeof omit>;
 export type EventRecord = RestoreEvent;
@@ -17,7 +18,7 @@ export type PreflightRecord = RestorePreflight;
 export type RestoreStore = ReturnType<typeof createRestoreStore>;
 
 /** States in which data may be being sent, or the result is being verified. */
-const busy = { in: ["running", "interrupted"] };
+const busy = { in: ["running", "interrupted"] } as const;
 /** Only `sealedAuthMethods` of this store reads the encrypted column. */
 const omit = { sealedAuthMethods: true } as const;
 
@@ -39,7 +40,7 @@ export function createRestoreStore(db: Database) {
     /** Changes the row only in this state. @returns whether it was changed */
     async updateIf(
       id: string,
-      state: string,
+      state: RestoreState,
       data: Prisma.RestoreUncheckedUpdateInput,
       tx: Tx = prisma,
     ): Promise<boolean> {
@@ -61,7 +62,7 @@ export function createRestoreStore(db: Database) {
      * was the same before.
      */
     async unsettled(since: Date): Promise<RestoreRecord[]> {
-      const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } };
+      const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } } as const;
       const found = (await prisma.restore.findMany({ where, omit })).filter(
         ({ verdict }) => verdict !== "both",
       );
@@ -194,7 +195,7 @@ export function createRestoreStore(db: Database) {
       prisma.restoreEvent.findMany({ where: { restoreId, kind: "step" }, orderBy: { id: "asc" } }),
     /** The latest lines, oldest first. */
     async log(restoreId: string, limit: number) {
-      const where = { restoreId, kind: "log" };
+      const where = { restoreId, kind: "log" } as const;
       const lines = await prisma.restoreEvent.findMany({ where, orderBy: { id: "desc" }, take: limit });
       return { lines: lines.reverse(), total: await prisma.restoreEvent.count({ where }) };
     },

@@ -194,7 +194,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         tryAgainAtMs = now.getTime();
         continue;
       }
-      const again = { state: "running", nextTryAt: null, requestId: newRequestId() };
+      const again = { state: "running", nextTryAt: null, requestId: newRequestId() } as const;
       begin(await store.updateRun(run.id, again), schedule);
     }
   }

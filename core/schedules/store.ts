@@ -3,6 +3,7 @@ import type { Prisma, Schedule, ScheduleRun } from "#core/db/generated/client.ts
 import type { Database, Tx } from "#core/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { RunState } from "./names.ts";
 import type { Slot } from "./slots.ts";
 
 export type ScheduleRecord = Schedule;
@@ -11,11 +12,11 @@ export type NewRun = Prisma.ScheduleRunCreateManyInput;
 export type ScheduleStore = ReturnType<typeof createScheduleStore>;
 
 const newestFirst = [{ dueAt: "desc" as const }, { id: "desc" as const }];
-const since = (dueAt: Date, states: readonly string[] | null) => ({
+const since = (dueAt: Date, states: readonly RunState[] | null) => ({
   dueAt: { gte: dueAt },
   ...(states === null ? {} : { state: { in: [...states] } }),
 });
-const open = { state: { in: ["running", "retrying"] } };
+const open = { state: { in: ["running", "retrying"] } } as const;
 
 export function createScheduleStore({ prisma, transaction }: Database) {
   return {
@@ -62,9 +63,9 @@ export function createScheduleStore({ prisma, transaction }: Database) {
     /** Size and duration of the snapshot of a run; null: it was deleted. */
     sizeOf: (id: string) =>
       prisma.snapshot.findUnique({ where: { id }, select: { archiveBytes: true, durationMs: true } }),
-    countSince: (dueAt: Date, states: readonly string[] | null, reach: Reach) =>
+    countSince: (dueAt: Date, states: readonly RunState[] | null, reach: Reach) =>
       prisma.scheduleRun.count({ where: { AND: [since(dueAt, states), withinReach(reach)] } }),
-    runsSince: (dueAt: Date, states: readonly string[], take: number, reach: Reach) =>
+    runsSince: (dueAt: Date, states: readonly RunState[], take: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
         where: { AND: [since(dueAt, states), withinReach(reach)] },
         orderBy: newestFirst,

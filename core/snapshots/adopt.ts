@@ -116,5 +116,5 @@ function rowOf(foreign: ForeignArchive, id: string, clock: SeenClock) {
     requestId: subject.request.requestId,
     correlationId: subject.correlationId,
     requestLine: `file ${name}`,
-  };
+  } as const;
 }

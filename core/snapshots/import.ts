@@ -159,7 +159,7 @@ function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter:
     requestId,
     correlationId,
     requestLine: `file ${name}`,
-  };
+  } as const;
 }
 
 async function digestOf(source: AsyncIterable<Buffer>): Promise<string> {

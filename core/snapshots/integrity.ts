@@ -66,7 +66,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     const found =
       fault === null
         ? { state: goodStateOf(row), failureCode: null, failureText: null }
-        : { state: "corrupt", failureCode: fault.code, failureText: fault.text };
+        : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id, clusterId, datacenter } = row;
     const target = { id, label: snapshotLabel(datacenter, id), places: [{ clusterId, datacenter }] };
     const text = fault?.text ?? "The archive is intact again.";

@@ -30,7 +30,7 @@ const all = Array.from({ length: 6_000 }, (_, n) => {
       ? null
       : `${((n * 2_654_435_761) % 4_294_967_296).toString(16).padStart(8, "0")}ffff`,
     correlationId: `x-${n}`,
-  };
+  } as const;
 });
 
 beforeAll(async () => {

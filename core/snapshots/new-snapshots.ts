@@ -63,7 +63,7 @@ export function createNewSnapshots(deps: {
       heartbeatAt: now,
       runner: deps.runner,
       phase: "asking",
-    };
+    } as const;
   }
 
   return {

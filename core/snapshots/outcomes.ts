@@ -121,7 +121,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
         failureText: failure.userMessage,
         durationMs,
         runner: null,
-      };
+      } as const;
       const { userMessage: text } = failure;
       return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, change, tx) };
     },

@@ -50,8 +50,8 @@ export type SnapshotStore = ReturnType<typeof createSnapshotStore>;
 
 const kept = { state: { in: [...keptStates] } };
 const here = { ...kept, awayAt: null };
-const missing = { state: "corrupt", failureCode: missingCode };
-const inProgress = { state: { in: ["taking", "uploading"] } };
+const missing = { state: "corrupt", failureCode: missingCode } as const;
+const inProgress = { state: { in: ["taking", "uploading"] } } as const;
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
 export function createSnapshotStore(db: Database) {
@@ -84,7 +84,7 @@ export function createSnapshotStore(db: Database) {
     },
     /** Never marks a pinned row, even if it was pinned a moment ago. */
     async markDeleting(id: string): Promise<boolean> {
-      const where = { id, pinned: false, NOT: { state: { in: ["taking", "uploading"] } } };
+      const where = { id, pinned: false, NOT: { state: { in: ["taking", "uploading"] } } } as const;
       return (await prisma.snapshot.updateMany({ where, data: { state: "deleting" } })).count === 1;
     },
     remove: (id: string, tx: Tx = prisma) => tx.snapshot.deleteMany({ where: { id } }),

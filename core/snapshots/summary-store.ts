@@ -2,6 +2,7 @@ import { type Reach, touches } from "#core/access/contract.ts";
 import type { Database } from "#core/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
+import type { SnapshotState } from "./names.ts";
 import {
   type Counts,
   countsSql,
@@ -38,7 +39,7 @@ export function createSummaryStore({ prisma, words }: Database) {
      * wrong clock, which would hide all others.
      */
     async newestOf(place: Datacenter, now: Date) {
-      const newest = (where: { state?: string; takenAt?: { lte: Date } }) =>
+      const newest = (where: { state?: SnapshotState; takenAt?: { lte: Date } }) =>
         prisma.snapshot.findFirst({
           where: { ...place, NOT: { mode: "file" }, ...where },
           orderBy: newestFirst,

@@ -82,7 +82,7 @@ async function waitForTurn({ turns, store, clock }: TakeDeps, row: SnapshotRecor
     // Consul returns its current state, not that of the time of the request.
     const now = new Date(clock.nowMs());
     const seenAt = new Date(clock.seenMs());
-    const begun = { takenAt: now, startedAt: now, seenAt, phase: "asking" };
+    const begun = { takenAt: now, startedAt: now, seenAt, phase: "asking" } as const;
     return { row: await store.update(row.id, begun), end };
   } catch (error) {
     end();

@@ -32,7 +32,7 @@ async function measureClock() {
       cron: `${new Date(dueAt).getUTCMinutes()} * * * *`,
       timeZone: "UTC",
       spreadSeconds: 0,
-      mode: "consistent",
+      mode: "consistent" as const,
       maxStaleMs: 0,
       staleWithoutLeader: false,
       enabled: true,

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { writeColumnTypes } from "./column-types.mjs";
 import { compilePackages, downloadPackages, driverWorks, prismaEnvironment } from "./install.mjs";
 import { withLock } from "./lock.mjs";
 import { inRepo, repoRoot } from "./paths.mjs";
@@ -99,7 +100,12 @@ export async function ensurePackages() {
 }
 
 function wantedClient() {
-  const sources = ["prisma/schema.prisma", "prisma.config.ts", "scripts/lib/postgresql-schema.mjs"];
+  const sources = [
+    "prisma/schema.prisma",
+    "prisma.config.ts",
+    "scripts/lib/column-types.mjs",
+    "scripts/lib/postgresql-schema.mjs",
+  ];
   return hashFiles(repoRoot, sources, readPrismaVersion());
 }
 
@@ -125,6 +131,7 @@ export async function ensureGenerated() {
         });
         if (code !== 0)
           throw new Trouble(`${output.trim()}\n\nprisma generate failed. See the output above.`);
+        writeColumnTypes();
         writePostgresqlClient();
         writeStamp(generatedStamp, wantedClient());
       });

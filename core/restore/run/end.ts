@@ -28,7 +28,7 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
     finishedAt,
     watchUntil: isWatched ? watchUntil : null,
     ...(isWatched ? {} : { runner: null }),
-  };
+  } as const;
   const settle = createSettle(deps);
   await job.write(async () => {
     const before = progress.phase;

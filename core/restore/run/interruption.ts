@@ -42,6 +42,6 @@ export function unsentEnd(
 ): JobEnd {
   const text = why.unsent;
   const finishedAt = new Date(clock.nowMs());
-  const ended = { state: "failed", phase: "done", outcomeText: text, finishedAt, runner: null };
+  const ended = { state: "failed", phase: "done", outcomeText: text, finishedAt, runner: null } as const;
   return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, ended, tx) };
 }

@@ -65,7 +65,7 @@ export function createRestoreRun(deps: RunDeps) {
       cutBy: outcome.cutBy ?? null,
       outcomeText: outcome.text,
       ...(isAnswered ? { answeredAt: now } : { interruptedAt: now }),
-    };
+    } as const;
     await job.write(() => store.update(row.id, data));
   }
 

@@ -46,7 +46,7 @@ export async function send(deps: Deps, { row, job, secrets, steps }: Restoring):
       onAllSent: () => {
         progress.phase = "applying";
         const allSentAt = new Date(clock.nowMs());
-        const sent = { phase: "applying", allSentAt, bytesSent: BigInt(progress.bytesSent) };
+        const sent = { phase: "applying", allSentAt, bytesSent: BigInt(progress.bytesSent) } as const;
         // If the response came first, the row already has a later state.
         void store
           .updateIf(row.id, "running", sent)

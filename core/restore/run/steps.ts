@@ -12,7 +12,7 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
   const { store, clock, restoreId } = deps;
   const write = createEventWriter(deps.log);
 
-  const add = (event: { kind: "log" | "step"; step?: RestoreStep; state?: string; text: string }) => {
+  const add = (event: { kind: "log" | "step"; step?: RestoreStep; state?: EndState; text: string }) => {
     const at = new Date(clock.nowMs());
     return write(async () => {
       await store.addEvent({ restoreId, at, ...event });
@@ -25,7 +25,7 @@ export function createSteps(deps: { store: RestoreStore; clock: Clock; log: Logg
     const at = new Date(clock.nowMs());
     let id: number | null = null;
     await write(async () => {
-      const event = { restoreId, at, kind: "step", step, state: "running", text };
+      const event = { restoreId, at, kind: "step", step, state: "running", text } as const;
       id = (await store.addEvent(event)).id;
     });
     return (state: EndState, words: string) => end(() => id, state, words, beganMs);

@@ -1,6 +1,6 @@
 import type { Shown, StateName } from "#app/_ui/states.ts";
 import { states } from "#app/_ui/states.ts";
-import type { CopyState, LostWith } from "#core/copies/names.ts";
+import type { ListedCopyState, LostWith } from "#core/copies/names.ts";
 
 const stateNames = {
   waiting: ["todo", "Waiting"],
@@ -8,9 +8,9 @@ const stateNames = {
   good: ["verified", "Verified"],
   damaged: ["corrupt", "Damaged"],
   gone: ["missing", "Missing"],
-} as const satisfies Record<CopyState, readonly [StateName, string]>;
+} as const satisfies Record<ListedCopyState, readonly [StateName, string]>;
 
-export function copyState(state: CopyState): Shown {
+export function copyState(state: ListedCopyState): Shown {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
