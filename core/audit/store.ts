@@ -1,4 +1,11 @@
-import { type Database, readSetting, type SqlWords, type Tx, writeSetting } from "#core/db/index.ts";
+import {
+  type ColumnTypes,
+  type Database,
+  readSetting,
+  type SqlWords,
+  type Tx,
+  writeSetting,
+} from "#core/db/index.ts";
 import {
   type Columns,
   canonicalOf,
@@ -19,7 +26,7 @@ import { chainLineSql, storedRowJson } from "./row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
-export type NewAuditEntry = Omit<Columns, "entry">;
+export type NewAuditEntry = Omit<Columns, "entry"> & ColumnTypes["AuditEntry"];
 export type Head = Link & { seal: string };
 /** A segment's row in the database, with times as stored. */
 export type SegmentRow = {

@@ -1,7 +1,6 @@
 import type { RecordCounts } from "#core/archive/changes/index.ts";
-import { oneOf } from "#core/db/index.ts";
 import type { Removal } from "./contract.ts";
-import { removalKinds, removalStates } from "./names.ts";
+import { removalKinds } from "./names.ts";
 import type { RemovalStore } from "./removal-store.ts";
 import type { Lost } from "./rule.ts";
 import type { RemovalRecord } from "./store.ts";
@@ -19,7 +18,7 @@ export async function viewOf(row: RemovalRecord, store: Pick<RemovalStore, "kept
   const { id, clusterId, clusterName, datacenter, confirmedBy, confirmedAt, reason } = row;
   return {
     ...{ id, clusterId, clusterName, datacenter },
-    state: oneOf(removalStates, row.state, "open"),
+    state: row.state,
     first: { snapshotId: row.snapshotId, takenAt: row.startedAt.toISOString() },
     beforeAt: row.beforeAt?.toISOString() ?? null,
     lost: toLost(row).map(({ name, usual, left }) => ({

@@ -21,7 +21,7 @@ export function toView(found: ClusterRow): ClusterView {
   return {
     id: found.id,
     name: found.name,
-    source: found.source === "environment" ? "environment" : "console",
+    source: found.source,
     addresses: parseTexts(found.addressesJson),
     hasToken: found.sealedToken !== null,
     hasHttpAuth: found.sealedHttpAuth !== null,
@@ -32,7 +32,7 @@ export function toView(found: ClusterRow): ClusterView {
     tlsServerName: found.tlsServerName,
     tlsVerify: found.tlsVerify,
     objectiveMinutes: found.objectiveMinutes,
-    restoreApproval: found.restoreApproval === "second-person" ? "second-person" : "none",
+    restoreApproval: found.restoreApproval,
     removalPercent: found.removalPercent,
     watchedFolders: parseTexts(found.watchedJson),
     createdAt: found.createdAt.toISOString(),

@@ -284,7 +284,7 @@ export function createCopier(deps: CopierDeps) {
   /** Whether another copy is good or was not tried yet. */
   async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
     const isOpen = ({ state, attempts }: CopyRecord): boolean =>
-      state === "good" || (["waiting", "copying"].includes(state) && attempts === 0);
+      state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
     return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
   }
 

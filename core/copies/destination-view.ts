@@ -1,9 +1,8 @@
-import { oneOf } from "#core/db/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { placeKinds, placeWords, shownPlace } from "#core/storage/contract.ts";
+import { placeWords, shownPlace } from "#core/storage/contract.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import { lostKeysText } from "./keys.ts";
-import type { LostWith } from "./names.ts";
+import type { CopyState, LostWith } from "./names.ts";
 import { ownRules } from "./own-rules.ts";
 import type { Places } from "./places.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -41,12 +40,11 @@ export function createDestinationView(deps: {
     const config = places.knownConfigOf(record);
     const isHeld = isOnHold(record);
     const lostText = config === null ? lostPlaceText : places.keysOf(record)?.areLost ? lostKeysText : null;
-    const count = (...states: string[]) =>
+    const count = (...states: CopyState[]) =>
       counts.filter(({ state }) => states.includes(state)).reduce((sum, one) => sum + one._count, 0);
     const good = counts.find(({ state }) => state === "good");
     return {
       ...rest,
-      kind: oneOf(placeKinds, record.kind, "folder"),
       place: config === null ? "unknown" : placeWords(config),
       placeFields: config === null ? {} : shownPlace(config),
       fixed: managed.why(record.id),
@@ -55,7 +53,7 @@ export function createDestinationView(deps: {
       lostWith: await lostWith(record),
       counts: {
         good: isHeld ? 0 : count("good"),
-        waiting: count("waiting", "copying", ...(isHeld ? ["good"] : [])),
+        waiting: count("waiting", "copying") + (isHeld ? count("good") : 0),
         bad: count("damaged", "gone"),
       },
       searchedAt: record.searchedAt?.toISOString() ?? null,

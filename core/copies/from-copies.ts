@@ -20,8 +20,8 @@ export function createFromCopies(deps: {
   const { store, places, signal, log, check } = deps;
   return async (snapshotId, put) => {
     const faults: string[] = [];
-    const copies = (await store.of(snapshotId)).filter(({ state }) =>
-      ["good", "damaged", "gone"].includes(state),
+    const copies = (await store.of(snapshotId)).filter(
+      ({ state }) => state === "good" || state === "damaged" || state === "gone",
     );
     for (const copy of copies.sort((a, b) => Number(b.state === "good") - Number(a.state === "good"))) {
       const destination = await store.findDestination(copy.destinationId);

@@ -2,6 +2,7 @@ import { readFile, realpath } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { PlaceConfig } from "#core/storage/contract.ts";
+import type { PlaceKind } from "#core/storage/names.ts";
 import type { LostWith } from "./names.ts";
 
 /** A folder on an unavailable file server never responds. */
@@ -54,7 +55,7 @@ export function createLostWith(archivesFolder: string) {
     return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
   }
 
-  return async (kind: string, config: PlaceConfig | null): Promise<LostWith | null> => {
+  return async (kind: PlaceKind, config: PlaceConfig | null): Promise<LostWith | null> => {
     if (kind !== "folder") return null;
     if (config?.kind !== "folder") return "host";
     const table = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");

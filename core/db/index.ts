@@ -16,4 +16,4 @@ export { createSeenTime } from "./seen-time.ts";
 export { probeRecords, readSetting, writeSetting } from "./settings.ts";
 export type { SqlWords } from "./sql-words.ts";
 export { sqliteWords } from "./sqlite-words.ts";
-export { oneOf, toJson } from "./to-json.ts";
+export { toJson } from "./to-json.ts";

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
-import { oneOf, toJson } from "./to-json.ts";
+import { toJson } from "./to-json.ts";
 
 const view = z.object({ id: z.string(), at: z.string(), endedAt: z.string().nullable(), bytes: z.number() });
 const row = { id: "s-1", at: new Date("2026-03-01T12:00:00Z"), endedAt: null, bytes: 5n, requestId: "req-1" };
@@ -21,12 +21,4 @@ it("the compiler refuses a row with a sealed column, without a field, or with a 
   expectTypeOf<Row & { sealedToken: string | null }>().not.toExtend<Accepted>();
   expectTypeOf<Omit<Row, "at">>().not.toExtend<Accepted>();
   expectTypeOf<Omit<Row, "at"> & { at: Date | null }>().not.toExtend<Accepted>();
-});
-
-it("an unknown state is read as the given one", () => {
-  expect(["passed", "newer", null].map((text) => oneOf(["passed", "failed"], text, "failed"))).toEqual([
-    "passed",
-    "failed",
-    "failed",
-  ]);
 });

@@ -28,12 +28,3 @@ function jsonOf(value: unknown): unknown {
   if (value instanceof Date) return value.toISOString();
   return typeof value === "bigint" ? Number(value) : value;
 }
-
-/** A column that holds one of several texts. Another version of Snapkeep may have written an unknown one. */
-export function oneOf<const Known extends string>(
-  known: readonly Known[],
-  text: string | null,
-  otherwise: Known,
-): Known {
-  return known.find((one) => one === text) ?? otherwise;
-}

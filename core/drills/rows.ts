@@ -1,22 +1,13 @@
-import { oneOf, toJson } from "#core/db/index.ts";
+import { toJson } from "#core/db/index.ts";
 import { catalogVersion } from "#core/throwaway/index.ts";
-import {
-  type DrillPhase,
-  type DrillRow,
-  drillPhases,
-  drillReport,
-  drillRow,
-  drillStates,
-} from "./contract.ts";
+import { type DrillPhase, type DrillRow, drillReport, drillRow } from "./contract.ts";
 import type { DrillRecord } from "./store.ts";
 
 /** A row for pages and programs. @param livePhase the current phase; null: the drill doesn't run in this process. */
 export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): DrillRow {
   return toJson(drillRow, {
     ...row,
-    state: oneOf(drillStates, row.state, "failed"),
-    phase: livePhase ?? oneOf(drillPhases, row.phase, "done"),
-    trigger: oneOf(["manual", "schedule"], row.trigger, "manual"),
+    phase: livePhase ?? row.phase,
     sameVersion: sameVersion(row.consulVersion, row.snapshotVersion),
     report: toReport(row.reportJson),
     // While its files are removed, there is nothing left to cancel.

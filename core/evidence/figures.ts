@@ -19,7 +19,7 @@ export function countDeleted(deletions: Awaited<ReturnType<EvidenceStore["deleti
 type Run = Awaited<ReturnType<EvidenceStore["runs"]>>[number];
 
 export function countRuns(runs: readonly Run[]): Datacenter["runs"] {
-  const count = (...states: string[]) =>
+  const count = (...states: Run["state"][]) =>
     runs.filter(({ state }) => states.includes(state)).reduce((sum, { times }) => sum + times, 0);
   const isLate = ({ state, attempts, dueAt, finishedAt }: Run): boolean =>
     state === "verified" &&

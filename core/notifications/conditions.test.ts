@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { severities } from "#core/channels/names.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
+import type { SnapshotState } from "#core/snapshots/names.ts";
 import { nobodyAsked } from "#testing/known-conditions.ts";
 import type { Known } from "./condition.ts";
 import { conditionNames, findConditions, kindOf } from "./find-conditions.ts";
@@ -26,7 +27,7 @@ const health = (state: DatacenterStatus["health"]["state"], hours: number, serve
   serversHealthy,
   serversTotal: 3,
 });
-const attempt = (state: string, hours = 1, failureCode: string | null = null) => ({
+const attempt = (state: SnapshotState, hours = 1, failureCode: string | null = null) => ({
   id: "s-2",
   takenAt: ago(hours),
   state,
@@ -306,7 +307,7 @@ it("no alert ends after a start before its condition was checked", async () => {
   );
   expect(conditions).toEqual([]);
   const open = ["records", "unlisted", "c-1/token", "c-2/unreachable", "store"];
-  expect(open.filter((key) => isAsBefore({ key, condition: "" }))).toEqual(open.slice(0, -1));
+  expect(open.filter((key) => isAsBefore({ key, condition: "size" }))).toEqual(open.slice(0, -1));
 });
 
 it("two restores of one datacenter are two alerts, and one that can't be checked doesn't hide the others", async () => {

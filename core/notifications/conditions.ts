@@ -71,8 +71,9 @@ export const conditions = {
   failing: {
     label: "Latest snapshot failed",
     find: inEach(({ lastAttempt, health }, name, nowMs) => {
-      if (lastAttempt === null || !["failed", "stale", "corrupt"].includes(lastAttempt.state)) return null;
+      if (lastAttempt === null) return null;
       const { id, state, takenAt, failureCode, failureText } = lastAttempt;
+      if (state !== "failed" && state !== "stale" && state !== "corrupt") return null;
       // If Consul has no leader or doesn't respond, the alert for that replaces this one as soon as the problem is
       // confirmed.
       const isByConsul = state === "stale" || failureCode?.startsWith("consul_") === true;

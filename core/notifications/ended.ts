@@ -14,7 +14,7 @@ export type StoredMessage = Message & {
 };
 
 type Row = Pick<DeliveryRecord, "id" | "kind" | "messageJson" | "state">;
-type Read = { id: string; kind: string; state: string; message: StoredMessage };
+type Read = Row & { message: StoredMessage };
 
 export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage =>
   JSON.parse(messageJson) as StoredMessage;

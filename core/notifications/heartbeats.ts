@@ -1,4 +1,5 @@
 import { send } from "#core/channels/index.ts";
+import type { ChannelKind } from "#core/channels/names.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { conditionOf } from "#core/clusters/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -79,7 +80,7 @@ export function createHeartbeats(deps: {
 }
 
 /** Channels that get a ping every minute while all is well, and no alerts. */
-export const isHeartbeat = (kind: string): boolean => kind === "heartbeat" || kind === "consul";
+export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Why a datacenter doesn't meet its objective, with or without a leader, or null. */
 function faultOf(its: readonly DatacenterStatus[], nowMs: number): string | null {

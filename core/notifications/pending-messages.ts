@@ -1,7 +1,6 @@
 import type { Message } from "#core/channels/index.ts";
 import { severities } from "#core/channels/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
-import { severityOf } from "./names.ts";
 import type { AlarmRecord, ChannelRecord } from "./store.ts";
 
 export type SentTimes = Record<string, string>;
@@ -15,8 +14,7 @@ function concerns(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
   alarm: Pick<AlarmRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
-  if (severities.indexOf(severityOf(alarm.severity)) < severities.indexOf(severityOf(leastSeverity)))
-    return false;
+  if (severities.indexOf(alarm.severity) < severities.indexOf(leastSeverity)) return false;
   const only = JSON.parse(onlyJson) as string[];
   if (only.length > 0 && !only.includes(alarm.condition)) return false;
   if (clusterId === null) return true;

@@ -16,6 +16,6 @@ export async function readSentNotifications(
     Object.entries(sentTimesOf(alarm)).flatMap(([channelId, time]) => {
       const its = sent.find((one) => one.channelId === channelId && one.at.toISOString() === time);
       if (its === undefined) return [];
-      return [{ channelName: its.channelName, at: time, state: its.state as "waiting" | "sent" | "failed" }];
+      return [{ channelName: its.channelName, at: time, state: its.state }];
     });
 }

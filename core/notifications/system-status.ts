@@ -5,6 +5,7 @@ import type { CopyStore } from "#core/copies/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import type { SnapshotState } from "#core/snapshots/names.ts";
 
 const sizesCompared = 11;
 
@@ -20,7 +21,7 @@ export type DatacenterStatus = {
   lastAttempt: {
     id: string;
     takenAt: string;
-    state: string;
+    state: SnapshotState;
     failureCode: string | null;
     failureText: string | null;
   } | null;

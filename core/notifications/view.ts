@@ -1,9 +1,8 @@
-import { type ChannelConfig, channelKinds, secretFields } from "#core/channels/contract.ts";
-import { type Message, titleOf } from "#core/channels/index.ts";
-import { oneOf, toJson } from "#core/db/index.ts";
+import { type ChannelConfig, secretFields } from "#core/channels/contract.ts";
+import { titleOf } from "#core/channels/index.ts";
+import { toJson } from "#core/db/index.ts";
 import { type AlarmView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
-import { severityOf } from "./names.ts";
 import type { AlarmRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 const lostText = "encrypted with an instance key that is lost. Edit the channel and enter its settings again";
@@ -23,12 +22,10 @@ export function toChannel(
 ): ChannelView {
   return {
     ...rest,
-    kind: oneOf(channelKinds, rest.kind, "webhook"),
     only: JSON.parse(onlyJson) as ChannelView["only"],
     fixed,
     host: config === null ? lostText : hostOf(config),
     ...settingsOf(config),
-    leastSeverity: severityOf(rest.leastSeverity),
     updatedAt: rest.updatedAt.toISOString(),
     last,
   };
@@ -72,8 +69,6 @@ export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
   const { alarms, arrived = [] } = readMessage(row);
   return toJson(delivery, {
     ...row,
-    kind: row.kind as Message["kind"],
-    state: row.state as "waiting" | "sent" | "failed",
     title: titleOf([...arrived, ...alarms]),
   });
 }
@@ -84,8 +79,6 @@ export function toAlarm(
 ): AlarmView {
   return {
     ...alarm,
-    condition: alarm.condition as AlarmView["condition"],
-    severity: severityOf(alarm.severity),
     action:
       actionJson === null || alarm.endedAt !== null ? null : (JSON.parse(actionJson) as AlarmView["action"]),
     since: alarm.since.toISOString(),

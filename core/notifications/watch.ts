@@ -8,7 +8,6 @@ import type { ConditionAction, Known } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { type Condition, type FoundConditions, findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
-import { severityOf } from "./names.ts";
 import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
 import type { AlarmRecord, ChannelRecord, NotificationStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -121,7 +120,7 @@ export function createWatch(deps: WatchDeps) {
         link: linkOf(its, deps.link),
         alarms: its.map(({ key, severity, title, detail, since }) => ({
           key,
-          severity: severityOf(severity),
+          severity,
           title,
           detail,
           since: since.toISOString(),

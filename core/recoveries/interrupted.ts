@@ -4,6 +4,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { endOf } from "./end.ts";
 import type { RecoveryFiles } from "./files.ts";
+import type { RecoveryState } from "./names.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import type { Reading } from "./read-keys.ts";
@@ -22,7 +23,7 @@ export type ReadingFor = (row: RecoveryRecord, options: ReadingOptions) => Promi
 /** Short, because the console must also start if Consul doesn't respond. */
 const askForMs = 5_000;
 
-export const activeStates = ["planning", "applying", "undoing"] as const;
+export const activeStates: readonly RecoveryState[] = ["planning", "applying", "undoing"];
 
 type Deps = {
   store: RecoveryStore;
@@ -73,7 +74,7 @@ export async function readTransactionResult(
   }
 }
 
-const actions: Record<string, string> = {
+const actions: Partial<Record<RecoveryState, string>> = {
   planning: "recovery.plan",
   applying: "recovery.apply",
   undoing: "recovery.undo",

@@ -65,7 +65,7 @@ export function createRecoveryJobs(deps: Deps) {
     const resume = async (job: RecoveryJob): Promise<void> => {
       const row = await store.find(id);
       // The row may already have its outcome.
-      if (row === null || !activeStates.some((state) => state === row.state)) return;
+      if (row === null || !activeStates.includes(row.state)) return;
       await job.end(
         await outcomeOfInterrupted(
           interruptedDeps,

@@ -1,18 +1,23 @@
-import { oneOf, toJson } from "#core/db/index.ts";
+import { toJson } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
   planKeptDays,
   type Recovery,
   type RecoveryCounts,
   recovery,
-  recoveryStates,
   type Selection,
   valuesKeptDays,
 } from "./contract.ts";
+import type { RecoveryState } from "./names.ts";
 import { noCounts } from "./run.ts";
 import type { RecoveryRecord } from "./store.ts";
 
-export const undoableStates = ["applied", "partial", "interrupted", "undone-partial"] as const;
+export const undoableStates: readonly RecoveryState[] = [
+  "applied",
+  "partial",
+  "interrupted",
+  "undone-partial",
+];
 
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
 export type Facts = {
@@ -63,9 +68,9 @@ export type RecoveryProgress = {
 export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, nowMs: number): Recovery {
   const { counts: stored, notes, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
   const counts = live?.counts ?? stored;
-  const state = oneOf(recoveryStates, row.state, "interrupted");
+  const { state } = row;
   const isKept = valuesKeptUntilMs(row) > nowMs;
-  const couldUndo = undoableStates.some((one) => one === state) && counts.applied + counts.unknown > 0;
+  const couldUndo = undoableStates.includes(state) && counts.applied + counts.unknown > 0;
   return toJson(recovery, {
     ...row,
     state,

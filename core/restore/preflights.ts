@@ -186,7 +186,7 @@ export function createPreflights(deps: PreflightsDeps) {
       const lines = live === null ? linesOf(found) : [...live.lines];
       return {
         id,
-        state: found.state === "ready" ? "ready" : found.state === "running" ? "running" : "failed",
+        state: found.state,
         ...progressOf(live),
         snapshot,
         target: await targetFacts(found.clusterId, found.datacenter, {

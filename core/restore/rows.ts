@@ -1,6 +1,6 @@
 import { evaluate } from "#core/access/contract.ts";
 import type { IdentityReport } from "#core/archive/identity/index.ts";
-import { oneOf, toJson } from "#core/db/index.ts";
+import { toJson } from "#core/db/index.ts";
 import { identityView } from "#core/drills/contract.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
@@ -12,11 +12,8 @@ import {
   type RestoreSample,
   type RestoreStep,
   type RestoreStepView,
-  restorePhases,
   restoreRow,
   restoreSample,
-  restoreStates,
-  restoreSteps,
   type WithoutSafety,
 } from "./contract.ts";
 import { nextStepsOf } from "./next-steps.ts";
@@ -26,15 +23,12 @@ import { acceptedOf } from "./run/outcome-words.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
 
 const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
-const verdicts = ["snapshot", "safety", "both", "neither"] as const;
 
 export function toRow(row: RestoreRecord, live: RestoreProgress | null): RestoreRow {
   return toJson(restoreRow, {
     ...row,
-    state: oneOf(restoreStates, row.state, "unknown"),
-    phase: live?.phase ?? oneOf(restorePhases, row.phase, "done"),
+    phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
-    verdict: verdicts.find((verdict) => verdict === row.verdict) ?? null,
     watchUntil: row.phase === "watching" ? row.watchUntil : null,
     cancellable: row.state === "waiting" || (row.state === "running" && live !== null && !live.firstByteSent),
   });
@@ -161,9 +155,8 @@ const titles: Record<RestoreStep, { running: string; done: string; failed: strin
 };
 
 function toStep(event: EventRecord): RestoreStepView[] {
-  const step = restoreSteps.find((each) => each === event.step);
-  const state = (["running", "done", "failed", "skipped"] as const).find((each) => each === event.state);
-  if (step === undefined || state === undefined) return [];
+  const { step, state } = event;
+  if (step === "") return [];
   return [
     {
       step,
@@ -247,7 +240,8 @@ export function noReturn(
   { isOverrun, isOtherConsul, nowMs }: SinceThen,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
-  if (["running", "interrupted", "waiting"].includes(row.state)) return "The restore is still running.";
+  if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
+    return "The restore is still running.";
   if (row.withoutSafetyReason !== null) return "This restore has no safety snapshot.";
   if (safety === null) return "The safety snapshot was deleted.";
   if (safety.state !== "verified") return `The safety snapshot is ${safety.state}.`;

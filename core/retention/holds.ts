@@ -1,6 +1,7 @@
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { KeptSnapshot } from "#core/snapshots/index.ts";
+import type { SnapshotState } from "#core/snapshots/names.ts";
 
 /** How long a snapshot is protected while it waits for its first copy. */
 const copyWaitMs = 14 * 24 * 3_600_000;
@@ -10,7 +11,7 @@ const copyWaitMs = 14 * 24 * 3_600_000;
  * of the datacenter are gone.
  */
 export type Hold = "copy" | "failure" | "removal";
-type Attempt = { state: string } | null;
+type Attempt = { state: SnapshotState } | null;
 
 export type HoldDeps = {
   /** Which of these snapshots should have a copy somewhere, and have none yet. */

@@ -28,8 +28,7 @@ type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapsho
 /** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
 export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleRecord): Promise<void> {
   const request = { ...systemRequest(), ...(run.requestId === null ? {} : { requestId: run.requestId }) };
-  const mode = schedule.mode === "stale" ? "stale" : "consistent";
-  const first = await attempt(deps, run, schedule, { mode, request });
+  const first = await attempt(deps, run, schedule, { mode: schedule.mode, request });
   const isLeaderless = first.failureCode === "consul_no_leader" && schedule.mode !== "stale";
   if (!isLeaderless || !schedule.staleWithoutLeader) return settle(deps, run, first);
   const again = systemRequest();

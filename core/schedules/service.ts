@@ -3,7 +3,7 @@ import { type Reach, touches } from "#core/access/contract.ts";
 import { type Effect, placesIn, stateOf } from "#core/approvals/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import { holdsFor } from "#core/clusters/names.ts";
-import { oneOf, type Tx, toJson } from "#core/db/index.ts";
+import { type Tx, toJson } from "#core/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimetable, cronWords, nextTimes, type Timetable, timesUntil } from "#core/kernel/cron.ts";
@@ -24,7 +24,7 @@ import {
   type saveScheduleInput,
   scheduleRun,
 } from "./contract.ts";
-import { badStates, type RunState, runStates } from "./names.ts";
+import { badStates } from "./names.ts";
 import { inKinds } from "./recent.ts";
 import { reductionText } from "./reduces-backups.ts";
 import { nextStart, spreadMs } from "./slots.ts";
@@ -90,7 +90,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     const latest = id === null ? null : await store.sizeOf(id);
     const runs = found
       .reverse()
-      .map(({ dueAt, state, times }) => ({ dueAt: dueAt.toISOString(), state: stateIn(state), times }));
+      .map(({ dueAt, state, times }) => ({ dueAt: dueAt.toISOString(), state, times }));
     const archiveBytes = latest?.archiveBytes == null ? null : Number(latest.archiveBytes);
     return [{ clusterId, datacenter, runs, archiveBytes, durationMs: latest?.durationMs ?? null }];
   }
@@ -213,12 +213,9 @@ function toSchedule(
   return {
     ...record,
     clusterName,
-    mode: record.mode === "stale" ? "stale" : "consistent",
     words: cronWords(record.cron),
     updatedAt: record.updatedAt.toISOString(),
   };
 }
 
-const stateIn = (state: string): RunState => oneOf(runStates, state, "failed");
-
-const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, { ...run, state: stateIn(run.state) });
+const toRun = (run: RunRecord): ScheduleRun => toJson(scheduleRun, run);

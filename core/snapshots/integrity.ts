@@ -103,7 +103,7 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   async function read(id: string): Promise<void> {
     const row = await store.find(id);
-    if (row === null || !keptStates.some((state) => state === row.state)) return;
+    if (row === null || !keptStates.includes(row.state)) return;
     if ((await archives.stat(id)) === null) return void (await noteSize(row, null));
     // The start counts, so that a damaged file is read again if it was written meanwhile.
     const readAt = new Date(clock.nowMs());
@@ -146,7 +146,7 @@ export function createIntegrity(deps: IntegrityDeps) {
           if (isRight && state === "corrupt") doubtful.push(id);
           if (isRight) return;
           const row = await store.find(id);
-          if (row !== null && keptStates.some((kept) => kept === row.state)) await noteSize(row, facts);
+          if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
         }),
       );
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.

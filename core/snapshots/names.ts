@@ -21,7 +21,7 @@ export const keptStates: readonly SnapshotState[] = ["verified", "stale", "corru
 /** The `failureCode` of a `corrupt` snapshot whose archive is missing. Damaged ones have `archive_invalid`. */
 export const missingCode = "storage_failed";
 /** Whether nothing is known to be wrong with the archive, except that it isn't where it should be. It may come back. */
-export function isMissing(row: { state: string; failureCode: string | null }): boolean {
+export function isMissing(row: { state: SnapshotState; failureCode: string | null }): boolean {
   return row.state === "corrupt" && row.failureCode === missingCode;
 }
 

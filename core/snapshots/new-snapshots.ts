@@ -128,7 +128,7 @@ export function createNewSnapshots(deps: {
       job.abort(cancelledBy(byName, "Nothing was stored."));
       await job.done;
       const ended = await store.find(id);
-      if (ended !== null && keptStates.some((state) => state === ended.state)) {
+      if (ended !== null && keptStates.includes(ended.state)) {
         const userMessage = "The snapshot was stored before it could be cancelled. It is kept.";
         throw new AppError({ code: "conflict", userMessage });
       }

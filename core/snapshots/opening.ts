@@ -24,7 +24,7 @@ export function createOpening({
   /** A row whose archive is there. @throws AppError `not_found`. */
   async function kept(id: string): Promise<{ found: SnapshotRecord; bytes: number }> {
     const stored = await row(id);
-    const isKept = keptStates.some((state) => state === stored.state);
+    const isKept = keptStates.includes(stored.state);
     const facts = await archives.stat(id);
     const found = isKept ? await integrity.noteSize(stored, facts) : stored;
     if (facts !== null && isKept) return { found, bytes: facts.bytes };

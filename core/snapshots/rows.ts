@@ -1,16 +1,12 @@
 import { z } from "zod";
-import { oneOf, toJson } from "#core/db/index.ts";
+import { toJson } from "#core/db/index.ts";
 import {
   raftServer,
   recordCount,
   type SnapshotDetail,
   type SnapshotRow,
   snapshotDetail,
-  snapshotModes,
   snapshotRow,
-  snapshotSources,
-  snapshotStates,
-  takePhases,
 } from "./contract.ts";
 import { toLoadProblem } from "./load-problem.ts";
 import type { SnapshotRecord } from "./store.ts";
@@ -44,13 +40,9 @@ const toNumber = (value: bigint | null): number | null => (value === null ? null
 
 /** Converts a row for pages and programs. `live` is newer than the row while an operation runs here. */
 export function toSnapshotRow(row: SnapshotRecord, live: Progress | null): SnapshotRow {
-  const state = oneOf(snapshotStates, row.state, "failed");
-  const inProgress = state === "taking" || state === "uploading";
+  const inProgress = row.state === "taking" || row.state === "uploading";
   return toJson(snapshotRow, {
     ...row,
-    state,
-    source: oneOf(snapshotSources, row.source, "manual"),
-    mode: oneOf(snapshotModes, row.mode, "file"),
     recordChanges: toRecordChanges(row.recordChangesJson),
     drill: toDrill(row),
     restored:
@@ -81,7 +73,7 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
   if (drillId === null || drilledAt === null) return null;
   return {
     id: drillId,
-    state: oneOf(["passed", "differs", "failed"], drillState, "failed"),
+    state: drillState ?? "failed",
     at: drilledAt.toISOString(),
     ms: drillMs ?? 0,
     consulVersion: drillConsulVersion,
@@ -90,7 +82,7 @@ function toDrill(row: SnapshotRecord): SnapshotRow["drill"] {
 
 function progressOf(row: SnapshotRecord, live: Progress | null): SnapshotRow["progress"] {
   return {
-    phase: live?.phase ?? oneOf(takePhases, row.phase, "asking"),
+    phase: live?.phase ?? row.phase,
     bytesDone: live?.bytesDone ?? Number(row.bytesDone),
     bytesExpected: live?.bytesExpected ?? toNumber(row.bytesExpected),
     bytesPerSecond: live?.bytesPerSecond ?? null,

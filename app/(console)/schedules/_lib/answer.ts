@@ -3,6 +3,7 @@ import type { AnswerTone } from "#app/_ui/answer-panel.tsx";
 import { utcShort } from "#app/_ui/format-time.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import type { ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
+import type { RunState } from "#core/schedules/names.ts";
 
 export type Answer = {
   tone: AnswerTone;
@@ -26,7 +27,8 @@ export function answerOf(
   const about = (place: ScheduledPlace): AlarmView | null =>
     open.find((one) => one.clusterId === place.clusterId && one.datacenter === place.datacenter) ?? null;
   const nothing = { alarm: null, without: null };
-  const is = (...states: string[]) => places.filter(({ lastRun }) => states.includes(lastRun?.state ?? ""));
+  const is = (...states: RunState[]) =>
+    places.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
 
   const failed = is("failed", "retrying");
   const [first] = failed;
