@@ -47,6 +47,11 @@ export const derivedFields: readonly DerivedField[] = [
     why: "The record's identity, in another format before 1.13.",
   },
   { kind: "federation-state", path: "State.UpdatedAt", why: "Updated every 15 minutes." },
+  {
+    kind: "feature-gate",
+    path: "Status",
+    why: "Calculated by the leader from the policy and the servers' versions.",
+  },
   { kind: "resource", path: "version", why: "The number of writes." },
   {
     kind: "system-metadata",
@@ -171,6 +176,7 @@ export const loadedRecords: readonly (Derived & {
     of: /^(?:intention-format|virtual-ips|virtual-ips-term-gateway)$/,
     why: "the servers store their migration status there",
   },
+  { kind: "feature-gate", why: "the leader creates the feature gates whenever they are missing" },
   {
     kind: "service-virtual-ip",
     without: ["system-metadata", "virtual-ips"],

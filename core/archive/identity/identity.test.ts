@@ -160,3 +160,26 @@ describe("a catalog that is smaller than the archive's", () => {
     expect(report.examples).toEqual(["missing node out/side", "missing service out%2Fside/db"]);
   });
 });
+
+describe("the feature gates of Consul 2.1", () => {
+  const gates = (index: number, digest: string, settings: Fields = {}): TestRecord => ({
+    type: 45,
+    value: {
+      Policy: { Settings: settings, ...at(index) },
+      Status: { PolicyIndex: index, RegistryDigest: digest, ...at(index) },
+    },
+  });
+
+  it.each([
+    ["were missing, and the leader has created them", [], [gates(120, "new")], true],
+    ["were outdated, and the leader has calculated them again", [gates(7, "old")], [gates(120, "new")], true],
+    [
+      "have lost a setting of an operator",
+      [gates(7, "old", { routing: true })],
+      [gates(7, "old", { routing: false })],
+      false,
+    ],
+  ])("%s", async (_, wanted, found, matches) => {
+    expect(await compare(wanted, found)).toMatchObject({ matches });
+  });
+});

@@ -92,12 +92,13 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
   };
 }
 
-/** Expired tokens, which the leader removes, and queries that end with their session. */
+/** Expired tokens and replaced root certificates, which the leader removes, and queries that end with their session. */
 export function mayEnd(
   { kind, fields }: Pick<OtherRecord, "kind" | "fields">,
   endsBeforeMs: number,
 ): boolean {
   if (kind === "prepared-query") return typeof fields.Session === "string" && fields.Session !== "";
+  if (kind === "ca-root") return fields.Active === false;
   const { ExpirationTime: expires } = fields;
   return (
     kind === "acl-token" &&

@@ -13,7 +13,7 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
     async endsByItself(endsBeforeMs) {
       const index = await contents.indexOf(await snapshots.stored(id));
       const found: string[] = [];
-      for (const kind of ["acl-token", "prepared-query"] as const) {
+      for (const kind of ["acl-token", "prepared-query", "ca-root"] as const) {
         for await (const record of records(index, kind))
           if (mayEnd(record, endsBeforeMs)) found.push(idOfRecord(record.kind, record.identity));
       }
