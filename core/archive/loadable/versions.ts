@@ -66,6 +66,7 @@ const configKinds: ReadonlyMap<string, Span> = new Map([
 const enterpriseKinds: ReadonlyMap<string, Span> = new Map([
   ["control-plane-request-limit", { since: [1, 15, 0] }],
   ["rate-limit", { since: [2, 0, 0] }],
+  ["inference-gateway", { since: [2, 1, 0] }],
 ]);
 
 /** Whether a server of this version loads it. null: unknown. */

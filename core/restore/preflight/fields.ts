@@ -6,6 +6,9 @@ import { isMap, records, text } from "./snapshot-facts.ts";
 /** How many records of a kind are searched. The rest is assumed to be similar. */
 const recordsMax = 20_000;
 
+/** Without this field, a route matches exactly the requests that it should leave alone. */
+const invertedMatch = "http-route.Rules.Matches.Headers.Invert";
+
 type Row = readonly [since: ConsulVersion, path: string];
 
 /**
@@ -26,6 +29,7 @@ const fieldsSince: { readonly [kind in RecordKind]?: readonly Row[] } = {
     [[1, 16, 0], "Service.Locality"],
     [[1, 16, 0], "Service.Proxy.MutualTLSMode"],
     [[2, 0, 0], "Service.Proxy.Upstreams.DestinationPort"],
+    [[2, 1, 0], "Service.AI"],
   ],
   check: [
     [[1, 10, 0], "Check.ExposedPort"],
@@ -95,6 +99,17 @@ const fieldsSince: { readonly [kind in RecordKind]?: readonly Row[] } = {
     [[1, 17, 0], "http-route.Rules.Filters.TimeoutFilter"],
     [[2, 0, 0], "http-route.Rules.Services.Limits"],
     [[2, 0, 0], "tcp-route.Services.Limits"],
+    // From the Go client 1.35.0, which belongs to 2.1. Late releases of 2.0 may have some of them, too.
+    [[2, 1, 0], "api-gateway.ExtAuthz"],
+    [[2, 1, 0], "http-route.Rules.Filters.ExtAuthz"],
+    [[2, 1, 0], "http-route.Rules.Filters.ExtProc"],
+    [[2, 1, 0], "http-route.Rules.Services.Filters.ExtAuthz"],
+    [[2, 1, 0], "http-route.Rules.Services.Filters.ExtProc"],
+    [[2, 1, 0], invertedMatch],
+    [[2, 1, 0], "mesh.TLS.Incoming.ECDHCurves"],
+    [[2, 1, 0], "mesh.TLS.Outgoing.ECDHCurves"],
+    [[2, 1, 0], "terminating-gateway.CredentialInjection"],
+    [[2, 1, 0], "terminating-gateway.Services.Credential"],
   ],
 };
 
@@ -106,6 +121,8 @@ export type Dropped = {
   readonly fields: readonly string[];
   /** Services that would have no port: `web-1 on node-3`. */
   readonly portless: readonly string[];
+  /** Whether a header match of an HTTP route would turn into its opposite. */
+  readonly reversesMatch: boolean;
 };
 
 /** Finds data in the snapshot that a server of this version doesn't support. */
@@ -126,7 +143,7 @@ export async function droppedBy(target: ConsulVersion, index: ContentsIndex): Pr
       if (seen >= recordsMax) break;
     }
   }
-  return { fields: [...fields].sort(), portless };
+  return { fields: [...fields].sort(), portless, reversesMatch: fields.has(`config-entry ${invertedMatch}`) };
 }
 
 /** Counts tokens that lose all permissions if only policies, roles and identities are supported. */

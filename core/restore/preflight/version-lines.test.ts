@@ -114,3 +114,31 @@ describe("records of Enterprise in a community target", () => {
     expect([own.edition?.result, own.version?.result]).toEqual(["pass", "warning"]);
   });
 });
+
+it("a downgrade from 2.1 names its new fields, and that an inverted header match is reversed", async () => {
+  const entry = (Kind: string, Entry: RecordFields) =>
+    otherRecord("config-entry", `${Kind}/x`, { Kind, Entry });
+  const records = [
+    service("model", { AI: { Role: "model" } }),
+    entry("api-gateway", { ExtAuthz: { Enabled: true } }),
+    entry("http-route", {
+      Rules: [{ Matches: [{ Headers: [{ Invert: true }] }], Filters: { ExtProc: [{ Name: "x" }] } }],
+    }),
+    entry("mesh", { TLS: { Incoming: { ECDHCurves: ["X25519"] } } }),
+    entry("terminating-gateway", { CredentialInjection: { UDSPath: "/run/x" } }),
+  ];
+  const { version } = await look({ from: "2.1.0", into: "2.0.0", records });
+  for (const field of [
+    "Service.AI",
+    "ExtAuthz",
+    "ExtProc",
+    "Headers.Invert",
+    "ECDHCurves",
+    "CredentialInjection",
+  ])
+    expect(version?.detail).toContain(field);
+  expect(version?.detail).toContain("Inverted header matches of HTTP routes turn into their opposite");
+  expect((await look({ from: "2.1.0", into: "2.1.0", kinds: ["inference-gateway"] })).edition?.result).toBe(
+    "block",
+  );
+});

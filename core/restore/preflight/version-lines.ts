@@ -131,10 +131,13 @@ async function compareVersions(
 
 /** Describes data that an older version silently drops. Empty if there is none. */
 async function lostWords(target: ConsulVersion, index: ContentsIndex): Promise<string> {
-  const { fields, portless } = await droppedBy(target, index);
+  const { fields, portless, reversesMatch } = await droppedBy(target, index);
   const ports =
     portless.length === 0
       ? ""
       : ` This version supports only one port per service: ${countOf(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${someOf(portless, 10)}).`;
-  return `${ports}${fields.length === 0 ? "" : ` Consul drops these fields: ${someOf(fields, 10)}.`}`;
+  const reversed = reversesMatch
+    ? " Inverted header matches of HTTP routes turn into their opposite, so requests go to the wrong service."
+    : "";
+  return `${ports}${reversed}${fields.length === 0 ? "" : ` Consul drops these fields: ${someOf(fields, 10)}.`}`;
 }
