@@ -9,7 +9,10 @@ export function timeLeft(until: string | null, now: number): string {
   return leftMs < 1_000 ? "" : `${formatAge(leftMs)} left`;
 }
 
-type JobFacts = Pick<RestoreRow, "state" | "phase" | "clusterName" | "datacenter" | "watchUntil">;
+type JobFacts = Pick<
+  RestoreRow,
+  "state" | "phase" | "clusterName" | "datacenter" | "watchUntil" | "returnOf"
+>;
 
 /** For the top bar: `Monitoring dc1, 8 min left`. */
 export function jobWords(row: JobFacts, now: number, percent: number | null): string {
@@ -17,9 +20,10 @@ export function jobWords(row: JobFacts, now: number, percent: number | null): st
   if (isWatched(row)) {
     return [`Monitoring ${placeName(row)}`, timeLeft(row.watchUntil, now)].filter(Boolean).join(", ");
   }
+  const doing = `${row.returnOf === null ? "Restoring" : "Rolling back"} ${placeName(row)}`;
   switch (row.phase) {
     case "sending":
-      return `Restoring ${placeName(row)}${percent === null ? "" : `, ${percent}%`}`;
+      return `${doing}${percent === null ? "" : `, ${percent}%`}`;
     case "comparing":
       return `Verifying ${placeName(row)}`;
     case "waiting":
@@ -28,7 +32,7 @@ export function jobWords(row: JobFacts, now: number, percent: number | null): st
     case "applying":
     case "watching":
     case "done":
-      return `Restoring ${placeName(row)}`;
+      return doing;
     default:
       return row.phase satisfies never;
   }

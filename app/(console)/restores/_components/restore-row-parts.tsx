@@ -15,7 +15,9 @@ import type { RestoreRow } from "#core/restore/contract.ts";
 /** The state of a row. Only a request for approval has a filled badge. */
 export function RowState({ row }: { row: RestoreRow }) {
   const now = useNow(10_000);
-  const shown = restoreState(row.state);
+  const usual = restoreState(row.state);
+  const shown =
+    row.state === "succeeded" && row.returnOf !== null ? { ...usual, word: "Rolled back" } : usual;
   if (row.state === "waiting") return <StateBadge state={shown.name} word={shown.word} />;
   if (!isWatched(row)) return <StateText state={shown.name} word={shown.word} />;
   const left = timeLeft(row.watchUntil, now);

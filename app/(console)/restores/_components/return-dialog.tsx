@@ -12,10 +12,18 @@ import type { RestoreDetail } from "#core/restore/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
+import { ImpactPanel } from "./impact-panel.tsx";
+import { useReview } from "./use-review.ts";
 
-type Props = { row: RestoreDetail; takenAt: string; opened: boolean; onClose: () => void };
+type Props = {
+  row: RestoreDetail;
+  snapshotId: string;
+  takenAt: string;
+  opened: boolean;
+  onClose: () => void;
+};
 
-export function ReturnDialog({ row, takenAt, ...common }: Props) {
+export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
   const now = useNow(60_000);
   const router = useRouter();
   const [draft, setDraft] = useState(emptyDraft);
@@ -30,7 +38,7 @@ export function ReturnDialog({ row, takenAt, ...common }: Props) {
       {...common}
       danger
       title={`Roll back ${name} to the safety snapshot`}
-      size={520}
+      size={640}
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
@@ -40,6 +48,7 @@ export function ReturnDialog({ row, takenAt, ...common }: Props) {
       <Note tone="bad" title={`All data in ${name} is reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
       </Note>
+      <RollbackImpact snapshotId={snapshotId} name={name} />
       <SafetyField
         draft={draft}
         onChange={setDraft}
@@ -50,5 +59,25 @@ export function ReturnDialog({ row, takenAt, ...common }: Props) {
       />
       <ActFields draft={draft} onChange={setDraft} name={name} blocked={false} />
     </ActionDialog>
+  );
+}
+
+/** Runs a preflight of the safety snapshot. The rollback doesn't wait for it, because it can be urgent. */
+function RollbackImpact({ snapshotId, name }: { snapshotId: string; name: string }) {
+  const [preflightId, setPreflightId] = useState<string | null>(null);
+  const { preflight, can, error, startError } = useReview({
+    snapshotId,
+    preflightId,
+    onPreflight: (_, id) => setPreflightId(id),
+  });
+  const isWithout = preflight !== undefined && preflight.state !== "running" && preflight.impact === null;
+  const first = preflight?.lines.find(({ name, result }) => result === "block" || name === "impact");
+  const problem = isWithout ? (preflight.failureText ?? first?.detail) : (error ?? startError)?.message;
+  if (!isWithout && problem === undefined && can.allowed)
+    return <ImpactPanel preflight={preflight} name={name} />;
+  return (
+    <Note tone="warn" title="The impact is unknown.">
+      {problem}
+    </Note>
   );
 }

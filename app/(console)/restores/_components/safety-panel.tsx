@@ -55,7 +55,7 @@ export function SafetyPanel({ row }: { row: RestoreDetail }) {
         {!row.canReturn && row.whyNoReturn !== null && <span className="fs12 t3">{row.whyNoReturn}</span>}
       </div>
       <DialogSlot dialog={dialog}>
-        {(common) => <ReturnDialog row={row} takenAt={safety.takenAt} {...common} />}
+        {(common) => <ReturnDialog row={row} snapshotId={safety.id} takenAt={safety.takenAt} {...common} />}
       </DialogSlot>
     </Panel>
   );

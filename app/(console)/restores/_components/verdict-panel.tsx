@@ -80,7 +80,7 @@ function Cancel({ row }: { row: RestoreDetail }) {
           loading={cancel.isPending}
           onClick={() => cancel.mutate()}
         >
-          Cancel restore
+          {row.returnOf === null ? "Cancel restore" : "Cancel rollback"}
         </GuardedButton>
       )}
       <span className="t3 fs12">
