@@ -95,11 +95,16 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.getByRole("button", { name: "Roll back…" }).click();
   const dialog = page.getByRole("dialog", { name: "Roll back dc1 to the safety snapshot" });
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
+  await expect(dialog.getByRole("list", { name: "Keys that change" })).toContainText(`${key}removed`, {
+    timeout: 60_000,
+  });
   await dialog.getByLabel("Reason").fill("it was the wrong one");
   await dialog.getByLabel(/^Type .* to confirm$/).fill("dc1");
   await dialog.getByRole("button", { name: /^Roll back dc1 to / }).click();
   await page.waitForURL((url) => /\/restores\/r-/.test(url.pathname) && !url.pathname.endsWith(first));
-  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole("heading", { name: /^dc1 was rolled back to / })).toBeVisible({
+    timeout: 90_000,
+  });
   expect(await readKey(world.dc1, key)).toBeNull();
   await page.getByRole("button", { name: "End monitoring" }).click();
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();
@@ -113,7 +118,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
 async function tickWarnings(page: Page): Promise<void> {
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");
-  // The deleted key causes at least one.
+  // The sessions in the snapshot cause at least one.
   await expect(boxes).not.toHaveCount(0);
   for (const box of await boxes.all()) {
     await expect(confirm).toBeDisabled();

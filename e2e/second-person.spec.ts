@@ -27,7 +27,7 @@ test("a restore that needs an approval waits for another user, and both see its 
   await expect(page.getByText(/no blockers/).first()).toBeVisible({ timeout: 60_000 });
   await expect(page.getByText(/Someone else must approve/).first()).toBeVisible();
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");
-  // The deleted key causes at least one.
+  // The sessions in the snapshot cause at least one.
   await expect(boxes).not.toHaveCount(0);
   for (const box of await boxes.all()) await box.check();
   await page.getByLabel("Reason").fill("CHG-4821");

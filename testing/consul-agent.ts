@@ -17,7 +17,7 @@ export interface ConsulAgent {
   readonly httpAddress: string;
   /** `https://127.0.0.1:<port>`, null without TLS. */
   readonly httpsAddress: string | null;
-  /** `127.0.0.1:<port>` of Raft and RPC, the form in which Consul names the leader and the peers. */
+  /** `<address>:<port>` of Raft and RPC, the form in which Consul names the leader and the peers. */
   readonly serverAddress: string;
   readonly ports: ConsulPorts;
   readonly version: string;
@@ -93,7 +93,7 @@ export async function startAgent(reserved: ReservedAgent, options: AgentOptions)
     datacenter: options.datacenter,
     httpAddress: `http://127.0.0.1:${reserved.ports.http}`,
     httpsAddress: options.tls === null ? null : `https://127.0.0.1:${reserved.ports.https}`,
-    serverAddress: `127.0.0.1:${reserved.ports.server}`,
+    serverAddress: `${options.address}:${reserved.ports.server}`,
     ports: reserved.ports,
     version: binary.version,
     dataFolder: process_.dataFolder,

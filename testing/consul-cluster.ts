@@ -29,6 +29,8 @@ export interface ClusterOptions {
   servers?: number;
   datacenter?: string;
   primaryDatacenter?: string;
+  /** The address of its nodes in the catalog. Default: 127.0.0.1. */
+  address?: string;
   acl?: AclOptions | true;
   tls?: ConsulTlsOptions;
   /** WAN addresses (`127.0.0.1:<serf wan port>`) of servers in another datacenter. */
@@ -40,6 +42,7 @@ export interface ClusterOptions {
 
 export interface ConsulCluster {
   readonly datacenter: string;
+  readonly address: string;
   readonly servers: ConsulAgent[];
   /** null without ACLs. */
   readonly managementToken: string | null;
@@ -76,9 +79,10 @@ export async function startConsulClient(
   const client = await startAgent(await reserveAgent(), {
     name,
     datacenter: cluster.datacenter,
+    address: cluster.address,
     mode: "client",
     bootstrapExpect: 0,
-    joinLan: cluster.servers.map((server) => `127.0.0.1:${server.ports.serfLan}`),
+    joinLan: cluster.servers.map((server) => `${cluster.address}:${server.ports.serfLan}`),
     joinWan: [],
     acl: token === null ? null : { defaultPolicy: "deny", managementToken: null },
     tls: null,
@@ -109,6 +113,7 @@ export async function startConsulCluster(options: ClusterOptions = {}): Promise<
 async function tryStart(options: ClusterOptions): Promise<ConsulCluster> {
   const count = options.servers ?? 3;
   const datacenter = options.datacenter ?? "dc1";
+  const address = options.address ?? "127.0.0.1";
   const acl = options.acl === true ? {} : (options.acl ?? null);
   const configured =
     acl === null || acl.management === "bootstrapped" || acl.management === "none"
@@ -118,10 +123,11 @@ async function tryStart(options: ClusterOptions): Promise<ConsulCluster> {
   const agentOptions = (index: number): AgentOptions => ({
     name: `${datacenter}-server-${index + 1}`,
     datacenter,
+    address,
     primaryDatacenter: options.primaryDatacenter,
     mode: options.dev === true ? "dev" : "server",
     bootstrapExpect: count,
-    joinLan: count === 1 ? [] : reserved.map(({ ports }) => `127.0.0.1:${ports.serfLan}`),
+    joinLan: count === 1 ? [] : reserved.map(({ ports }) => `${address}:${ports.serfLan}`),
     joinWan: options.joinWan ?? [],
     acl: acl === null ? null : { defaultPolicy: acl.defaultPolicy ?? "deny", managementToken: configured },
     tls: options.tls ?? null,
@@ -131,7 +137,7 @@ async function tryStart(options: ClusterOptions): Promise<ConsulCluster> {
   try {
     await waitForLeader(servers);
     const token = acl?.management === "bootstrapped" ? await bootstrapAcl(servers) : configured;
-    const cluster = toCluster(datacenter, servers, token);
+    const cluster = toCluster({ datacenter, address }, servers, token);
     // Without a token, consistent reads are impossible.
     if (acl?.management !== "none") await cluster.waitUntilReady();
     return cluster;
@@ -154,7 +160,7 @@ async function startAll(
 }
 
 function toCluster(
-  datacenter: string,
+  names: Pick<ConsulCluster, "datacenter" | "address">,
   servers: ConsulAgent[],
   managementToken: string | null,
 ): ConsulCluster {
@@ -167,7 +173,7 @@ function toCluster(
   };
   const leader = () => waitForLeader(servers);
   return {
-    datacenter,
+    ...names,
     servers,
     managementToken,
     target,

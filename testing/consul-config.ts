@@ -23,6 +23,8 @@ export interface AgentConfigInput {
   /** "server" keeps its state on disk, "dev" in memory (quicker, and a restart forgets all). */
   mode: "server" | "dev" | "client";
   bootstrapExpect: number;
+  /** The loopback address for gossip and raft. The HTTP API is always on 127.0.0.1. */
+  address: string;
   ports: ConsulPorts;
   dataFolder: string;
   joinLan: string[];
@@ -43,7 +45,7 @@ export function toAgentConfig(input: AgentConfigInput): Record<string, unknown> 
     ...(input.primaryDatacenter === undefined ? {} : { primary_datacenter: input.primaryDatacenter }),
     ...(input.mode === "dev" ? {} : { data_dir: input.dataFolder, server: isServer }),
     ...(input.mode === "server" ? { bootstrap_expect: input.bootstrapExpect } : {}),
-    bind_addr: "127.0.0.1",
+    bind_addr: input.address,
     client_addr: "127.0.0.1",
     ports: toPorts(input),
     performance: { raft_multiplier: 1 },

@@ -5,7 +5,7 @@ export const nobodyAsked: Known["ask"] = {
   approvals: { list: async () => [] },
   clusters: { list: async () => [] },
   drills: { newestEnded: async () => null },
-  restores: { unsettled: async () => [], waiting: async () => [] },
+  restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
   backups: async () => [],
   proxyFault: async () => null,
   isChecked: () => true,

@@ -100,8 +100,11 @@ async function closeAll(proxy: FaultProxy, consul: Federation): Promise<void> {
   await consul.stop();
 }
 
+/** A Snapkeep in this process or in another one. */
+type Asked = Pick<TestRuntime, "execute" | "auditRows">;
+
 /** Runs a preflight until it ends in any way. */
-export async function endedPreflight(snapkeep: TestRuntime, input: StartPreflightInput): Promise<Preflight> {
+export async function endedPreflight(snapkeep: Asked, input: StartPreflightInput): Promise<Preflight> {
   const { id } = await snapkeep.execute("restores.startPreflight", input);
   return waitFor(`preflight ${id} to end`, async () => {
     const found = await snapkeep.execute("restores.preflight", { id });
@@ -109,7 +112,7 @@ export async function endedPreflight(snapkeep: TestRuntime, input: StartPrefligh
   });
 }
 
-export function restoreWords(snapkeep: () => TestRuntime, snapshotId: string) {
+export function restoreWords(snapkeep: () => Asked, snapshotId: string) {
   const read = (id: string) => snapkeep().execute("restores.get", { id });
   /** Runs a preflight that must not fail. */
   async function preflight(more: Partial<StartPreflightInput> = {}): Promise<Preflight> {

@@ -128,6 +128,7 @@ ${exitCodesText}
 
 const restoreHelp = `snapkeep restore FILE [--datacenter NAME] [--confirm NAME] [--token-after TOKEN_FILE]
                       [--safety-out FILE | --without-safety REASON] [--format pretty|json] [--json]
+                      [--repair-nodes | --repair-only] [--end-sessions]
 
 Replaces all data of a datacenter with FILE. Verifies FILE, saves a safety snapshot of the current data, sends FILE to
 Consul and compares the result. Works without a Snapkeep server. Reads Consul's variables: CONSUL_HTTP_ADDR (default
@@ -138,14 +139,17 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
   --safety-out FILE        where to save the safety snapshot; default ./before-restore-DC-TIME.snap
   --without-safety REASON  skip the safety snapshot, if no snapshot can be taken
   --token-after FILE       management token from the snapshot, to verify the result if the current one stops working
+  --repair-nodes           afterwards, give rebuilt nodes with old names their live IDs and addresses; needs node:write
+  --repair-only            do only that, after an earlier restore of FILE; exits with 1 if it fails
+  --end-sessions           with either: also end the sessions of the old hosts that have no TTL; needs session:write
   --format json            one object with outcome, text, verdict and counts per type; short form: --json
 
   snapkeep restore backup.snap
   snapkeep restore --token-after old-token -dc dc1 --confirm dc1 backup.snap
 
 Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul or no safety
-snapshot. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't provably match FILE: check it
-before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.
+snapshot. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't provably match FILE, or
+--repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.
 `;
 
 const recordsText = `Works on the database in SNAPKEEP_DATA, also while the server runs, and is recorded in the audit log.

@@ -165,6 +165,12 @@ export function createClusterService(deps: {
       return toView({ ...before, ...changes });
     },
 
+    async replaceToken(id: string, token: string, tx: Tx): Promise<void> {
+      await assertFree(id);
+      const { sealedToken } = seal(id, { token, httpAuth: null });
+      await store.update(id, { sealedToken, updatedAt: new Date(clock.nowMs()) }, tx);
+    },
+
     async remove(id: string, tx: Tx): Promise<void> {
       assertRemovable(await row(id));
       managed.assertFree(id);

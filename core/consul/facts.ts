@@ -8,7 +8,11 @@ import type { ConsulClient } from "./client.ts";
  */
 
 /** Another program than Consul, or another version, can respond with different JSON. */
-function parseAs<Schema extends z.ZodType>(schema: Schema, json: unknown, path: string): z.output<Schema> {
+export function parseAs<Schema extends z.ZodType>(
+  schema: Schema,
+  json: unknown,
+  path: string,
+): z.output<Schema> {
   const parsed = schema.safeParse(json);
   if (parsed.success) return parsed.data;
   throw new AppError({

@@ -8,6 +8,7 @@ export { tokenHelp } from "./consul-refusals.ts";
 export { caOfFile, caOfFolder, readPem } from "./credential-files.ts";
 export { fromAnswer, fromFault } from "./errors.ts";
 export {
+  parseAs,
   readAgentSelf,
   readAuthorized,
   readAutopilot,
@@ -24,6 +25,7 @@ export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary } from "./primary.ts";
 export { type Proxies, readProxies } from "./proxies.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
+export { readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
 export { decodeText } from "./text-file.ts";

@@ -15,7 +15,7 @@ export type Known = SystemStatus & {
     approvals: Pick<ApprovalStore, "list">;
     clusters: Pick<ClusterService, "list">;
     drills: Pick<DrillStore, "newestEnded">;
-    restores: Pick<RestoreStore, "unsettled" | "waiting">;
+    restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. */
     backups: () => Promise<readonly ({ id: string; name: string } & Destination["backup"])[]>;
     proxyFault: () => Promise<string | null>;

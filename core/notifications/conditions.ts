@@ -2,6 +2,8 @@ import { conditionOf, troubleOf } from "#core/clusters/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { bytesText } from "#core/kernel/words.ts";
+import { staleText } from "#core/new-servers/index.ts";
+import { openRepairsOf } from "#core/restore/index.ts";
 import { isMissing } from "#core/snapshots/names.ts";
 import type { ConditionKind, Found } from "./condition.ts";
 import {
@@ -213,8 +215,8 @@ export const conditions = {
     seenWith: "restore.read",
     find: async ({ ask, nowMs }) =>
       (await ask.restores.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
-        ({ id, clusterId, clusterName, datacenter, state }): Found => {
-          const what = `a restore of ${nameOf({ clusterName, datacenter })}`;
+        ({ id, clusterId, clusterName, datacenter, state, returnOf }): Found => {
+          const what = `a ${returnOf === null ? "restore" : "rollback"} of ${nameOf({ clusterName, datacenter })}`;
           const words =
             state === "interrupted"
               ? {
@@ -226,6 +228,24 @@ export const conditions = {
           return { id, clusterId, clusterName, datacenter, said };
         },
       ),
+  },
+  nodes: {
+    label: "Nodes with old addresses",
+    worst: "critical",
+    seenWith: "restore.read",
+    find: async ({ ask }) =>
+      (await ask.restores.withOpenRepairs()).flatMap((row): Found[] => {
+        const { id, clusterId, clusterName, datacenter } = row;
+        const { staleNodes = 0, unsyncedNodes = 0 } = openRepairsOf(row) ?? {};
+        if (staleNodes + unsyncedNodes === 0) return [];
+        const said = {
+          severity: "critical",
+          title: `${staleText(staleNodes + unsyncedNodes)} in the catalog of ${nameOf({ clusterName, datacenter })}.`,
+          detail: "Since the restore, lookups can return hosts that no longer exist.",
+          action: link(staleNodes > 0 ? "Repair nodes…" : "View", `/restores/${id}`),
+        } as const;
+        return [{ id, clusterId, clusterName, datacenter, said }];
+      }),
   },
   approval: {
     label: "Waiting for approval",

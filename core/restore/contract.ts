@@ -166,6 +166,8 @@ export const startRestoreInput = z
     preflightId: z.string().min(1).max(60),
     /** The names of all its warnings, ticked. */
     accepted: z.array(z.enum(preflightNames)).max(preflightNames.length).default([]),
+    /** Whether `accepted` must also contain the warnings of newer checks. Otherwise, the restore only records them. */
+    strict: z.boolean().default(false),
     /** The typed name of the datacenter, with the name of its cluster in front if the page asks for it. */
     confirmDatacenter: z.string().trim(),
     reason,
@@ -214,6 +216,45 @@ const keptAuthMethods = z.object({
   whyNot: z.string().nullable(),
 });
 export type KeptAuthMethods = z.infer<typeof keptAuthMethods>;
+
+// Repairs after a restore onto new servers
+
+export const planNodeRepairInput = restoreRef.extend({ token: oneTimeToken });
+export const nodeRepairPlan = z.object({
+  /** The catalog has another ID or address for these nodes than they have. */
+  nodes: z.array(z.object({ name: z.string(), oldAddress: z.string(), address: z.string() })),
+  /** Nodes that wait for their agent: it has failed, or hasn't corrected a service with the old address. */
+  unsynced: z.array(z.string()),
+  /** `preflight`: no agent of this datacenter could be asked, so the new addresses are those from before the restore. */
+  source: z.enum(["members", "preflight"]),
+  /** Sessions from the snapshot that have no TTL and belong to a host that no longer exists. */
+  sessions: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      node: z.string(),
+      /** Ending it deletes its keys instead of releasing them. */
+      deletesKeys: z.boolean(),
+      locks: z.array(z.string()),
+    }),
+  ),
+});
+export type NodeRepairPlan = z.infer<typeof nodeRepairPlan>;
+export const repairNodesInput = planNodeRepairInput.extend({
+  reason,
+  endSessions: z.boolean().default(false),
+});
+export const repairedNodes = z.object({ repaired: z.array(z.string()), endedSessions: z.number() });
+export type RepairedNodes = z.infer<typeof repairedNodes>;
+export const previousToken = z.object({ accessorId: z.string() });
+export const openRepairs = z.object({
+  /** The numbers of `nodes` and `unsynced` in the plan of a repair. */
+  staleNodes: z.number(),
+  unsyncedNodes: z.number(),
+  /** Consul rejects the cluster's saved token, so snapshots fail. */
+  isTokenRejected: z.boolean(),
+});
+export type OpenRepairs = z.infer<typeof openRepairs>;
 
 // A restore in the list.
 
@@ -308,6 +349,10 @@ export const restoreDetail = restoreRow.extend({
     })
     .nullable(),
   accepted: z.array(z.enum(preflightNames)),
+  /** Warnings of the preflight that a caller without `strict` didn't have to accept. */
+  unaccepted: z.array(z.object({ name: z.enum(preflightNames), title: z.string() })),
+  /** What is still wrong although the data is restored. null: nothing. */
+  openRepairs: openRepairs.extend({ whyNoPreviousToken: z.string().nullable() }).nullable(),
   preflightId: z.string().nullable(),
   againstSnapshot: identityView.nullable(),
   againstSafety: identityView.nullable(),
@@ -319,7 +364,7 @@ export const restoreDetail = restoreRow.extend({
   outages: z.array(z.object({ from: z.string(), until: z.string().nullable(), problem: z.string() })),
   /** steady: leader and servers are as before. unsettled: something is not. null: not watched. */
   watch: z.enum(["steady", "unsettled"]).nullable(),
-  /** What to do next, in sentences: agent tokens, Vault, node ID conflicts, a lost token. */
+  /** What to do next, in sentences: agent tokens, the service mesh, Vault, a lost token. */
   nextSteps: z.array(z.object({ title: z.string(), text: z.string(), command: z.string().nullable() })),
   canReturn: z.boolean(),
   /** The reason for the disabled button. */

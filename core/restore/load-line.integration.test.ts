@@ -17,6 +17,7 @@ beforeAll(async () => {
   agent = await startAgent(await reserveAgent(), {
     name: "alone",
     datacenter: "dc1",
+    address: "127.0.0.1",
     mode: "dev",
     bootstrapExpect: 1,
     joinLan: [],

@@ -43,7 +43,7 @@ export const preflightValidMs = 30 * 60_000;
 /** How long a request waits for approval. */
 export const approvalValidMs = 60 * 60_000;
 
-/** One name per check. Never rename one: accepted warnings are stored by name. */
+/** One name per check, with new ones at the end. Never rename one: accepted warnings are stored by name. */
 export const preflightNames = [
   "archive",
   "edition",
@@ -66,8 +66,18 @@ export const preflightNames = [
   "auth_methods",
   "primary",
   "fewer",
+  "node_ids",
+  "datacenter_name",
 ] as const;
 export type PreflightName = (typeof preflightNames)[number];
+/**
+ * The checks whose warnings every caller has to accept. Never add one: a script lists what it accepts, and would fail in
+ * an emergency. All other warnings only stop callers that set `strict`.
+ */
+export const alwaysRequired: readonly PreflightName[] = preflightNames.slice(
+  0,
+  preflightNames.indexOf("auth_methods") + 1,
+);
 /** The groups of the table "What changes", in order. */
 export const impactGroups = ["kv", "catalog", "acl", "sessions", "config", "queries", "other"] as const;
 export type ImpactGroup = (typeof impactGroups)[number];

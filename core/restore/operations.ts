@@ -21,6 +21,7 @@ import {
   writtenAuthMethods,
 } from "./contract.ts";
 import type { Preflights } from "./preflights.ts";
+import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const all = { kind: "restore", id: null, label: "restores" };
@@ -44,7 +45,11 @@ export function createRestoreOperations(deps: {
   const returnTarget = async (id: string) => {
     const { safetySnapshotId, ...row } = await restores.row(id);
     const snapshotId = safetySnapshotId ?? row.snapshotId;
-    return { ...(await targetOf(id)), label: labelOf({ ...row, snapshotId }), snapshotId };
+    return {
+      ...(await targetOf(id)),
+      label: `${labelOf({ ...row, snapshotId })} (rollback of ${id})`,
+      snapshotId,
+    };
   };
   const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
   const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
@@ -225,6 +230,7 @@ export function createRestoreOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: (_, input) => restores.writeAuthMethods(input.id, input.token),
     }),
+    ...createRepairOperations(restores, targetOf),
     "restores.finishWatch": operation({
       api: ["POST /restores/{id}/finish", "End monitoring after a restore"],
       input: restoreRef,

@@ -237,7 +237,6 @@ describe("after a restore whose warnings were of agents, Vault and nodes", () =>
       { title: "Update Snapkeep's ACL token", command: null },
       { title: "Set the agent tokens again", command: "consul acl set-agent-token agent <token>" },
       { title: "Start Vault again", text: expect.stringMatching(/unseal/), command: null },
-      { title: "Check for node ID conflicts", command: "consul leave" },
     ]);
     const kept = await room.snapkeep().execute("restores.get", { id: row.id });
     expect(kept.nextSteps).toEqual(row.nextSteps);

@@ -401,7 +401,7 @@ describe("a restore is bound to its preflight", () => {
     );
     expect(await refusal(room.begin({ ...input, preflightId: "p-nothing" }))).toMatch(/^not_found: /);
     expect(await refusal(room.begin({ ...input, accepted: [] }))).toMatch(
-      /^invalid_input: Accept all warnings first\. Missing: The snapshot is .* older than the live data/,
+      /^invalid_input: Accept all warnings first\. Missing: "age" \(The snapshot is .* older than the live data/,
     );
   });
 

@@ -11,6 +11,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import {
+  alwaysRequired,
   type Impact,
   impact as impactSchema,
   type Preflight,
@@ -22,7 +23,7 @@ import {
   type TokenCheck,
   type WithoutSafety,
 } from "./contract.ts";
-import { isTicked, lookedLine } from "./preflight/line.ts";
+import { isTicked, storedLines, warningText } from "./preflight/line.ts";
 import type { createPreflightChecks, Found } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
@@ -206,7 +207,7 @@ export function createPreflights(deps: PreflightsDeps) {
 
     /**
      * Checks that a restore can use the preflight: the same snapshot and target, recent, without a blocker, and with
-     * all warnings accepted.
+     * the required warnings accepted.
      * @throws AppError `conflict` or `invalid_input`, with the reason.
      */
     async accept(
@@ -216,6 +217,7 @@ export function createPreflights(deps: PreflightsDeps) {
         clusterId: string;
         datacenter: string;
         accepted: readonly PreflightName[];
+        strict: boolean;
       },
       archiveSha256: string,
     ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
@@ -239,18 +241,19 @@ export function createPreflights(deps: PreflightsDeps) {
       const blocks = lines.filter(({ result }) => result === "block");
       if (blocks.length > 0)
         throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
-      const missing = lines.filter(
-        ({ result, name }) => result === "warning" && !wanted.accepted.includes(name),
+      const warnings = lines.filter(({ result }) => result === "warning");
+      const missing = warnings.filter(
+        ({ name }) => !wanted.accepted.includes(name) && (wanted.strict || alwaysRequired.includes(name)),
       );
       if (missing.length > 0)
         throw new AppError({
           code: "invalid_input",
           field: "accepted",
-          userMessage: `Accept all warnings first. Missing: ${missing.map(({ title }) => title).join("; ")}.`,
+          userMessage: `Accept all warnings first. Missing: ${missing.map(warningText).join("; ")}.`,
         });
-      const warnings = lines.filter(({ result }) => result === "warning").map(({ name }) => name);
+      const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
       const withoutSafety = await mayGoWithout(deps, found, lines);
-      return { liveIndex: found.liveIndex, accepted: warnings, withoutSafety };
+      return { liveIndex: found.liveIndex, accepted, withoutSafety };
     },
 
     assertCurrent,
@@ -268,7 +271,7 @@ export function createPreflights(deps: PreflightsDeps) {
       const lines = await checks.again(place, token);
       const blocks = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blocks;
-      const known = lookedLine.array().parse(JSON.parse((await row(preflightId)).linesJson));
+      const known = storedLines(await row(preflightId));
       return [...blocks, ...lines.filter((line) => line.result === "warning" && !isTicked(line, known))];
     },
 

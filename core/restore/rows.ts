@@ -18,6 +18,7 @@ import {
 } from "./contract.ts";
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
+import { type LookedLine, warningsBut } from "./preflight/line.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
@@ -46,6 +47,9 @@ export type DetailParts = {
   isOtherConsul: boolean;
   withoutSafety: WithoutSafety;
   authMethods: KeptAuthMethods | null;
+  /** The checks of its preflight. */
+  lines: readonly LookedLine[];
+  openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };
 
@@ -69,6 +73,8 @@ export function toDetail(
     withoutSafety: parts.withoutSafety,
     approval: toApproval(row, viewer),
     accepted: acceptedOf(row),
+    unaccepted: warningsBut(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
+    openRepairs: parts.openRepairs,
     preflightId: row.preflightId,
     againstSnapshot: found.snapshot,
     againstSafety: found.safety,
@@ -77,7 +83,7 @@ export function toDetail(
     leaderChanges: leaderChanges(samples),
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
-    nextSteps: nextStepsOf(shown, acceptedOf(row)),
+    nextSteps: nextStepsOf({ ...shown, openRepairs: parts.openRepairs }, parts.lines),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),

@@ -23,17 +23,18 @@ import { resumeInterrupted } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
 import { isOtherConsul } from "./other-consul.ts";
+import { createRepairs } from "./repairs/service.ts";
 import { noCheck, noReturn, toDetail, toRow } from "./rows.ts";
 import type { RunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { assertMayGoWithout, mayGoWithout } from "./without-safety.ts";
 
-export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods"> &
+export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "checkRepairs"> &
   Pick<NewRowDeps, "runner" | "recoveriesIn"> & { box: SecretBox; health: HealthMonitor };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLines = 200;
-const expireEveryMs = 30_000;
+const lookEveryMs = 30_000;
 /** How long the safety snapshot is protected if the outcome is unknown. */
 const unknownHoldsMs = 24 * 3_600_000;
 
@@ -43,7 +44,8 @@ const unknownHoldsMs = 24 * 3_600_000;
 export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log } = deps;
   const authMethods = createKeptMethods(deps);
-  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep });
+  const repairs = createRepairs(deps);
+  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, checkRepairs: repairs.check });
   const newRows = createNewRows(deps);
   const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
   let timer: NodeJS.Timeout | null = null;
@@ -122,6 +124,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
   return {
     row,
+    repairs,
 
     async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
       const found = await store.page(readTimeCursor(input.cursor), input.limit, reach);
@@ -141,6 +144,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         isOtherConsul: await isOtherConsul(clusters, found),
         withoutSafety: await mayGoWithout(deps, found, []),
         authMethods: await authMethods.of(found),
+        lines: await store.linesOf(found),
+        openRepairs: await repairs.openOf(found),
         nowMs: clock.nowMs(),
       };
       return toDetail(found, jobs.get(id)?.progress ?? null, parts, viewer);
@@ -257,11 +262,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     start(): void {
-      const look = () =>
-        void approvals
+      const look = () => {
+        approvals
           .expire()
           .catch((error: unknown) => log.warn({ err: error }, "restore requests could not be checked"));
-      timer ??= setInterval(look, expireEveryMs);
+        repairs.checkOpen();
+      };
+      timer ??= setInterval(look, lookEveryMs);
       timer.unref();
       look();
     },
@@ -270,6 +277,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       if (timer !== null) clearInterval(timer);
       // First, so that a restore without sent data doesn't start sending while others end.
       await Promise.all([jobs.stop(graceMs), preflights.stop()]);
+      await repairs.stop();
     },
   };
 }

@@ -10,6 +10,7 @@ import type { Database, Tx } from "#core/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import type { RestoreState } from "./names.ts";
+import { type LookedLine, storedLines } from "./preflight/line.ts";
 
 export type RestoreRecord = Omit<Restore, keyof typeof omit>;
 export type EventRecord = RestoreEvent;
@@ -70,6 +71,17 @@ export function createRestoreStore(db: Database) {
         found.map(async (row) => row.sendNumber === null || (await sentSince(row, row.sendNumber)) === 0),
       );
       return found.filter((_, index) => isLast[index]);
+    },
+    withOpenRepairs: async () => prisma.restore.findMany({ where: { openRepairsJson: { not: null } }, omit }),
+    /** Whether a later restore has replaced the data of the same datacenter. */
+    async isSucceededSince({ clusterId, datacenter, sendNumber }: RestoreRecord): Promise<boolean> {
+      const later = { clusterId, datacenter, sendNumber: { gt: sendNumber ?? 0 } };
+      return (await prisma.restore.count({ where: { ...later, state: "succeeded" } })) > 0;
+    },
+    /** The checks of a restore's preflight. A rollback has none. */
+    async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<LookedLine[]> {
+      if (preflightId === null) return [];
+      return storedLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
     },
     busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.restore.count({ where: { clusterId, datacenter, state: busy } }),

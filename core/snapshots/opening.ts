@@ -50,6 +50,7 @@ export function createOpening({
       failureCode: found.failureCode,
       failureText: found.failureText,
       datacenter: found.datacenter,
+      tokenAccessorId: found.tokenAccessorId,
       raftIndex: found.raftIndex === null ? null : Number(found.raftIndex),
       open: (range?: ByteRange) => archives.open(id, range),
     };

@@ -19,6 +19,8 @@ export type AnswerFacts = {
   consulVersion: string | null;
   /** The result of `loadProblemColumn`. */
   loadProblemJson: string | null;
+  /** Only if the cluster's own token took it. */
+  tokenAccessorId?: string | null;
   /** For an upload: the datacenter in the archive, if the user didn't choose one. */
   datacenter?: string | null;
   /** null after a restart, because the measuring process is gone. */

@@ -1,5 +1,11 @@
 import type { AuditSubject } from "#core/audit/index.ts";
-import { type ConsulClient, readAutopilot, readLeader, type SnapshotAnswer } from "#core/consul/index.ts";
+import {
+  type ConsulClient,
+  readAutopilot,
+  readLeader,
+  readTokenSelf,
+  type SnapshotAnswer,
+} from "#core/consul/index.ts";
 import type { Deletion } from "#core/deletion/index.ts";
 import type { JobEnd, JobQueue } from "#core/jobs/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -114,15 +120,17 @@ async function keepSnapshot(
       progress.answered(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
       answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
-      around = askAround(client, input);
+      around = askAround(client, input, (await deps.clusters.get(input.clusterId)).hasToken);
     },
   });
   progress.enter("storing");
-  const { leader, consulVersion: answeredVersion } = (await around) ?? { leader: null, consulVersion: null };
+  const unknown = { leader: null, consulVersion: null, tokenAccessorId: null };
+  const { leader, consulVersion: answeredVersion, tokenAccessorId } = (await around) ?? unknown;
   const consulVersion = answeredVersion ?? inspection?.serverVersions.names[0] ?? null;
   const facts = {
     leader,
     consulVersion,
+    tokenAccessorId,
     ...loadProblemColumn(inspection, consulVersion),
     durationMs: elapsedMs(),
     ...transfer,
@@ -143,18 +151,24 @@ function answerColumns(answer: SnapshotAnswer) {
   };
 }
 
-/** Reads the leader and its version while the archive is being transferred. Both can stay unknown. */
-async function askAround(client: ConsulClient, input: TakeInput) {
+/** Reads the leader, its version and the token's AccessorID while the archive is being transferred. All can stay unknown. */
+async function askAround(client: ConsulClient, input: TakeInput, hasToken: boolean) {
   const limit = <T>(work: Promise<T>): Promise<T | null> =>
     Promise.race([
       work.catch(() => null),
       new Promise<null>((resolve) => setTimeout(resolve, sideQuestionMs, null).unref()),
     ]);
-  const [leader, health] = await Promise.all([
+  const [leader, health, self] = await Promise.all([
     limit(readLeader(client, input.datacenter)),
     limit(readAutopilot(client, input.datacenter, input.token)),
+    // A token that was entered for one snapshot must never become the cluster's.
+    hasToken && !input.token ? limit(readTokenSelf(client, undefined, input.datacenter)) : null,
   ]);
-  return { leader, consulVersion: health?.Servers[0]?.Version ?? null };
+  return {
+    leader,
+    consulVersion: health?.Servers[0]?.Version ?? null,
+    tokenAccessorId: self?.accessorId ?? null,
+  };
 }
 
 function toTakeFailure(error: unknown, clusterName: string): AppError {

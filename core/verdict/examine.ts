@@ -30,6 +30,8 @@ export type Examined = Sides & {
   readPrimary: () => Promise<Primary | null>;
   /** Tried in this order while Consul denies access. undefined is the configured token. */
   tokens: readonly (string | undefined)[];
+  /** Only called if Consul has denied all of them. Its position is after theirs. null: there is no further token. */
+  lastToken?: () => Promise<string | null>;
   /**
    * The unpacked size of the restored state. Consul must apply it, and a datacenter of that size takes longer to read.
    */
@@ -79,9 +81,9 @@ export async function examine(about: Examined, deps: ExamineDeps): Promise<Found
 const primaryOf = (about: Examined): Promise<Primary | null> => about.readPrimary().catch(() => null);
 
 async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Promise<Found> {
-  const { fresh, tokens, inProcess } = about;
+  const { fresh, inProcess } = about;
   try {
-    const tokenAt = await takeWith(fresh, tokens, signal);
+    const tokenAt = await takeWith(about, signal);
     const endsBeforeMs = clock.nowMs() + endsSoonMs;
     const options = { endsBeforeMs, primary: await primaryOf(about), signal, inProcess };
     return { ...(await compareSides(fresh.open, about, options)), tokenAt };
@@ -91,7 +93,7 @@ async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Pro
 }
 
 /** @returns the index of the token that worked. */
-async function takeWith(fresh: Fresh, tokens: Examined["tokens"], signal: AbortSignal): Promise<number> {
+async function takeWith({ fresh, tokens, lastToken }: Examined, signal: AbortSignal): Promise<number> {
   let denied: unknown = null;
   for (const [at, token] of tokens.entries()) {
     try {
@@ -102,6 +104,8 @@ async function takeWith(fresh: Fresh, tokens: Examined["tokens"], signal: AbortS
       denied = error;
     }
   }
+  const last = (await lastToken?.()) ?? null;
+  if (last !== null) return fresh.take(last, signal).then(() => tokens.length);
   throw (
     denied ??
     new AppError({ code: "consul_denied", userMessage: "No ACL token is available for the comparison." })

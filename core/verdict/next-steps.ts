@@ -33,10 +33,10 @@ const steps = {
     text: "If Vault uses this Consul as storage, its cache is from before the restore. Start each Vault server, then unseal it.",
     command: null,
   },
-  nodeIds: {
-    title: "Check for node ID conflicts",
-    text: 'If an agent logs "Node name … is reserved by node …", its node ID differs from the snapshot. Let the agent leave, then start it again.',
-    command: "consul leave",
+  mesh: {
+    title: "Restart agents and proxies that were running during the restore",
+    text: "The snapshot has another certificate authority for the service mesh. Until they are restarted, Consul agents, dataplanes, sidecar proxies and gateways get no new certificates.",
+    command: null,
   },
   sessions: {
     title: "Check services that use sessions and locks",

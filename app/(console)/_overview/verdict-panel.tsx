@@ -2,6 +2,7 @@
 
 import { IconCircleCheck, IconCircleX, IconClockExclamation } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { alertsQuery, shortTitle } from "#app/_client/alert-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { Glyph } from "#app/_ui/glyph.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
@@ -32,12 +33,17 @@ export function VerdictPanel({ views, unreached, checkedAt, now }: Props) {
   const { data } = useQuery(schedulesQuery);
   const unscheduled = data?.places.filter(({ scheduleId }) => scheduleId === null) ?? [];
   const keys = new Set(unscheduled.map(({ clusterId, datacenter }) => `${clusterId}/${datacenter}`));
+  const level = levelOf({ views, unreached });
+  // A restore isn't finished while lookups return dead hosts.
+  const alerts = useQuery(alertsQuery).data?.alarms ?? [];
+  const stale = alerts.find(({ condition, endedAt }) => condition === "nodes" && endedAt === null);
+  const isStale = level !== "bad" && stale !== undefined;
   return (
     <Panel className={classes.verdict} aria-label="Summary">
-      <Glyph {...glyphs[levelOf({ views, unreached })]} size="lg" />
+      <Glyph {...glyphs[isStale ? "bad" : level]} size="lg" />
       <div className="grow">
-        <h1>{verdictTitle(views, unreached)}</h1>
-        <p>{verdictDetail(views, now, keys)}</p>
+        <h1>{isStale ? shortTitle(stale).replace(/\.$/, "") : verdictTitle(views, unreached)}</h1>
+        <p>{isStale ? stale.detail : verdictDetail(views, now, keys)}</p>
       </div>
       {checkedAt !== null && (
         <div className={`t3 fs12 ${classes.checked}`}>

@@ -14,4 +14,7 @@ export const cancelRestore = action("restores.cancel");
 export const checkAgain = action("restores.checkAgain");
 export const finishWatch = action("restores.finishWatch");
 export const writeAuthMethods = action("restores.writeAuthMethods");
+export const planNodeRepair = action("restores.planNodeRepair");
+export const repairNodes = action("restores.repairNodes");
+export const restorePreviousToken = action("restores.usePreviousToken");
 export const returnToSafety = action("restores.returnToSafety");

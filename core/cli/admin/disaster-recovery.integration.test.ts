@@ -201,7 +201,13 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
     writeFileSync(path.join(folder, "agent-token"), left.agentToken);
     const shell = openShell(folder);
     // A backup is restored where a data folder is to be had; backup.integration.test.ts does that.
-    const others = [otherWay, "Snapkeep from a destination", "Snapkeep from a backup"];
+    // rescue.integration.test.ts has the dead server.
+    const others = [
+      otherWay,
+      "Snapkeep from a destination",
+      "Snapkeep from a backup",
+      "An archive from a dead server",
+    ];
     const blocks = readCommands("disaster-recovery.md").filter(({ section }) => !others.includes(section));
     expect(new Set(blocks.map(({ section }) => section)).size).toBe(8);
     for (const block of blocks) {

@@ -14,6 +14,9 @@ export type RestoreOptions = {
   readonly safetyFile: string | null;
   /** For the comparison afterwards, if the current token no longer exists. */
   readonly tokenAfter: string | null;
+  /** Whether nodes with old addresses are repaired: after the restore, or without one. */
+  readonly repair: "no" | "afterwards" | "only";
+  readonly endSessions: boolean;
   readonly format: "pretty" | "json";
 };
 
@@ -24,6 +27,9 @@ const flags = {
   "without-safety": { type: "string" },
   "safety-out": { type: "string" },
   "token-after": { type: "string" },
+  "repair-nodes": { type: "boolean" },
+  "repair-only": { type: "boolean" },
+  "end-sessions": { type: "boolean" },
   format: { type: "string" },
   json: { type: "boolean" },
 } as const;
@@ -37,13 +43,22 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   const confirm = values.confirm ?? null;
-  if (confirm === null && !hasTerminal())
+  const afterwards = values["repair-nodes"] === true ? "afterwards" : "no";
+  const repair = values["repair-only"] === true ? "only" : afterwards;
+  const endSessions = values["end-sessions"] === true;
+  if (endSessions && repair === "no")
+    throw new UsageError("--end-sessions requires --repair-nodes or --repair-only.");
+  if (confirm === null && repair !== "only" && !hasTerminal())
     throw new UsageError("No terminal available. Use --confirm with the name of the datacenter to restore.");
   const withoutSafety = values["without-safety"]?.trim() ?? null;
   if (withoutSafety === "") throw new UsageError("--without-safety requires a reason.");
   if (withoutSafety !== null && values["safety-out"] !== undefined)
     throw new UsageError("Use either --safety-out or --without-safety, not both.");
   const tokenFile = values["token-after"];
+  if (repair === "only" && tokenFile !== undefined)
+    throw new UsageError(
+      "--repair-only uses the token in CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, not --token-after.",
+    );
   return {
     name,
     datacenter: values.datacenter ?? values.dc ?? null,
@@ -51,6 +66,8 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
     withoutSafety,
     safetyFile: values["safety-out"] ?? null,
     tokenAfter: tokenFile === undefined ? null : readToken(tokenFile),
+    repair,
+    endSessions,
     format,
   };
 }

@@ -12,7 +12,13 @@ it("counts the additional records if their origin is unknown", () => {
 });
 
 it("names the next steps, starting with the most important one", () => {
-  const replaced = { hasAclTokens: false, hasSessions: false, isSecondary: false };
+  const replaced = {
+    hasAclTokens: false,
+    hasSessions: false,
+    isSecondary: false,
+    hasOtherCa: false,
+    nodeSteps: [],
+  };
   const steps = nextSteps({ outcome: "unproven", safetyFile: "safety.snap" }, replaced);
   expect(steps[0]).toBe(
     "Compare manually. Take a new snapshot, and compare it with FILE. Run: consul snapshot save now.snap && snapkeep diff FILE now.snap",

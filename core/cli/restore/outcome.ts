@@ -11,6 +11,9 @@ import {
   type Verdict,
 } from "#core/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import type { NodesFound } from "./nodes.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
 export type RestoreEnd = Proof["end"] | "not_sent" | "refused";
@@ -25,6 +28,8 @@ export type RestoreFound = {
   readonly verdict: Verdict | null;
   readonly safetyFile: string | null;
   readonly report: IdentityReport | null;
+  /** null: the datacenter doesn't provably have the data of the file. */
+  readonly nodes: NodesFound | null;
   readonly nextSteps: readonly string[];
 };
 
@@ -66,7 +71,7 @@ export function fromCheck(
 /** The user's next steps, in order. Empty if nothing was replaced. */
 export function nextSteps(
   { outcome, safetyFile }: Pick<RestoreFound, "outcome" | "safetyFile">,
-  { hasAclTokens, hasSessions, isSecondary }: Replaced,
+  { hasAclTokens, hasSessions, isSecondary, hasOtherCa, nodeSteps }: Replaced,
 ): string[] {
   if (outcome !== "restored" && outcome !== "unproven") return [];
   const compare: NextStep = {
@@ -81,21 +86,34 @@ export function nextSteps(
   };
   const steps = [
     ...(outcome === "unproven" ? [compare] : []),
+    ...nodeSteps,
     ...toNextSteps({
       leader: isSecondary,
       oldTokens: hasAclTokens,
       agentTokens: hasAclTokens,
-      // The file doesn't tell whether Vault uses this Consul, or whether these are the same servers.
+      // The file doesn't tell whether Vault uses this Consul.
       vault: true,
-      nodeIds: true,
+      mesh: hasOtherCa,
       sessions: hasSessions,
     }),
     ...(safetyFile === null ? [] : [back]),
   ];
-  return steps.map(({ title, text, command }) => {
-    return `${title}. ${text}${command === null ? "" : ` Run: ${command}`}`;
-  });
+  return steps.map(stepText);
+}
+
+export const stepText = ({ title, text, command }: NextStep): string =>
+  `${title}. ${text}${command === null ? "" : ` Run: ${command}`}`;
+
+export async function writeNextSteps(out: CommandIo["out"], steps: readonly string[]): Promise<void> {
+  if (steps.length > 0) await out.write("\nNext:\n");
+  for (const step of steps) await out.write(`- ${visible(step)}\n`);
 }
 
 /** What the restore has replaced, as far as the file and the target show. */
-type Replaced = { hasAclTokens: boolean; hasSessions: boolean; isSecondary: boolean };
+type Replaced = {
+  hasAclTokens: boolean;
+  hasSessions: boolean;
+  isSecondary: boolean;
+  hasOtherCa: boolean;
+  nodeSteps: readonly NextStep[];
+};

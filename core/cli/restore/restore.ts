@@ -2,7 +2,7 @@ import { writeSync } from "node:fs";
 import { Readable } from "node:stream";
 import { type RestoreFacts, readRestoreFacts } from "#core/archive/identity/index.ts";
 import { inspectArchive } from "#core/archive/index.ts";
-import { assertUnchanged, type Outcome, sendArchive } from "#core/consul/index.ts";
+import { assertUnchanged, type Outcome, readClusterId, sendArchive } from "#core/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { type ArchiveFile, findArchive, unreadable } from "../archive-file.ts";
@@ -14,8 +14,10 @@ import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
 import { checkRestore } from "./check.ts";
 import { assertLoadable, crashesOf } from "./crashes.ts";
+import { checkNodes, type KnownNodes, nodeWarnings, readKnownNodes, repairText } from "./nodes.ts";
 import { type RestoreOptions, readRestoreOptions } from "./options.ts";
-import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound } from "./outcome.ts";
+import { exitOf, fromCheck, fromRefusal, nextSteps, type RestoreFound, writeNextSteps } from "./outcome.ts";
+import { repairOnly } from "./repair-only.ts";
 import { assertFree, type Safety, safetyFileOf, takeSafety } from "./safety.ts";
 import { openTarget, type RestoreTarget } from "./target.ts";
 import { warningsOf } from "./warnings.ts";
@@ -45,17 +47,21 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   await say(factsText(facts));
   let target: RestoreTarget;
   let safety: Safety | null;
+  let before: Before;
   try {
-    target = await openTarget(options.datacenter);
+    target = await openTarget(options.datacenter, { isRestoring: options.repair !== "only" });
+    if (options.repair === "only") return await repairOnly({ options, archive, target }, io);
     await say(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${indexText(target)}`,
     );
     const { inspection } = await inspectArchive(archive.open());
     const crashes = crashesOf(facts, inspection, target.version);
     if (target.isServer) assertLoadable(crashes, target.version);
+    before = await readBefore(archive, target, inspection.clusterId);
     for (const warning of [
       ...crashes.map((why) => `Consul ${target.version} may crash when it loads this file. ${why}`),
       ...warningsOf(facts, target, inspection.loadFaults),
+      ...nodeWarnings(before.nodes, { from: facts.datacenter, to: target.datacenter }),
     ])
       await say(`Warning: ${visible(warning)}`);
     await confirm(options, target, io);
@@ -66,7 +72,22 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await complain(io, notSent(error.userMessage));
     return exitCodes.found;
   }
-  return await sendAndTell({ options, archive, facts, target, safety, say, io });
+  return await sendAndTell({ options, archive, facts, target, safety, before, say, io });
+}
+
+/** What the target can no longer tell after the restore. */
+type Before = { nodes: KnownNodes; hasOtherCa: boolean };
+
+async function readBefore(
+  archive: ArchiveFile,
+  { client, datacenter }: RestoreTarget,
+  clusterId: string | null,
+): Promise<Before> {
+  const liveId = await readClusterId(client, datacenter).catch(() => null);
+  return {
+    nodes: await readKnownNodes(archive, { client, datacenter, token: undefined }),
+    hasOtherCa: liveId !== null && clusterId !== null && liveId !== clusterId,
+  };
 }
 
 /** Consul's words can end with or without a full stop. */
@@ -130,35 +151,42 @@ type Run = {
   readonly facts: RestoreFacts;
   readonly target: RestoreTarget;
   readonly safety: Safety | null;
+  readonly before: Before;
   readonly say: Say;
   readonly io: CommandIo;
 };
 
 async function sendAndTell(run: Run): Promise<ExitCode> {
-  const { options, target, safety, facts, io } = run;
+  const { options, target, safety, facts, before, io } = run;
   const sent = await send(run);
   io.progress.hide();
   const isSent = sent.state === "succeeded" || sent.state === "unknown";
-  const outcome = isSent ? await look(run, sent) : fromRefusal(sent);
+  const { token, ...outcome } = isSent ? await look(run, sent) : { ...fromRefusal(sent), token: undefined };
+  const where = { client: target.client, datacenter: target.datacenter, token };
+  const after = outcome.outcome === "restored" ? await checkNodes(where, before.nodes, options) : null;
   const safetyFile = safety?.file ?? null;
   const found: RestoreFound = {
     file: options.name,
     datacenter: target.datacenter,
     consulStatus: sent.consulStatus,
     safetyFile,
+    nodes: after?.nodes ?? null,
     nextSteps: nextSteps(
       { outcome: outcome.outcome, safetyFile },
       {
         hasAclTokens: facts.hasAclTokens,
         hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
         isSecondary: target.primary !== null,
+        hasOtherCa: before.hasOtherCa,
+        nodeSteps: after?.steps ?? [],
       },
     ),
     ...outcome,
   };
   if (options.format === "json") await io.out.write(`${JSON.stringify(found)}\n`);
-  else await writeFound(io, found);
-  return exitOf[found.outcome];
+  else await writeFound(io, found, options);
+  const isUnrepaired = options.repair !== "no" && after !== null && after.nodes.problem !== null;
+  return isUnrepaired ? exitCodes.unproven : exitOf[found.outcome];
 }
 
 async function send({ archive, facts, target, say }: Run): Promise<Outcome> {
@@ -196,6 +224,7 @@ function warnWhenKilled({ datacenter, address }: RestoreTarget): void {
 async function look(run: Run, sent: Outcome) {
   const { options, archive, facts, target, safety, say } = run;
   await say(`Comparing a new snapshot of ${target.datacenter} with ${visible(options.name)}…`);
+  const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
   const found = await checkRestore({
     target,
     open: () => asBuffers(archive.open()),
@@ -203,23 +232,28 @@ async function look(run: Run, sent: Outcome) {
     liveIndex: safety?.raftIndex ?? target.appliedIndex,
     sentIndex: facts.report.meta?.index ?? 0,
     stateBytes: facts.report.stateBytes,
-    tokens: options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined],
+    tokens,
     isAnswered: sent.state === "succeeded",
     say,
   }).catch((error: unknown) => {
     const { code, message } = toAppError(error);
     return { problem: message, code };
   });
-  return fromCheck(target.datacenter, sent, found, safety !== null);
+  const token = "problem" in found ? undefined : tokens[found.tokenAt];
+  return { ...fromCheck(target.datacenter, sent, found, safety !== null), token };
 }
 
-async function writeFound({ out }: CommandIo, found: RestoreFound): Promise<void> {
+async function writeFound(
+  { out }: CommandIo,
+  found: RestoreFound,
+  { repair }: RestoreOptions,
+): Promise<void> {
   await out.write(`${found.datacenter}: ${found.outcome === "not_sent" ? "not sent" : found.outcome}\n`);
   await out.write(`  ${visible(found.text)}\n`);
   for (const example of found.verdict === "neither" ? (found.report?.examples ?? []) : [])
     await out.write(`  ${visible(example)}\n`);
-  if (found.nextSteps.length > 0) await out.write("\nNext:\n");
-  for (const step of found.nextSteps) await out.write(`- ${visible(step)}\n`);
+  if (repair !== "no" && found.nodes !== null) await out.write(`  ${visible(repairText(found.nodes))}\n`);
+  await writeNextSteps(out, found.nextSteps);
 }
 
 function sourceOf(archive: ArchiveFile, { report }: RestoreFacts) {

@@ -40,14 +40,14 @@ export type RestoreTarget = {
  * Connects to the Consul in CONSUL_HTTP_ADDR and the other variables, and checks that the datacenter has a leader.
  * @throws UsageError for an invalid variable; AppError in Consul's words
  */
-export async function openTarget(wanted: string | null): Promise<RestoreTarget> {
+export async function openTarget(wanted: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
   const { env, client, hasToken } = connect();
   const address = client.addresses[0] ?? "";
   const self = await readAgentSelf(client).catch((error) => Promise.reject(whyDenied(error, hasToken)));
   const datacenter = wanted ?? self.datacenter;
   const leader = await readLeader(client, datacenter);
   if (leader === null) throw new AppError({ code: "consul_no_leader", userMessage: noLeaderText });
-  if (self.datacenter === datacenter) await assertMayRestore(client);
+  if (isRestoring && self.datacenter === datacenter) await assertMayRestore(client);
   const isServer = self.server && self.datacenter === datacenter;
   return {
     client,

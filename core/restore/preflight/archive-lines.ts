@@ -1,5 +1,6 @@
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { Impact } from "../contract.ts";
 import { block, duration, type LookedLine, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -25,12 +26,20 @@ type Since = {
   snapshotIndex: number | null;
   liveIndex: number | null;
   /** How many records a restore would change. null: the live data could not be read. */
-  changes: number | null;
+  changes: Impact["total"] | null;
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
 export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): LookedLine {
-  if (since.changes === 0) return pass("age", "The live data matches the snapshot", "nothing would change");
+  const { changes } = since;
+  if (changes !== null && changes.reverts + changes.disappears === 0)
+    return changes.comesBack === 0
+      ? pass("age", "The live data matches the snapshot", "nothing would change")
+      : pass(
+          "age",
+          "Nothing is reverted or removed",
+          `${countOf(changes.comesBack, "deleted record comes", "deleted records come")} back`,
+        );
   return warning("age", `The snapshot is ${duration(ageMs)} older than the live data`, {
     reason: "older",
     detail: writesSince(since),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { replacedNode } from "#core/new-servers/index.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
 
 /** A check with stored data that is never shown. */
@@ -10,8 +11,13 @@ export const lookedLine = preflightLine.extend({
   reason: z.string().nullable().default(null),
   /** The severity of the warning as a number. Only compare it for the same name and reason. */
   extent: z.number().default(0),
+  /** For `node_ids`: the nodes with a new ID, which the catalog no longer has after the restore. */
+  replaced: replacedNode.array().optional(),
 });
 export type LookedLine = z.output<typeof lookedLine>;
+
+export const storedLines = (preflight: { linesJson: string } | null): LookedLine[] =>
+  lookedLine.array().parse(JSON.parse(preflight?.linesJson ?? "[]"));
 
 const unasked = { todo: "", accept: "", reason: null, extent: 0 };
 
@@ -48,6 +54,14 @@ export function isTicked(now: LookedLine, before: readonly LookedLine[]): boolea
       (reason === null ? title === now.title : reason === now.reason && extent >= now.extent),
   );
 }
+
+/** A warning with the name under which it is accepted. */
+export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title">): string =>
+  `"${name}" (${title})`;
+
+/** The warnings of a preflight that aren't among these names. */
+export const warningsBut = (lines: readonly LookedLine[], accepted: readonly PreflightName[]): LookedLine[] =>
+  lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
 
 const weight = { block: 0, warning: 1, pass: 2 } as const;
 

@@ -19,6 +19,7 @@ import { fewerLine } from "./fewer-line.ts";
 import { readImpact } from "./impact.ts";
 import { inOrder, type LookedLine, pass } from "./line.ts";
 import { loadFaultsIn, loadLine, wayBackLine } from "./load-line.ts";
+import { newServersLines } from "./new-servers-lines.ts";
 import { primaryLine } from "./primary-line.ts";
 import { roomLine } from "./room-line.ts";
 import { findTokenBySecret, hasToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
@@ -173,6 +174,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
         snapshot.clusterId === clusterId || (snapshot.clusterId === null && snapshot.source === "upload");
       lines.push(await sameClusterLine({ client, datacenter, clusterName, isSameCluster, facts, snapshot }));
       lines.push(await nodesLine(client, datacenter, facts, token));
+      const from = snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null;
+      lines.push(...(await newServersLines({ client, datacenter, token }, index, from)));
     }
     lines.push(...drillLines(snapshot));
     return lines;
@@ -258,8 +261,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const { impact, liveIndex } = found;
     if (primary !== null)
       lines.push(primaryLine(place.datacenter, primary, impact === null ? null : impact.replicated));
-    const changes =
-      impact === null ? null : impact.total.comesBack + impact.total.reverts + impact.total.disappears;
+    const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? now.raftIndex;
     const age = ageLine({ ageMs, snapshotIndex: snapshot.raftIndex, liveIndex: index, changes });

@@ -1,8 +1,7 @@
 import { type DatacenterHealth, troubleOf } from "#core/clusters/contract.ts";
-import { type ConsulClient, readChecks, readClusterId } from "#core/consul/index.ts";
+import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/consul/index.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { block, type LookedLine, pass, warning } from "./line.ts";
-import { readRights } from "./rights.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Reached, led, healthy. */
@@ -58,6 +57,9 @@ function serversLine(healthy: number | null, total: number | null): LookedLine {
   });
 }
 
+/** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
+export const otherTrustDomain = "other trust domain";
+
 /** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
 export async function sameClusterLine(about: {
   client: ConsulClient;
@@ -85,7 +87,7 @@ export async function sameClusterLine(about: {
         ? "The snapshot is from a cluster with a different ID"
         : `The snapshot is from ${snapshot.clusterName}, the target is ${about.clusterName}`;
   return warning("same_cluster", "The snapshot is from another datacenter or cluster", {
-    reason: "other",
+    reason: otherId ? otherTrustDomain : "other",
     detail: `${what}. Its nodes, services, ACLs and certificates replace those of the target.`,
     todo: "Continue only if you want to move the data to this datacenter.",
     accept: `I want to replace ${datacenter} in ${about.clusterName} with ${from ?? "data"} from ${snapshot.clusterName}`,
@@ -101,8 +103,10 @@ export async function nodesLine(
 ): Promise<LookedLine> {
   const checks = await readChecks(client, datacenter, token).catch(() => null);
   if (checks === null) return unseenLine("Could not read the catalog.");
-  const members = new Set(checks.filter(({ checkId }) => checkId === "serfHealth").map(({ node }) => node));
-  const missing = facts.agentNodes.filter((node) => !members.has(node));
+  const agents = checks.filter(({ checkId }) => checkId === "serfHealth");
+  // Consul ignores the case of node names.
+  const members = new Set(agents.map(({ node }) => node.toLowerCase()));
+  const missing = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
   if (missing.length === 0)
     return pass(
       "nodes",

@@ -1,11 +1,10 @@
 import { z } from "zod";
 import { tokenRulesGone } from "#core/archive/loadable/index.ts";
-import type { ConsulClient, Primary } from "#core/consul/index.ts";
+import { type ConsulClient, type Primary, readRights } from "#core/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { block, type LookedLine, pass, warning } from "./line.ts";
-import { readRights } from "./rights.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The token according to the target. `accessorId` null: ACLs are disabled or Consul can't tell. */

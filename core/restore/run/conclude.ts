@@ -2,6 +2,7 @@ import { type Outcome, readPrimary } from "#core/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { type Examined, examine, type Found, holds, pause, type Unexamined } from "#core/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
+import { readPreviousToken } from "../repairs/previous-token.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
@@ -23,12 +24,15 @@ export function createConclusion(deps: RunDeps) {
   async function conclude(restoring: Restoring): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const outcome = await compare(restoring);
+    const { outcome, tokenAfter } = await compare(restoring);
+    // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
+    if (outcome.state === "succeeded") await restoring.job.write(() => deps.checkRepairs(row.id, tokenAfter));
     if (outcome.state === "unknown")
       await steps.skipped("watch", `The state of ${row.datacenter} is unknown. Compare it first.`);
     await endRestore(deps, restoring, outcome);
     const ended = await store.find(row.id);
-    if (ended?.phase === "watching") await watch({ ...restoring, row: ended });
+    if (ended?.phase === "watching")
+      await watch({ ...restoring, row: ended, secrets: { ...restoring.secrets, tokenAfter } });
   }
 
   /** Only informative: if no leader is found, the comparison decides. */
@@ -47,10 +51,15 @@ export function createConclusion(deps: RunDeps) {
     await work.catch(() => signal.throwIfAborted());
   }
 
-  async function compare(restoring: Restoring): Promise<Outcome> {
+  /** @returns also the token for the monitoring. */
+  async function compare(
+    restoring: Restoring,
+  ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = tokensOf(secrets);
-    const about = { ...(await examinedOf(row)), tokens };
+    let previous: Promise<string | null> | null = null;
+    const lastToken = () => (previous ??= readPreviousToken(deps, row));
+    const about = { ...(await examinedOf(row)), tokens, lastToken };
     const words = "Comparing a new snapshot with the restored one";
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
@@ -62,10 +71,12 @@ export function createConclusion(deps: RunDeps) {
       return { found, outcome };
     });
     const told = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
-    await tellToken(told, { row, secrets, tokens }, found).catch((error: unknown) =>
+    const isPrevious = !("problem" in found) && found.tokenAt === tokens.length;
+    const previousToken = isPrevious ? await lastToken() : null;
+    await tellToken(told, { row, secrets, tokens, previousToken }, found).catch((error: unknown) =>
       log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
-    return outcome;
+    return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
   async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "tokens">> {

@@ -33,6 +33,8 @@ export type RunDeps = {
    * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
    */
   keepAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
+  /** Saves what is still wrong in the datacenter after this restore. */
+  checkRepairs: (restoreId: string, token: string | undefined) => Promise<void>;
 };
 
 /** The typed tokens of this operation. They only exist in memory, so those of an earlier process are lost. */

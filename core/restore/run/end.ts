@@ -1,7 +1,8 @@
 import type { Outcome } from "#core/consul/index.ts";
 import { createSettle } from "#core/jobs/index.ts";
+import { warningsBut, warningText } from "../preflight/line.ts";
 import type { Restoring, RunDeps } from "./deps.ts";
-import { auditOutcome, isProvenBefore } from "./outcome-words.ts";
+import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
 
 type Deps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 
@@ -31,13 +32,14 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   } as const;
   const settle = createSettle(deps);
   await job.write(async () => {
+    const text = `${outcome.text}${await unacceptedText(deps, row)}`;
     const before = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
     const written = settle({
       subject,
       outcome: auditOutcome[outcome.state],
-      text: outcome.text,
+      text,
       row: async (tx) => {
         await deps.store.update(row.id, ended, tx);
         if (outcome.state === "succeeded")
@@ -51,4 +53,12 @@ export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outc
   });
   progress.isEnded = true;
   deps.log.info({ restoreId: row.id, state: outcome.state, status: outcome.consulStatus }, "restore ended");
+}
+
+/** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
+async function unacceptedText({ store }: Deps, row: Restoring["row"]): Promise<string> {
+  const warnings = warningsBut(await store.linesOf(row), acceptedOf(row));
+  return warnings.length === 0
+    ? ""
+    : ` Warnings that weren't accepted: ${warnings.map(warningText).join("; ")}.`;
 }

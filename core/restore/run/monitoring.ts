@@ -21,7 +21,9 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
     const last = await watch({
       look: async () => {
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
-        return keepSample(row, secrets.tokenAfter);
+        const seen = await keepSample(row, secrets.tokenAfter);
+        if (seen.problem === null) await deps.checkRepairs(row.id, secrets.tokenAfter);
+        return seen;
       },
       onFailure: (error) => log.warn({ err: error, restoreId: row.id }, "monitoring check failed"),
       log: steps.log,

@@ -6,7 +6,13 @@ import type { Secrets } from "./deps.ts";
 import { acceptedOf } from "./outcome-words.ts";
 import type { Steps } from "./steps.ts";
 
-export type Looked = { row: RestoreRecord; secrets: Secrets; tokens: readonly (string | undefined)[] };
+export type Looked = {
+  row: RestoreRecord;
+  secrets: Secrets;
+  tokens: readonly (string | undefined)[];
+  /** The token that took the snapshot, if the comparison had to use it. */
+  previousToken: string | null;
+};
 
 /**
  * Reports whether the current token still works, if the preflight warned about it. Only uses Consul's current response.
@@ -14,7 +20,7 @@ export type Looked = { row: RestoreRecord; secrets: Secrets; tokens: readonly (s
  */
 export async function tellToken(
   deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: Steps },
-  { row, secrets, tokens }: Looked,
+  { row, secrets, tokens, previousToken }: Looked,
   found: Found | Unexamined,
 ): Promise<void> {
   const { steps, store } = deps;
@@ -30,9 +36,10 @@ export async function tellToken(
   const before = await look(secrets.token);
   if (before === "denied") {
     const was = await nameBefore(store, row);
-    const now = await look(tokens[found.tokenAt]);
-    const whose =
-      tokens[found.tokenAt] === undefined ? "the stored token" : "the token entered for this restore";
+    const used = previousToken ?? tokens[found.tokenAt];
+    const now = await look(used);
+    const typed = used === undefined ? "the stored token" : "the token entered for this restore";
+    const whose = previousToken === null ? typed : "the token that took the snapshot";
     if (now !== null && now !== "denied")
       await steps.done("token", `${was} no longer exists. Snapkeep used ${whose}: accessor ${short(now)}.`);
     return;

@@ -49,6 +49,15 @@ const acts: Readonly<Record<string, Verb>> = {
   "restore.check_token": ["check a token for the restore of", "checked a token for the restore of"],
   "restore.decline": ["decline the restore of", "declined the restore of"],
   "restore.finish_watch": ["end monitoring after the restore of", "ended monitoring after the restore of"],
+  "restore.plan_node_repair": [
+    "list the nodes to repair after the restore of",
+    "listed the nodes to repair after the restore of",
+  ],
+  "restore.previous_token": [
+    "set the previous ACL token after the restore of",
+    "set the previous ACL token after the restore of",
+  ],
+  "restore.repair_nodes": ["repair nodes after the restore of", "repaired nodes after the restore of"],
   "restore.preflight": ["run preflight checks for the restore of", "ran preflight checks for the restore of"],
   "restore.request": ["request the restore of", "requested the restore of"],
   "restore.run": ["restore", "restored"],

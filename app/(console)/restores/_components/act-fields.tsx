@@ -63,7 +63,7 @@ export function SafetyField({ draft, onChange, name, lastBytes, lastMs, without 
 type WhyProps = { label: string; value: string; onChange: (value: string) => void };
 
 /** Without Mantine's Textarea, which loads code for automatic resizing. */
-function Why({ label, value, onChange }: WhyProps) {
+export function Why({ label, value, onChange }: WhyProps) {
   return (
     <InputBase
       component="textarea"

@@ -27,6 +27,7 @@ import { IdentityPanel } from "./identity-panel.tsx";
 import { LivePanel } from "./live-panel.tsx";
 import { LogPanel } from "./log-panel.tsx";
 import { NextPanels } from "./next-panels.tsx";
+import { RepairsPanel } from "./repairs-panel.tsx";
 import { RestoreFacts } from "./restore-facts.tsx";
 import { SafetyPanel } from "./safety-panel.tsx";
 import { SincePanel } from "./since-panel.tsx";
@@ -43,7 +44,9 @@ export function RestoreDetail({ id }: { id: string }) {
       <Crumbs
         items={[
           { label: "Restores", href: "/restores" },
-          row === undefined ? { label: id, mono: true } : { label: `Restore of ${placeName(row)}` },
+          row === undefined
+            ? { label: id, mono: true }
+            : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${placeName(row)}` },
         ]}
       />
       {row === undefined && !query.isError && <RestoreWaiting />}
@@ -61,7 +64,7 @@ export function RestoreDetail({ id }: { id: string }) {
       {row !== undefined && (
         <>
           <PageHead
-            title={`Restore ${placeName(row)}`}
+            title={`${row.returnOf === null ? "Restore" : "Roll back"} ${placeName(row)}`}
             actions={<Stepper steps={restoreStages} active={stageOf(row)} />}
           />
           {query.isError && <StaleBanner error={query.error} at={query.dataUpdatedAt} />}
@@ -80,6 +83,7 @@ function Body({ row }: { row: Detail }) {
         {row.state === "waiting" && row.preflightId !== null && (
           <ApprovalImpact preflightId={row.preflightId} name={placeName(row)} />
         )}
+        <RepairsPanel row={row} />
         <Steps row={row} />
         <IdentityPanel row={row} />
         <LogPanel row={row} />

@@ -19,6 +19,9 @@ export function RestoreFacts({ row }: { row: RestoreDetail }) {
     { label: "Started by", value: row.byName },
     { label: "Reason", value: row.reason },
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },
+    ...(row.unaccepted.length === 0
+      ? []
+      : [{ label: "Other warnings", value: acceptedWords(row.unaccepted.map(({ name }) => name)) }]),
     ...linkFacts(row),
     correlationFact(row.correlationId),
   ];

@@ -29,14 +29,25 @@ export function TokenActionDialog({ id, act, children, ...common }: Props) {
       onAct={() => run.mutate({ id, ...(token.trim() === "" ? {} : { token: token.trim() }) })}
     >
       <p className="t2">{children}</p>
-      <PasswordInput
-        label="ACL token"
+      <OneTimeToken
         description="Only needed if the cluster's saved token no longer works. Never stored."
-        autoComplete="off"
         value={token}
-        visibilityToggleButtonProps={{ "aria-label": "Show ACL token", tabIndex: 0 }}
-        onChange={(event) => setToken(event.currentTarget.value)}
+        onChange={setToken}
       />
     </ActionDialog>
+  );
+}
+
+type TokenProps = { description: string; value: string; onChange: (value: string) => void };
+
+export function OneTimeToken({ onChange, ...field }: TokenProps) {
+  return (
+    <PasswordInput
+      {...field}
+      label="ACL token"
+      autoComplete="off"
+      visibilityToggleButtonProps={{ "aria-label": "Show ACL token", tabIndex: 0 }}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    />
   );
 }

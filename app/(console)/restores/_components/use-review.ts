@@ -79,7 +79,7 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
 }
 
 /** Runs once until `wanted` is false again: an effect that ran twice would ask Consul for two snapshots. */
-function useFirstRun(wanted: boolean, run: () => void): void {
+export function useFirstRun(wanted: boolean, run: () => void): void {
   const done = useRef(false);
   useEffect(() => {
     const isFirst = wanted && !done.current;

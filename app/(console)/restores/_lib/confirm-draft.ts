@@ -67,6 +67,7 @@ export function toStartInput(preflight: Preflight, draft: ActDraft): StartRestor
     datacenter: target.datacenter,
     preflightId: preflight.id,
     accepted: warningsOf(preflight),
+    strict: true,
     ...typedFields(draft),
   };
 }

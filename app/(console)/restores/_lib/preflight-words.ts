@@ -113,6 +113,8 @@ const lineNames: Record<PreflightName, string> = {
   auth_methods: "Auth methods",
   primary: "Primary datacenter",
   fewer: "Fewer records",
+  node_ids: "Node IDs",
+  datacenter_name: "Datacenter name",
 };
 
 export function acceptedWords(accepted: RestoreDetail["accepted"]): string {

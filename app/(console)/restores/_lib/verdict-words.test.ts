@@ -33,6 +33,8 @@ const base: VerdictFacts = {
   againstSnapshot: null,
   approval: null,
   outages: [],
+  returnOf: null,
+  openRepairs: null,
 };
 const say = (change: Partial<VerdictFacts>) => {
   const { title, meaning } = verdictWords({ ...base, ...change }, now);
@@ -233,4 +235,31 @@ describe("a restore in a row and in the top bar", () => {
     expect(stageOf({ state: "unknown", phase: "done" })).toBe(3);
     expect(isWatched({ state: "running", phase: "watching" })).toBe(false);
   });
+});
+
+describe("a restore whose data is right", () => {
+  const restored = { ...base, state: "succeeded", phase: "done", verdict: "snapshot" } as const;
+  const none = { staleNodes: 0, unsyncedNodes: 0, isTokenRejected: false, whyNoPreviousToken: null };
+
+  it.each([
+    [{ staleNodes: 11, unsyncedNodes: 1, isTokenRejected: true }, "12 nodes have old addresses"],
+    [{ unsyncedNodes: 1 }, "1 node has an old address"],
+    [{ isTokenRejected: true }, "snapshots fail"],
+  ])("isn't green with %j", (open, words) => {
+    const shown = verdictWords({ ...restored, openRepairs: { ...none, ...open } }, now);
+    expect(shown).toMatchObject({ tone: "warn", title: `dc1 was restored to 00:02:11, but ${words}` });
+  });
+});
+
+it("a rollback is called a rollback", () => {
+  const titles = (["running", "interrupted", "succeeded", "failed", "cancelled"] as const).map(
+    (state) => verdictWords({ ...base, state, returnOf: "r-1" }, now).title,
+  );
+  expect(titles).toEqual([
+    "Rolling back dc1 to 00:02:11",
+    "The rollback of dc1 was interrupted",
+    "dc1 was rolled back to 00:02:11",
+    "The rollback of dc1 failed",
+    "The rollback of dc1 was cancelled",
+  ]);
 });

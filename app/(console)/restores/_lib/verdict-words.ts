@@ -24,6 +24,8 @@ export type VerdictFacts = Pick<
   | "againstSnapshot"
   | "approval"
   | "outages"
+  | "returnOf"
+  | "openRepairs"
 >;
 type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: string };
 
@@ -36,6 +38,8 @@ export function verdictWords(row: VerdictFacts, now: number, trouble: AlarmView 
   const { title, meaning } = sentences(row, now);
   // Monitoring stopped before the datacenter was available again.
   const isLeftDown = trouble === null && row.state === "succeeded" && row.outages.at(-1)?.until === null;
+  const open = trouble === null ? openText(row) : null;
+  if (open !== null) return { name: "warning", tone: "warn", title: `${title}, but ${open}`, meaning };
   if (isLeftDown) return { name: "warning", tone: "warn", title, meaning };
   if (trouble === null) return { name, tone, title, meaning };
   const { name: failed, tone: bad } = restoreState("failed");
@@ -47,10 +51,23 @@ export function verdictWords(row: VerdictFacts, now: number, trouble: AlarmView 
   };
 }
 
+/** What is still wrong although the data is right, or null. */
+function openText({ openRepairs: open }: VerdictFacts): string | null {
+  if (open === null) return null;
+  const count = open.staleNodes + open.unsyncedNodes;
+  if (count === 0) return "snapshots fail";
+  return count === 1 ? "1 node has an old address" : `${formatCount(count, "node")} have old addresses`;
+}
+
+const restoreWords = { noun: "restore", doing: "Restoring", done: "restored" };
+const rollbackWords = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
+const wordsOf = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWords : rollbackWords);
+
 type Sentences = { title: string; meaning: string };
 
 function sentences(row: VerdictFacts, now: number): Sentences {
   const dc = placeName(row);
+  const { noun, done } = wordsOf(row);
   switch (row.state) {
     case "waiting":
       return { title: `The restore of ${dc} is waiting for approval`, meaning: waitingMeaning(row) };
@@ -60,17 +77,17 @@ function sentences(row: VerdictFacts, now: number): Sentences {
       return interruptedWords(row);
     case "succeeded":
       return {
-        title: `${dc} was restored to ${pointInTime(row.snapshotTakenAt, now)}`,
+        title: `${dc} was ${done} to ${pointInTime(row.snapshotTakenAt, now)}`,
         meaning: succeededMeaning(row),
       };
     case "refused":
       return { title: "Consul rejected the archive", meaning: `No data in ${dc} was replaced.` };
     case "failed":
-      return { title: `The restore of ${dc} failed`, meaning: failedMeaning(row) };
+      return { title: `The ${noun} of ${dc} failed`, meaning: failedMeaning(row) };
     case "unknown":
       return unknownWords(row, now);
     case "cancelled":
-      return { title: `The restore of ${dc} was cancelled`, meaning: nothingSent(dc) };
+      return { title: `The ${noun} of ${dc} was cancelled`, meaning: nothingSent(dc) };
     case "declined":
       return { title: `The restore of ${dc} was declined`, meaning: declinedMeaning(row) };
     case "expired":
@@ -96,7 +113,8 @@ function waitingMeaning(row: VerdictFacts): string {
 /** While the restore runs, mentions only completed steps. */
 function runningWords(row: VerdictFacts, now: number): Sentences {
   const dc = placeName(row);
-  const title = `Restoring ${dc} to ${pointInTime(row.snapshotTakenAt, now)}`;
+  const { noun, doing } = wordsOf(row);
+  const title = `${doing} ${dc} to ${pointInTime(row.snapshotTakenAt, now)}`;
   switch (row.phase) {
     case "waiting":
     case "checking":
@@ -108,7 +126,7 @@ function runningWords(row: VerdictFacts, now: number): Sentences {
         title,
         meaning: row.cancellable
           ? `The archive is about to be sent. ${notYetSent}`
-          : "Sending the archive to Consul. The restore can't be cancelled any more.",
+          : `Sending the archive to Consul. The ${noun} can't be cancelled any more.`,
       };
     case "applying":
       return {
@@ -118,7 +136,7 @@ function runningWords(row: VerdictFacts, now: number): Sentences {
     case "comparing":
       return {
         title: `Verifying the data in ${dc}`,
-        meaning: `Comparing a new snapshot of ${dc} with the restored one. The restore isn't confirmed until this finishes.`,
+        meaning: `Comparing a new snapshot of ${dc} with the restored one. The ${noun} isn't confirmed until this finishes.`,
       };
     case "watching":
     case "done":
@@ -135,14 +153,14 @@ function interruptedWords(row: VerdictFacts): Sentences {
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
-    title: `The restore of ${dc} was interrupted`,
+    title: `The ${wordsOf(row).noun} of ${dc} was interrupted`,
     meaning: `It stopped after part of the archive had been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't start anything in ${dc} until this page shows the result.`,
   };
 }
 
 function succeededMeaning(row: VerdictFacts): string {
   const parts = [contentsWords(row)];
-  if (row.verdict === "both") parts.push("The data was the same before the restore.");
+  if (row.verdict === "both") parts.push(`The data was the same before the ${wordsOf(row).noun}.`);
   if (row.outages.length > 0) parts.push(outageWords(row));
   else if (row.watch === "unsettled") parts.push("The leader or the servers are not stable yet.");
   if (isWatched(row)) {
@@ -225,7 +243,7 @@ function unknownWords(row: VerdictFacts, now: number): Sentences {
       };
     case "both":
       return {
-        title: `It is unknown whether ${dc} was restored`,
+        title: `It is unknown whether ${dc} was ${wordsOf(row).done}`,
         meaning: "The current data matches both the snapshot and the safety snapshot. No action is needed.",
       };
     default:

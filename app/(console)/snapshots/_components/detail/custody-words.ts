@@ -132,6 +132,17 @@ const kinds: Readonly<Record<string, Kind>> = {
     done: "Auth methods recreated",
     act: "Recreating auth methods",
   },
+  "restore.plan_node_repair": {
+    icon: IconRestore,
+    done: "Nodes listed for a repair",
+    act: "Listing nodes for a repair",
+  },
+  "restore.repair_nodes": { icon: IconRestore, done: "Nodes repaired", act: "Repairing nodes" },
+  "restore.previous_token": {
+    icon: IconRestore,
+    done: "Previous ACL token set",
+    act: "Setting the previous ACL token",
+  },
   "restore.finish_watch": { icon: IconRestore, done: "Monitoring ended", act: "Ending monitoring" },
   "snapshot.import": { icon: IconFileImport, done: "Imported", act: "Import", telling: true },
   "snapshot.check": {

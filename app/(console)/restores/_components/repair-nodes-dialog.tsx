@@ -1,0 +1,146 @@
+"use client";
+
+import { Checkbox } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import { unwrapped } from "#app/_client/action-result.ts";
+import { placeName } from "#app/_client/place-name.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import table from "#app/_ui/data-table.module.css";
+import { formatCount } from "#app/_ui/format.ts";
+import { Note } from "#app/_ui/note.tsx";
+import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import { someOf } from "#core/kernel/words.ts";
+import type { NodeRepairPlan, RestoreDetail } from "#core/restore/contract.ts";
+import { reasonCharsMin } from "#core/restore/names.ts";
+import { planNodeRepair, repairNodes } from "../actions.ts";
+import { Why } from "./act-fields.tsx";
+import classes from "./restores.module.css";
+import { OneTimeToken } from "./token-action-dialog.tsx";
+import { useFirstRun } from "./use-review.ts";
+
+type Props = { row: RestoreDetail; opened: boolean; onClose: () => void };
+
+/** Lists the nodes first. If the saved token can't read them, the button tries again with the entered one. */
+export function RepairNodesDialog({ row, ...common }: Props) {
+  const [token, setToken] = useState("");
+  const [reason, setReason] = useState("");
+  const [endSessions, setEndSessions] = useState(false);
+  const input = { id: row.id, token: token.trim() };
+  // Not cached, because the input can contain a token.
+  const list = useMutation({ gcTime: 0, mutationFn: () => unwrapped(planNodeRepair(input)) });
+  useFirstRun(true, list.mutate);
+  const repair = useAction(repairNodes, common.onClose);
+  const plan = list.data;
+  const step =
+    plan === undefined
+      ? { act: list, verb: "List nodes", failed: "Could not list the nodes.", onAct: () => list.mutate() }
+      : {
+          act: repair,
+          verb: verbOf(plan, endSessions),
+          failed: "Could not repair the nodes.",
+          blocked: missingIn(plan, { reason, endSessions }),
+          onAct: () => repair.mutate({ ...input, reason, endSessions }),
+        };
+  return (
+    <ActionDialog {...common} {...step} title={`Repair nodes in ${placeName(row)}`} size={560}>
+      {list.isPending && <SkeletonList rows={3} />}
+      {plan !== undefined && <Nodes plan={plan} />}
+      {plan !== undefined && plan.sessions.length > 0 && (
+        <Sessions sessions={plan.sessions} checked={endSessions} onChange={setEndSessions} />
+      )}
+      <Why label="Reason" value={reason} onChange={setReason} />
+      <OneTimeToken
+        description="Only needed if the cluster's saved token lacks node:write, or session:write for sessions. Never stored."
+        value={token}
+        onChange={setToken}
+      />
+    </ActionDialog>
+  );
+}
+
+function verbOf({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
+  if (nodes.length > 0) return `Repair ${formatCount(nodes.length, "node")}`;
+  return endSessions ? `End ${formatCount(sessions.length, "session")}` : "Repair nodes";
+}
+
+function missingIn(
+  { nodes }: NodeRepairPlan,
+  draft: { reason: string; endSessions: boolean },
+): string | null {
+  if (nodes.length === 0 && !draft.endSessions) return "Nothing to repair";
+  return draft.reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
+}
+
+function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
+  if (nodes.length === 0) return <p className="t2">No node has an old ID or address.</p>;
+  return (
+    <>
+      <p className="t2">These nodes get their live IDs and addresses. Their services stay registered.</p>
+      {source === "preflight" && (
+        <Note tone="warn" title="The new addresses are from the preflight.">
+          None of the cluster's addresses belongs to an agent of this datacenter, so Snapkeep can't ask for
+          the live members.
+        </Note>
+      )}
+      <div className={classes.repairList}>
+        <TableScroll label="Nodes to repair">
+          <table className={`${table.table} ${table.compact}`}>
+            <thead>
+              <tr>
+                <th>Node</th>
+                <th>Old address</th>
+                <th>New address</th>
+              </tr>
+            </thead>
+            <tbody>
+              {nodes.map(({ name, oldAddress, address }) => (
+                <tr key={name}>
+                  <td className="mono">{name}</td>
+                  <td className="mono t3">{oldAddress}</td>
+                  <td className="mono">{address}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </TableScroll>
+      </div>
+    </>
+  );
+}
+
+type SessionsProps = {
+  sessions: NodeRepairPlan["sessions"];
+  checked: boolean;
+  onChange: (on: boolean) => void;
+};
+
+function Sessions({ sessions, checked, onChange }: SessionsProps) {
+  return (
+    <div className="stack" style={{ gap: 8 }}>
+      <Checkbox
+        label={`End ${formatCount(sessions.length, "session")} of the old hosts`}
+        description="They have no TTL, so they keep their locks until someone ends them. A lock is free 15 seconds later."
+        checked={checked}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+      <ul className={`stack fs12 t2 ${classes.sessions}`} aria-label="Sessions of the old hosts">
+        {sessions.map(({ id, name, node, deletesKeys, locks }) => (
+          <li key={id}>
+            <span className="mono">{name === "" ? id : name}</span> on <span className="mono">{node}</span>{" "}
+            {locks.length === 0 ? (
+              "locks no keys"
+            ) : (
+              <>
+                locks <span className="mono">{someOf(locks)}</span>
+              </>
+            )}
+            .{deletesKeys && locks.length > 0 && <b className="c-bad"> Ending it deletes these keys.</b>}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+import { randomUUID } from "node:crypto";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { holdLock, lookUp, newAddress, oldAddress } from "#testing/rebuilt-cluster.ts";
+
+let room: CommandRoom;
+let rebuilt: SingleServer;
+const acl = { managementToken: randomUUID() };
+
+beforeAll(async () => {
+  room = await openCommandRoom();
+  const lost = await startConsulServer({ acl, dev: true, address: oldAddress });
+  await holdLock(lost.target(), "dc1-server-1", "jobs/leader");
+  await callConsul(lost.target(), "PUT", "/v1/acl/policy", { Name: "only-here", Datacenters: ["dc1"] });
+  await room.write("old.snap", await fetchArchive(lost.target()));
+  await lost.stop();
+  rebuilt = await startConsulServer({ acl, dev: true, address: newAddress });
+});
+afterAll(async () => {
+  await rebuilt?.stop();
+  await room?.close();
+});
+
+function restore({ server, datacenter }: SingleServer, ...flags: string[]) {
+  const env = { CONSUL_HTTP_ADDR: server.httpAddress, CONSUL_HTTP_TOKEN: acl.managementToken };
+  const sending = flags.includes("--repair-only")
+    ? []
+    : ["--confirm", datacenter, "--without-safety", "it is new"];
+  return room.run(["restore", "old.snap", ...sending, ...flags], { env });
+}
+
+it("warns of new node IDs, still ends with 0, and names the command that repairs them", async () => {
+  const { code, out, errors } = await restore(rebuilt);
+  expect(code).toBe(0);
+  expect(errors).toContain("Warning: 1 node has the same name but a new ID: dc1-server-1.");
+  expect(out).toMatch(
+    /- Repair the nodes: 1 node has an old address .* Run: snapkeep restore --repair-only FILE/,
+  );
+  expect(out).toContain("- Restart agents and proxies that were running during the restore.");
+  expect(await lookUp(rebuilt.target(), "consul")).toEqual([oldAddress]);
+});
+
+it("--repair-only repairs them without sending the archive again", async () => {
+  await writeKey(rebuilt.target(), "written", "after the restore");
+  const { code, out } = await restore(rebuilt, "--repair-only");
+  expect([code, out.split("\n")[0]]).toEqual([0, "dc1: Repaired 1 node: dc1-server-1."]);
+  expect(out).toContain("They have no TTL, and lock jobs/leader.");
+  expect(await lookUp(rebuilt.target(), "consul")).toEqual([newAddress]);
+  expect(await readKey(rebuilt.target(), "written")).toBe("after the restore");
+});
+
+it("--repair-nodes restores and repairs in one run", async () => {
+  const { code, out } = await restore(rebuilt, "--repair-nodes", "--end-sessions", "--json");
+  expect(code).toBe(0);
+  expect(JSON.parse(out).nodes).toEqual({
+    repaired: ["dc1-server-1"],
+    endedSessions: 1,
+    stale: [],
+    problem: null,
+  });
+  expect(await lookUp(rebuilt.target(), "consul")).toEqual([newAddress]);
+  expect(await callConsul(rebuilt.target(), "GET", "/v1/session/list")).toEqual([]);
+});
+
+it("names what another datacenter name disables", async () => {
+  const renamed = await startConsulServer({ acl, dev: true, datacenter: "east" });
+  const { errors } = await restore(renamed).finally(renamed.stop);
+  expect(errors).toContain("Warning: 1 ACL record is limited to dc1: 1 policy (only-here).");
+});

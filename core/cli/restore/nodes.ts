@@ -1,0 +1,113 @@
+import { verifyArchive } from "#core/archive/index.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import {
+  type Archived,
+  createArchived,
+  findReplaced,
+  otherNameWarning,
+  planRepair,
+  type RepairPlan,
+  type ReplacedNode,
+  repairNodes,
+  replacedWarning,
+  staleText,
+  type Where,
+} from "#core/new-servers/index.ts";
+import type { NextStep } from "#core/verdict/index.ts";
+import type { ArchiveFile } from "../archive-file.ts";
+import type { RestoreOptions } from "./options.ts";
+
+/** What the file and the target say about each other's nodes before the restore. */
+export type KnownNodes = { archived: Archived; replaced: ReplacedNode[] };
+
+/** The nodes after the restore, also a part of the JSON. */
+export type NodesFound = {
+  repaired: string[];
+  endedSessions: number;
+  /** The nodes that still have old addresses. null: they could not be read. */
+  stale: string[] | null;
+  /** Why they could not be read or repaired. */
+  problem: string | null;
+};
+
+export async function readKnownNodes(archive: ArchiveFile, where: Where): Promise<KnownNodes> {
+  const collector = createArchived();
+  await verifyArchive(archive.open(), {
+    visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
+  });
+  const archived = collector.result();
+  return { archived, replaced: await findReplaced(where, archived).catch(() => []) };
+}
+
+export function nodeWarnings(
+  { archived, replaced }: KnownNodes,
+  names: { from: string | null; to: string },
+): string[] {
+  return [replacedWarning(replaced), otherNameWarning(archived.bound, names)].flatMap((warning) =>
+    warning === null ? [] : [`${warning.title}: ${warning.detail}`],
+  );
+}
+
+/** Repairs the nodes if that was asked for, and finds out what is left to do. */
+export async function checkNodes(
+  where: Where,
+  known: KnownNodes,
+  { repair, endSessions }: Pick<RestoreOptions, "repair" | "endSessions">,
+): Promise<{ nodes: NodesFound; steps: NextStep[] }> {
+  const nodes: NodesFound = { repaired: [], endedSessions: 0, stale: null, problem: null };
+  const note = (error: unknown): null => {
+    nodes.problem ??= sentence(toAppError(error).userMessage);
+    return null;
+  };
+  if (repair !== "no") Object.assign(nodes, await repairNodes(where, known, { endSessions }).catch(note));
+  const left = await planRepair(where, known).catch(note);
+  if (left === null)
+    return {
+      nodes,
+      steps: known.replaced.length === 0 ? [] : [repairStep(known.replaced.map(({ name }) => name))],
+    };
+  nodes.stale = [...left.stale.map(({ live }) => live.name), ...left.unsynced];
+  return { nodes, steps: stepsOf(left) };
+}
+
+const repairStep = (names: readonly string[]): NextStep => ({
+  title: `Repair the nodes: ${staleText(names.length)} (${someOf(names)})`,
+  text: "Until then, lookups can return hosts that no longer exist. Use a token from FILE with node:write.",
+  command: "snapkeep restore --repair-only FILE",
+});
+
+function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[] {
+  const locks = sessions.flatMap((session) => session.locks);
+  const waiting: NextStep = {
+    title: `Wait for the agents of ${someOf(unsynced)}`,
+    text: "Consul returns an old address for each of them until its agent runs and has a valid token, and for up to two minutes afterwards.",
+    command: null,
+  };
+  const ending: NextStep = {
+    title: `End ${countOf(sessions.length, "session")} of hosts that no longer exist`,
+    text: `They have no TTL${locks.length === 0 ? "" : `, and lock ${someOf(locks)}`}. Ending a session with the behavior "delete" deletes its keys.`,
+    command: "snapkeep restore --repair-only --end-sessions FILE",
+  };
+  const elsewhere: NextStep = {
+    title: "Check the nodes",
+    text: "The agent in CONSUL_HTTP_ADDR doesn't know the members of this datacenter. Connect to one that does.",
+    command: "snapkeep restore --repair-only FILE",
+  };
+  return [
+    ...(stale.length > 0 ? [repairStep(stale.map(({ live }) => live.name))] : []),
+    ...(unsynced.length > 0 ? [waiting] : []),
+    ...(sessions.length > 0 ? [ending] : []),
+    ...(members === null && stale.length === 0 ? [elsewhere] : []),
+  ];
+}
+
+/** What was repaired, or why that failed. */
+export function repairText({ repaired, endedSessions, problem }: NodesFound): string {
+  if (problem !== null) return `Could not repair the nodes: ${problem}`;
+  const ended = endedSessions === 0 ? "" : ` Ended ${countOf(endedSessions, "session")}.`;
+  return repaired.length === 0
+    ? `No node needed a repair.${ended}`
+    : `Repaired ${countOf(repaired.length, "node")}: ${someOf(repaired, 10)}.${ended}`;
+}

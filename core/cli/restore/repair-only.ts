@@ -1,0 +1,26 @@
+import type { ArchiveFile } from "../archive-file.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import { checkNodes, readKnownNodes, repairText } from "./nodes.ts";
+import type { RestoreOptions } from "./options.ts";
+import { stepText, writeNextSteps } from "./outcome.ts";
+import type { RestoreTarget } from "./target.ts";
+
+/** `snapkeep restore --repair-only FILE`: repairs the nodes after an earlier restore of FILE, and sends no archive. */
+export async function repairOnly(
+  { options, archive, target }: { options: RestoreOptions; archive: ArchiveFile; target: RestoreTarget },
+  { out }: CommandIo,
+): Promise<ExitCode> {
+  const { client, datacenter } = target;
+  const where = { client, datacenter, token: undefined };
+  const { nodes, steps } = await checkNodes(where, await readKnownNodes(archive, where), options);
+  const nextSteps = steps.map(stepText);
+  if (options.format === "json")
+    await out.write(`${JSON.stringify({ file: options.name, datacenter, nodes, nextSteps })}\n`);
+  else {
+    await out.write(`${datacenter}: ${visible(repairText(nodes))}\n`);
+    await writeNextSteps(out, nextSteps);
+  }
+  return nodes.problem === null ? exitCodes.fine : exitCodes.found;
+}

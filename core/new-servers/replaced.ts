@@ -1,0 +1,33 @@
+import { z } from "zod";
+import type { Archived } from "./archived.ts";
+import { type LiveNode, readCatalog, readMembers, type Where } from "./consul-nodes.ts";
+
+/** A node of the archive whose name belongs to another host now. Stored with a preflight. */
+export const replacedNode = z.object({
+  name: z.string(),
+  oldId: z.string(),
+  oldAddress: z.string(),
+  id: z.string(),
+  address: z.string(),
+  hasServiceAddress: z.boolean(),
+});
+export type ReplacedNode = z.output<typeof replacedNode>;
+
+/** Compares the archive with the live members before a restore, or with the catalog if no agent knows the members. */
+export async function findReplaced(where: Where, archived: Archived): Promise<ReplacedNode[]> {
+  const live =
+    (await readMembers(where)) ??
+    (await readCatalog(where)).map(({ Node, ID, Address }) => ({ name: Node, id: ID, address: Address }));
+  return replacedAmong(live, archived);
+}
+
+export function replacedAmong(live: readonly LiveNode[], { nodes }: Pick<Archived, "nodes">): ReplacedNode[] {
+  const replaced = live.flatMap(({ name, id, address }) => {
+    const old = nodes.get(name.toLowerCase());
+    if (old === undefined || id === "" || old.id === id) return [];
+    return [
+      { name, oldId: old.id, oldAddress: old.address, id, address, hasServiceAddress: old.hasServiceAddress },
+    ];
+  });
+  return replaced.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
+}

@@ -1,0 +1,37 @@
+import { expect, it } from "vitest";
+import type { CatalogNode, Member } from "./consul-nodes.ts";
+import { staleAmong } from "./stale-nodes.ts";
+
+const listed = (more: Partial<CatalogNode> = {}): CatalogNode => ({
+  ID: "old",
+  Node: "web-1",
+  Address: "10.0.0.1",
+  ModifyIndex: 7,
+  ...more,
+});
+const member = (more: Partial<Member> = {}): Member => ({
+  name: "web-1",
+  id: "new",
+  address: "10.0.0.2",
+  isAlive: true,
+  ...more,
+});
+const replaced = { ...member(), oldId: "old", oldAddress: "10.0.0.1", hasServiceAddress: false };
+
+it.each([
+  ["with another ID and address", listed(), member(), 1],
+  ["with another ID at the same address", listed(), member({ address: "10.0.0.1" }), 1],
+  ["with the same ID at another address", listed(), member({ id: "old" }), 1],
+  ["whose name differs in case", listed({ Node: "WEB-1" }), member(), 1],
+  ["with the same ID and address", listed(), member({ id: "old", address: "10.0.0.1" }), 0],
+  ["without an ID", listed({ ID: "" }), member(), 0],
+  ["that is external", listed({ Node: "billing" }), member(), 0],
+  ["whose member has failed", listed(), member({ isAlive: false }), 0],
+])("a node %s", (_, node, live, count) => {
+  expect(staleAmong([node], [live], [])).toHaveLength(count);
+});
+
+it("without the members, a node counts only while the catalog has the ID from the archive", () => {
+  expect(staleAmong([listed()], null, [replaced])).toEqual([{ listed: listed(), live: replaced }]);
+  expect(staleAmong([listed({ ID: "even newer" })], null, [replaced])).toEqual([]);
+});

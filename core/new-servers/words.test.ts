@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { createArchived } from "./archived.ts";
+import { otherNameWarning } from "./words.ts";
+
+const archived = createArchived();
+archived.take("acl-policy", { identity: "1", fields: { Name: "only-dc1", Datacenters: ["dc1"] } });
+archived.take("acl-policy", { identity: "2", fields: { Name: "both", Datacenters: ["dc1", "dc2"] } });
+archived.take("acl-policy", { identity: "3", fields: { Name: "everywhere", Datacenters: null } });
+archived.take("acl-policy", { identity: "4", fields: { Name: "only-dc3", Datacenters: ["dc3"] } });
+archived.take("acl-role", {
+  identity: "5",
+  fields: { Name: "web", ServiceIdentities: [{ Datacenters: ["dc1"] }, { Datacenters: ["dc1"] }] },
+});
+archived.take("acl-token", {
+  identity: "6",
+  fields: { AccessorID: "agent", NodeIdentities: [{ Datacenter: "dc1" }] },
+});
+archived.take("acl-token", {
+  identity: "7",
+  fields: { AccessorID: "dns", TemplatedPolicies: [{ Datacenters: ["dc1"] }] },
+});
+const { bound } = archived.result();
+
+it("another datacenter name disables what is limited to the old one", () => {
+  expect(otherNameWarning(bound, { from: "dc1", to: "dc2" })).toEqual({
+    title: "4 ACL records are limited to dc1",
+    detail:
+      "1 policy (only-dc1), 1 role (web), 2 tokens (agent, dns). What they allow only in dc1 is denied in dc2.",
+  });
+});
+
+it("the same name disables nothing", () => {
+  expect(otherNameWarning(bound, { from: "dc1", to: "dc1" })).toBeNull();
+});

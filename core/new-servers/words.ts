@@ -1,0 +1,49 @@
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { BoundRecord } from "./archived.ts";
+import type { ReplacedNode } from "./replaced.ts";
+
+/** A title without a full stop, and whole sentences about it. */
+export type Warning = { title: string; detail: string };
+
+export function replacedWarning(replaced: readonly ReplacedNode[]): Warning | null {
+  if (replaced.length === 0) return null;
+  const consequence =
+    replaced.length === 1
+      ? "Until it is repaired, Consul returns its old address."
+      : "Until they are repaired, Consul returns their old addresses.";
+  return {
+    title: `${countOf(replaced.length, "node has", "nodes have")} the same name but a new ID`,
+    detail: `${someOf(replaced.map(({ name }) => name))}. ${consequence}`,
+  };
+}
+
+/** "2 nodes have old addresses" */
+export const staleText = (count: number): string =>
+  countOf(count, "node has an old address", "nodes have old addresses");
+
+const kinds = [
+  ["policy", "policies"],
+  ["role", "roles"],
+  ["token", "tokens"],
+] as const;
+
+/** Names the ACL records that worked in the snapshot's datacenter, and don't in one with another name. */
+export function otherNameWarning(
+  bound: readonly BoundRecord[],
+  { from, to }: { from: string | null; to: string },
+): Warning | null {
+  const lost = bound.filter(
+    ({ datacenters }) => from !== null && datacenters.includes(from) && !datacenters.includes(to),
+  );
+  const groups = kinds.map(([one, more]) => {
+    const names = [...new Set(lost.filter(({ kind }) => kind === one).map(({ name }) => name))];
+    return { names, text: `${countOf(names.length, one, more)} (${someOf(names)})` };
+  });
+  const affected = groups.filter(({ names }) => names.length > 0);
+  if (affected.length === 0) return null;
+  const count = affected.reduce((sum, { names }) => sum + names.length, 0);
+  return {
+    title: `${countOf(count, "ACL record is", "ACL records are")} limited to ${from}`,
+    detail: `${affected.map(({ text }) => text).join(", ")}. What they allow only in ${from} is denied in ${to}.`,
+  };
+}
