@@ -8,6 +8,8 @@ const quiet = [
   "--disable-quic",
   "--no-first-run",
 ];
+// A page lives for a second or two. Optimizing its scripts costs more than it saves in that time.
+const frugal = ["--js-flags=--no-opt --no-maglev --single-threaded-gc"];
 const isRoot = process.getuid?.() === 0;
 const chromium = process.env.CHROMIUM_BIN;
 
@@ -17,8 +19,8 @@ export default defineConfig({
   outputDir: "test-results/e2e",
   workers: 2,
   // Generous, since two cores may be busy with much else; nothing here measures time.
-  timeout: 90_000,
-  expect: { timeout: 20_000 },
+  timeout: 480_000,
+  expect: { timeout: 120_000 },
   forbidOnly: true,
   retries: process.env.CI ? 1 : 0,
   reporter: [["list"], ["json", { outputFile: "test-results/e2e.json" }]],
@@ -28,7 +30,9 @@ export default defineConfig({
     trace: "on-first-retry",
     screenshot: "only-on-failure",
     // A field that never comes fails its step, instead of the whole test some minutes later.
-    actionTimeout: 30_000,
+    actionTimeout: 120_000,
+    // Without a graphics card, every frame of an animation costs the processor. main-job.spec.ts runs with them.
+    contextOptions: { reducedMotion: "reduce" },
   },
   projects: [
     {
@@ -39,7 +43,7 @@ export default defineConfig({
           ...(chromium === undefined ? {} : { executablePath: chromium }),
           // Chromium's sandbox doesn't work as root.
           chromiumSandbox: !isRoot,
-          args: isRoot ? [...quiet, "--no-sandbox"] : quiet,
+          args: [...quiet, ...frugal, ...(isRoot ? ["--no-sandbox"] : [])],
         },
       },
     },

@@ -7,7 +7,7 @@ import { Secret, TOTP } from "otpauth";
 import type { SnapshotPage } from "#core/snapshots/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, expectNothingCut } from "./support/accessible.ts";
 import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { admin } from "./support/snapkeep.ts";
@@ -172,11 +172,11 @@ const addresses = [
 ];
 
 test("the screens of access are accessible and fit", async ({ page }) => {
-  test.setTimeout(240_000);
   for (const address of addresses) {
     await page.goto(address);
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
     await expect(page.locator("[aria-busy='true']")).toHaveCount(0);
     await expectGoodLooks(page, address);
+    await expectNothingCut(page, address);
   }
 });

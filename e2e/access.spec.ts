@@ -19,12 +19,9 @@ function allPages(): string[] {
 const open = ["/sign-in", "/setup"];
 
 for (const page of allPages().filter((path) => !open.includes(path))) {
-  test(`${page} is not shown without a session`, async ({ browser, world }) => {
-    const context = await browser.newContext({ baseURL: world.snapkeep.baseUrl });
-    const tab = await context.newPage();
-    await tab.goto(page);
-    await expect(tab).toHaveURL(/\/sign-in/);
-    await context.close();
+  test(`${page} is not shown without a session`, async ({ world }) => {
+    const answer = await fetch(`${world.snapkeep.baseUrl}${page}`, { headers: { accept: "text/html" } });
+    expect(new URL(answer.url).pathname).toBe("/sign-in");
   });
 }
 
@@ -36,7 +33,8 @@ test("a wrong password says one sentence, the right one opens the console, signi
   const tab = await context.newPage();
   // A page still polls when its session ends. The browser logs the 401.
   const errors = watchConsole(tab, [401]);
-  await tab.goto("/sign-in");
+  await tab.goto("/");
+  await expect(tab).toHaveURL(/\/sign-in/);
   await tab.getByLabel("Username").fill(admin.username);
   await tab.getByLabel("Password", { exact: true }).fill("not the password");
   await tab.getByRole("button", { name: "Sign in" }).click();

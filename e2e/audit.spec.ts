@@ -186,7 +186,7 @@ test("a check shows that the chain is verified up to the latest entry", async ({
   const { rows: newest } = await stored<AuditPage>(page, "/api/v1/audit?limit=1");
   // Snapkeep checks the chain some seconds after its start. The page shows it without a reload.
   const badge = page.getByText(/^Hash chain verified up to entry [\d,]+/);
-  await expect(badge).toBeVisible({ timeout: 60_000 });
+  await expect(badge).toBeVisible();
   await page.getByRole("button", { name: "Verify again" }).click();
   const upTo = async () =>
     Number(/entry ([\d,]+)/.exec((await badge.textContent()) ?? "")?.[1]?.replace(",", ""));
@@ -238,7 +238,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   await (await download).path();
   await page.goto(`/comparisons?a=${first}&b=${second}`);
   const compared = page.getByRole("table", { name: "Record types" }).or(page.getByText("No differences"));
-  await expect(compared).toBeVisible({ timeout: 30_000 });
+  await expect(compared).toBeVisible();
   const acts = ["snapshot.compare", "snapshot.download", "snapshot.take"];
   await expect
     .poll(async () => {
@@ -261,7 +261,6 @@ test("a snapshot's page shows its history, and links to the same entries in the 
 });
 
 test("the log and an entry are accessible, and fit a phone", async ({ page }) => {
-  test.setTimeout(240_000);
   const { rows: pins } = await stored<AuditPage>(page, "/api/v1/audit?action=snapshot.pin");
   const entry = pins[0]?.entry ?? 1;
   await page.goto(`/audit?time=24h&entry=${entry}`);

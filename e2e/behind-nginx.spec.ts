@@ -6,7 +6,7 @@ import type { SnapshotPage } from "#core/snapshots/contract.ts";
 import { saveWithConsul } from "#testing/backup-script.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeToken } from "#testing/records-command.ts";
-import { stored, take } from "./support/acts.ts";
+import { stored, takeInDialog } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { sampleWithPassword, startNginx } from "./support/nginx.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -37,7 +37,7 @@ test("behind nginx with default settings, users sign in, take and download snaps
     await page.getByRole("button", { name: "Sign in", exact: true }).click();
     await expect(page).toHaveURL(`${front}/snapshots`);
 
-    const id = await take(page, { datacenter: "dc1" });
+    const id = await takeInDialog(page, { datacenter: "dc1" });
     const started = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download" }).first().click();
     const file = await (await started).path();
@@ -90,7 +90,7 @@ test.describe("behind deploy/nginx.conf", () => {
       await page.getByLabel("Password", { exact: true }).fill(admin.password);
       await page.getByRole("button", { name: "Sign in", exact: true }).click();
       await expect(page).toHaveURL(`${front}/snapshots`);
-      const id = await take(page, { datacenter: "dc1" });
+      const id = await takeInDialog(page, { datacenter: "dc1" });
       const { rows } = await stored<SnapshotPage>(page, "/api/v1/snapshots");
       expect(rows[0]).toMatchObject({ id, state: "verified" });
 

@@ -1,10 +1,8 @@
 import type { Locator, Page } from "@playwright/test";
-import type { DatacenterList } from "#core/clusters/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { waitFor } from "#testing/wait-for.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { stored, take } from "./support/acts.ts";
+import { take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -20,7 +18,6 @@ let errors: string[] = [];
 let before = "";
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(180_000);
   consul = await startConsulServer({ dev: true });
   snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
   const storageState = await signUp(snapkeep);
@@ -29,10 +26,6 @@ test.beforeAll(async ({ browser }) => {
   const target = consul.target();
   for (const name of names) await writeKey(target, name, `value of ${name}`);
   await writeKey(target, "checkout/config", "one");
-  await waitFor("dc1", async () => {
-    const { datacenters } = await stored<DatacenterList>(page, "/api/v1/datacenters");
-    return datacenters.length > 0 ? true : null;
-  });
   before = await take(page, { datacenter: "dc1" });
   await callConsul(target, "DELETE", `/v1/kv/${folder}?recurse`);
   await writeKey(target, "checkout/config", "two");
@@ -56,7 +49,7 @@ async function press(button: Locator): Promise<void> {
 test("the page says first which folder was deleted, and where its keys still are", async () => {
   await page.goto("/comparisons");
   const summary = page.getByRole("region", { name: "Summary" });
-  await expect(summary).toContainText(`${folder} lost all of its 12 keys after`, { timeout: 45_000 });
+  await expect(summary).toContainText(`${folder} lost all of its 12 keys after`);
   await expect(summary).toContainText(
     "12 keys were removed from dc1 in the last 24 h and are still missing.",
   );
@@ -74,7 +67,7 @@ test("the live state is compared on request, as one more row", async () => {
   const row = page.getByRole("row", { name: / to now / });
   await expect(row).toContainText("not compared yet; reads dc1 once");
   await row.getByRole("button", { name: "Compare" }).click();
-  await expect(row).toContainText("+1", { timeout: 30_000 });
+  await expect(row).toContainText("+1");
   await row.getByRole("link", { name: "Open the live comparison" }).click();
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
 });
@@ -101,7 +94,6 @@ test("a deleted folder comes back by keyboard alone, from the page to the plan i
   await page.goto("/comparisons");
   await expect(page.getByRole("region", { name: "Summary" })).toContainText(
     "No removed keys are missing in dc1",
-    { timeout: 45_000 },
   );
   expect(errors, "errors in the browser's console").toEqual([]);
 });

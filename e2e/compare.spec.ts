@@ -56,7 +56,7 @@ const reader = (page: Page) => page.getByRole("region", { name: "Selected change
 
 async function openPair(page: Page, more = ""): Promise<void> {
   await page.goto(`/comparisons?a=${a}&b=${b}${more}`);
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
 }
 
 test("two snapshots are selected in the history and compared, and exactly the changes are listed", async ({
@@ -182,12 +182,12 @@ test("a snapshot of the live cluster is taken for the comparison and not stored"
   await page.getByRole("menuitemradio", { name: /Live cluster dc1, now/ }).click();
   await expect(page).toHaveURL(/b=live/);
   await expect(page.getByText("Live cluster (temporary snapshot for this comparison)")).toBeVisible();
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
   await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/config/since`);
   await expect(option(page, "added: since")).toBeVisible();
   await expect(page).toHaveURL(/id=d-/);
   await page.reload();
-  await expect(option(page, "added: since")).toBeVisible({ timeout: 30_000 });
+  await expect(option(page, "added: since")).toBeVisible();
   const former = page.url();
   await page.getByRole("button", { name: /^B dc1/ }).click();
   await page.getByRole("menuitemradio", { name: /Live cluster dc1, now/ }).click();
@@ -212,7 +212,7 @@ test("the export is JSON of the same differences, without a secret in it", async
 
 test("a snapshot and itself do not differ", async ({ page }) => {
   await page.goto(`/comparisons?a=${a}&b=${a}`);
-  await expect(page.getByRole("heading", { name: "No differences" })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole("heading", { name: "No differences" })).toBeVisible();
 });
 
 test("the other snapshot is chosen from a list, and B can be swapped with A", async ({ page }) => {

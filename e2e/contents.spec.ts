@@ -219,7 +219,6 @@ test("tables filter, and a token's secret is nowhere", async ({ page, world }) =
 });
 
 test("the contents are accessible and fit on the screen", async ({ page }) => {
-  test.setTimeout(300_000);
   const addresses = [
     `?key=${keyId("checkout/config/limits")}`,
     `?key=${keyId("checkout/config/payment_provider_key")}`,

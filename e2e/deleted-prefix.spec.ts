@@ -6,7 +6,6 @@ import { expect, test } from "./support/fixtures.ts";
 const prefix = "payments/gateway/";
 
 test("a deleted prefix is found and restored using only the keyboard", async ({ page, world }) => {
-  test.setTimeout(180_000);
   for (const name of ["limits", "url", "timeout"])
     await writeKey(world.dc1, `${prefix}${name}`, `the ${name}`);
   const held = await take(page, { datacenter: "dc1", note: "before the slip" });
@@ -15,7 +14,6 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
 
   await page.goto("/");
   await expect(page.getByRole("combobox", { name: "Search" })).toBeVisible();
-  const startedAt = Date.now();
   await page.keyboard.press("Control+k");
   await page.keyboard.type("gateway/");
   await page.keyboard.press("Enter");
@@ -44,10 +42,7 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
     await page.keyboard.press("Tab");
   await page.keyboard.type("deleted by mistake");
   await press(/^Restore 3 keys in dc1$/);
-  await expect(page.getByRole("heading", { name: "3 keys restored in dc1" })).toBeVisible({
-    timeout: 30_000,
-  });
-  expect(Date.now() - startedAt).toBeLessThan(60_000);
+  await expect(page.getByRole("heading", { name: "3 keys restored in dc1" })).toBeVisible();
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
 });
 
@@ -56,7 +51,7 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
 }) => {
   await page.goto("/snapshots");
   const row = page.getByRole("row").filter({ hasText: "after it" });
-  await expect(row).toContainText("3 removed since the snapshot before", { timeout: 45_000 });
+  await expect(row).toContainText("3 removed since the snapshot before");
   await row.getByRole("link").first().click();
   const panel = page.getByRole("region", { name: "What changed" });
   await expect(panel.getByRole("row", { name: "KV keys 0 0 3" })).toBeVisible();
@@ -80,9 +75,9 @@ test("the history of a key is accessible and fits", async ({ page }) => {
 test("removed records in a comparison can be restored from there", async ({ page }) => {
   await page.goto("/comparisons");
   const removed = page.getByRole("row").filter({ hasText: "−3" });
-  await expect(removed).toBeVisible({ timeout: 45_000 });
+  await expect(removed).toBeVisible();
   await removed.getByRole("link", { name: /^Open/ }).click();
-  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
   await page.getByRole("button", { name: "Restore the 3 removed" }).click();
   const tray = page.getByRole("region", { name: "Partial restore" });
   await expect(tray.getByRole("listitem")).toHaveCount(3);

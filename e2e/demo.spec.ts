@@ -8,7 +8,6 @@ import { expect, test, watchConsole } from "./support/fixtures.ts";
 const program = fileURLToPath(new URL("../scripts/demo.mjs", import.meta.url));
 
 test("the demo has something to show, and each thing to try works", async ({ browser }) => {
-  test.setTimeout(6 * minuteMs);
   const demo = spawn(process.execPath, [program], { stdio: ["ignore", "pipe", "pipe"] });
   registerChild(demo);
   let said = "";
@@ -34,9 +33,7 @@ test("the demo has something to show, and each thing to try works", async ({ bro
   await saidAs(/(dc1 now has a past)/);
 
   await tryIt.getByRole("link", { name: "Find what was deleted" }).click();
-  await expect(page.getByRole("region", { name: "Summary" })).toContainText("payments/gateway/", {
-    timeout: minuteMs,
-  });
+  await expect(page.getByRole("region", { name: "Summary" })).toContainText("payments/gateway/");
   await page.getByRole("button", { name: "Restore keys…" }).click();
   await page.getByRole("button", { name: "Review changes" }).click();
   await expect(page.getByRole("heading", { name: "12 keys to create" })).toBeVisible();
@@ -47,15 +44,13 @@ test("the demo has something to show, and each thing to try works", async ({ bro
   await tryIt.getByRole("link", { name: "Restore all of dc1" }).click();
   await page.locator('a[href^="/restores/new?snapshot="]').first().click();
   await page.waitForURL(/preflight=p-/);
-  await expect(page.getByText(/no blockers/).first()).toBeVisible({ timeout: minuteMs });
+  await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await page.getByLabel("Reason").fill("trying it");
   await page.getByLabel(/^Type .* to confirm$/).fill("dc1");
   for (const box of await page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox").all())
     await box.check();
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();
-  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible({
-    timeout: minuteMs,
-  });
+  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible();
   await page.goto("/");
   await tryIt.getByRole("link", { name: "See the proof" }).click();
   await expect(page.getByText("Passed").first()).toBeVisible();
@@ -63,7 +58,7 @@ test("the demo has something to show, and each thing to try works", async ({ bro
   await page.goto("/");
   const command = await tryIt.getByText(/^\$ kill/).textContent();
   for (const pid of command?.match(/\d+/g) ?? []) process.kill(Number(pid));
-  await expect(page.getByText("dc1 has no leader").first()).toBeVisible({ timeout: minuteMs });
+  await expect(page.getByText("dc1 has no leader").first()).toBeVisible();
   expect(errors).toEqual([]);
   await context.close();
   demo.kill("SIGINT");

@@ -6,7 +6,6 @@ import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a second place is added, tried out, filled and encrypted", async ({ page }) => {
-  test.setTimeout(180_000);
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-copies-"));
   const filesThere = () =>
     readdirSync(folder, { recursive: true }).filter((name) => /\.snap(\.age)?$/.test(String(name)));
@@ -60,9 +59,7 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
 
     const id = await take(page, { datacenter: "dc1" });
     await expect
-      .poll(async () => (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${id}`)).rows[0]?.state, {
-        timeout: 60_000,
-      })
+      .poll(async () => (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${id}`)).rows[0]?.state)
       .toBe("good");
     expect(filesThere()).toEqual([expect.stringMatching(new RegExp(`${id}\\.snap\\.age$`))]);
 
@@ -93,7 +90,6 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
 test("a destination whose disk isn't mounted is on hold until a user confirms the location", async ({
   page,
 }) => {
-  test.setTimeout(180_000);
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-hold-"));
   const aside = `${folder}-aside`;
   try {
@@ -109,23 +105,23 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     const id = await take(page, { datacenter: "dc1" });
     const copyOf = async (snapshotId = id) =>
       (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${snapshotId}`)).rows[0]?.state;
-    await expect.poll(() => copyOf(), { timeout: 60_000 }).toBe("good");
-    await expect.poll(() => copyOf(before), { timeout: 60_000 }).toBe("good");
+    await expect.poll(() => copyOf()).toBe("good");
+    await expect.poll(() => copyOf(before)).toBe("good");
     // Those of the other tests, too: no copy may be in progress when the disk is removed.
     const waiting = async () =>
       (await stored<CopyPage>(page, "/api/v1/copies")).rows.filter(({ state }) =>
         ["waiting", "copying"].includes(state),
       ).length;
-    await expect.poll(waiting, { timeout: 60_000 }).toBe(0);
+    await expect.poll(waiting).toBe(0);
     // Nor the first backup of the database. The next one is ten minutes later.
     const backedUpAt = async () =>
       (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0]?.backup?.lastAt;
-    await expect.poll(backedUpAt, { timeout: 60_000 }).toBeTruthy();
+    await expect.poll(backedUpAt).toBeTruthy();
 
     renameSync(folder, aside);
     mkdirSync(folder);
     await page.goto("/destinations");
-    await expect(places).toContainText("The folder is empty. Is the disk mounted?", { timeout: 60_000 });
+    await expect(places).toContainText("The folder is empty. Is the disk mounted?");
     await expect(places).toContainText("On hold");
     expect(await copyOf()).toBe("waiting");
     expect(readdirSync(folder)).toEqual([]);
@@ -133,7 +129,7 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     await expect(dialog).toContainText("Confirm it only if the disk or bucket is the right one");
     await dialog.getByRole("button", { name: "Use this location" }).click();
     await expect(places).not.toContainText("On hold");
-    await expect.poll(() => copyOf(), { timeout: 60_000 }).toBe("good");
+    await expect.poll(() => copyOf()).toBe("good");
     expect(readdirSync(folder)).toContain("snapkeep-destination.json");
     await page.getByRole("button", { name: "Actions for backup disk" }).click();
     await page.getByRole("menuitem", { name: "Remove…" }).click();

@@ -38,7 +38,6 @@ let snapshotId = "";
 let drill: DrillRow;
 
 test("a manual drill proves the archive, and the snapshot shows the proof", async ({ page }) => {
-  test.setTimeout(180_000);
   snapshotId = await take(page, { datacenter: "dc1", note: "drill me" });
   await page.goto(`/snapshots/${snapshotId}#drill`);
   const panel = page.getByRole("region", { name: "Restore drill" });
@@ -48,7 +47,7 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
   await expect(dialog.getByText(/^Found Consul \d+\.\d+\.\d+/)).toBeVisible();
   await dialog.getByRole("button", { name: "Run drill", exact: true }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(panel.getByText(/records? match/)).toBeVisible({ timeout: 120_000 });
+  await expect(panel.getByText(/records? match/)).toBeVisible();
 
   const { rows } = await stored<DrillPage>(page, `/api/v1/drills?snapshotId=${snapshotId}`);
   expect(rows).toHaveLength(1);
@@ -81,7 +80,6 @@ test("a manual drill proves the archive, and the snapshot shows the proof", asyn
 test("an archive without a proof can be drilled from its preflight, which then shows the result", async ({
   page,
 }) => {
-  test.setTimeout(240_000);
   const id = await take(page, { datacenter: "dc1", note: "prove me first" });
   await page.goto(`/restores/new?snapshot=${id}`);
   const prove = page.getByRole("button", { name: "Test the restore first" });
@@ -102,6 +100,7 @@ test("an archive without a proof can be drilled from its preflight, which then s
 test('"Run drill…" elsewhere opens the dialog, each time', async ({ page }) => {
   const dialog = page.getByRole("dialog", { name: /^Run restore drill: dc1/ });
   const id = await take(page, { datacenter: "dc1", note: "never drilled" });
+  await page.goto(`/snapshots/${id}`);
   const link = page.getByRole("link", { name: "Run drill…" });
   for (let time = 0; time < 2; time += 1) {
     await link.click();
@@ -144,7 +143,6 @@ test("a schedule is set, refused where it makes no sense, changed and removed", 
 });
 
 test("drills are accessible and fit", async ({ page }) => {
-  test.setTimeout(180_000);
   const panel = page.getByRole("region", { name: "Restore drill" });
   const addresses = [
     { path: "/drills", seen: page.getByRole("region", { name: "Drills" }) },

@@ -22,6 +22,7 @@ test("filters and search are part of the URL and survive a reload", async ({ pag
 
 test("a pinned snapshot can't be deleted, an unpinned one is deleted with its archive", async ({ page }) => {
   const id = await take(page, { datacenter: "dc1", note: "to be deleted" });
+  await page.goto(`/snapshots/${id}`);
   await page.getByRole("button", { name: "Pin", exact: true }).click();
   await expect(page.getByText("Pinned snapshots can't be deleted", { exact: true })).toBeVisible();
   await expect(page.getByRole("button", { name: /^Delete…/ })).toBeDisabled();

@@ -7,7 +7,6 @@ import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 test("without Consul and after a restart of Snapkeep, the overview shows what could be restored", async ({
   browser,
 }) => {
-  test.setTimeout(180_000);
   const consul = await startConsulServer({ dev: true });
   const snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
   const context = await browser.newContext({
@@ -22,7 +21,7 @@ test("without Consul and after a restart of Snapkeep, the overview shows what co
     await consul.stop();
     await snapkeep.restart();
     await page.goto("/");
-    await expect(page.getByRole("heading", { name: "dc1 is unreachable" })).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByRole("heading", { name: "dc1 is unreachable" })).toBeVisible();
     const verdict = page.getByRole("region", { name: "Summary" });
     await expect(verdict).toContainText(/The latest good snapshot of dc1 is from \d\d:\d\d UTC/);
     await expect(page.getByRole("region", { name: "Datacenter dc1" })).toContainText("Unreachable");
@@ -37,7 +36,6 @@ test("without Consul and after a restart of Snapkeep, the overview shows what co
 test("two clusters with a dc1 have different names, also in the confirmation of a restore", async ({
   browser,
 }) => {
-  test.setTimeout(180_000);
   const [one, two] = await Promise.all([startConsulServer({ dev: true }), startConsulServer({ dev: true })]);
   const snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: one.server.httpAddress });
   const context = await browser.newContext({
@@ -78,7 +76,7 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     await page.goto(`/restores/new?snapshot=${id}`);
     await expect(page.getByRole("heading", { name: /staging\/dc1/ }).first()).toBeVisible();
     const word = page.getByLabel(/Type staging\/dc1/);
-    await expect(word).toBeEnabled({ timeout: 60_000 });
+    await expect(word).toBeEnabled();
     await word.fill("dc1");
     await page.getByLabel("Reason").fill("the wrong one was changed");
     for (const box of await page
@@ -93,7 +91,7 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     await page.waitForURL(/\/restores\/r-/);
     await expect(page.getByRole("heading", { name: /staging\/dc1/ }).first()).toBeVisible();
     await expect
-      .poll(async () => (await read()).restored, { timeout: 60_000 })
+      .poll(async () => (await read()).restored)
       .toMatchObject({ id: expect.stringMatching(/^r-/) });
     expect(errors).toEqual([]);
   } finally {

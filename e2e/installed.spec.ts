@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import type { DrillPage } from "#core/drills/contract.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { stored, take } from "./support/acts.ts";
+import { stored, takeInDialog } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -51,11 +51,11 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   try {
     const page = await context.newPage();
     const errors = watchConsole(page);
-    const id = await take(page, { datacenter: "dc1" });
+    const id = await takeInDialog(page, { datacenter: "dc1" });
     await page.goto(`/snapshots/${id}#drill`);
     await page.getByRole("button", { name: "Run drill…" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Run drill", exact: true }).click();
-    await expect(page.getByText(/^(?:All|[\d,]+ of) [\d,]+ records match/)).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByText(/^(?:All|[\d,]+ of) [\d,]+ records match/)).toBeVisible();
     const { rows } = await stored<DrillPage>(page, `/api/v1/drills?snapshotId=${id}`);
     expect(rows).toMatchObject([{ state: "passed" }]);
     expect(errors).toEqual([]);

@@ -5,12 +5,13 @@ import type { Page } from "@playwright/test";
 import type { RestoreDetail } from "#core/restore/contract.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { stored, take } from "./support/acts.ts";
+import { stored, take, takeInDialog } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const consul = process.env.CONSUL_BIN ?? "consul";
 
 test.describe.configure({ mode: "serial" });
+test.use({ contextOptions: { reducedMotion: "no-preference" } });
 
 for (const datacenter of ["dc1", "dc2"]) {
   for (const stale of [false, true]) {
@@ -18,7 +19,7 @@ for (const datacenter of ["dc1", "dc2"]) {
       page,
     }) => {
       const note = `CHG-${datacenter}-${stale}`;
-      const id = await take(page, { datacenter, stale, note });
+      const id = await takeInDialog(page, { datacenter, stale, note });
       const detail = await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`);
       expect(detail).toMatchObject({
         state: "verified",
@@ -42,6 +43,7 @@ for (const datacenter of ["dc1", "dc2"]) {
 
 test("a download is identical to the stored archive, and Consul's own tool accepts it", async ({ page }) => {
   const id = await take(page, { datacenter: "dc1" });
+  await page.goto(`/snapshots/${id}`);
   const detail = await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
@@ -58,8 +60,6 @@ test("a deleted key is back after a restore in the browser, and gone again after
   page,
   world,
 }) => {
-  // Two restores, each with a preflight, a safety snapshot and a comparison.
-  test.setTimeout(420_000);
   const key = "checkout/config/limits";
   await writeKey(world.dc1, key, "before the accident");
   const id = await take(page, { datacenter: "dc1", note: "before the accident" });
@@ -69,7 +69,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await page.goto(`/snapshots/${id}`);
   await page.getByRole("link", { name: "Restore…" }).click();
   await page.waitForURL(/preflight=p-/);
-  await expect(page.getByText(/no blockers/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByRole("region", { name: "Impact" })).toContainText("KV keys");
   await expect(page.getByRole("list", { name: "Keys that change" })).toContainText(key);
   const confirm = page.getByRole("button", { name: /^Restore dc1 to / });
@@ -85,7 +85,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await confirm.click();
 
   await page.waitForURL(/\/restores\/r-/);
-  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible();
   expect(await readKey(world.dc1, key)).toBe("before the accident");
   const first = new URL(page.url()).pathname.split("/").at(-1) ?? "";
   const detail = await stored<RestoreDetail>(page, `/api/v1/restores/${first}`);
@@ -99,7 +99,7 @@ test("a deleted key is back after a restore in the browser, and gone again after
   await dialog.getByLabel(/^Type .* to confirm$/).fill("dc1");
   await dialog.getByRole("button", { name: /^Roll back dc1 to / }).click();
   await page.waitForURL((url) => /\/restores\/r-/.test(url.pathname) && !url.pathname.endsWith(first));
-  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible();
   expect(await readKey(world.dc1, key)).toBeNull();
   await page.getByRole("button", { name: "End monitoring" }).click();
   await expect(page.getByRole("button", { name: "Take snapshot…" })).toBeVisible();

@@ -7,7 +7,6 @@ import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 test("without a leader, Consul's message is shown, and a stale snapshot from the remaining server is stored and marked", async ({
   browser,
 }) => {
-  test.setTimeout(360_000);
   const cluster = await startConsulCluster({ servers: 3, datacenter: "eu-west" });
   const leader = await cluster.leader();
   const [survivor, ...others] = [leader, ...cluster.servers.filter((server) => server !== leader)].reverse();
@@ -24,12 +23,10 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
     for (const server of others) await server.kill("SIGKILL");
     // Until it has noticed the missing leader, the server still forwards requests to it, with another error.
     const known = () => fetch(`${survivor.httpAddress}/v1/status/leader`).then((answer) => answer.text());
-    await expect.poll(known, { timeout: 60_000 }).toBe('""');
+    await expect.poll(known).toBe('""');
     const dialog = await openTake(page);
     await dialog.getByRole("button", { name: "Take snapshot" }).click();
-    await expect(page.getByRole("heading", { name: "No cluster leader in eu-west" })).toBeVisible({
-      timeout: 90_000,
-    });
+    await expect(page.getByRole("heading", { name: "No cluster leader in eu-west" })).toBeVisible();
     await expect(page.getByRole("dialog")).toContainText("No cluster leader");
     const overview = await context.newPage();
     await overview.goto("/");
@@ -37,9 +34,7 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
     await expect(overview.getByRole("region", { name: "Datacenter eu-west" })).toContainText("No leader");
     await overview.close();
     await page.getByRole("button", { name: /^Take stale snapshot from/ }).click();
-    await expect(page.getByText("Stored, but marked Stale.", { exact: true })).toBeVisible({
-      timeout: 60_000,
-    });
+    await expect(page.getByText("Stored, but marked Stale.", { exact: true })).toBeVisible();
     const { rows } = await stored<SnapshotPage>(page, "/api/v1/snapshots");
     expect(rows.map((row) => [row.state, row.mode])).toEqual([
       ["stale", "stale"],
@@ -57,7 +52,6 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
 test("a restored datacenter that loses its leader turns the page of its restore red, which then keeps when that was", async ({
   browser,
 }) => {
-  test.setTimeout(240_000);
   const cluster = await startConsulCluster({ servers: 2 });
   const snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: cluster.target().httpAddress });
   const context = await browser.newContext({
@@ -68,7 +62,7 @@ test("a restored datacenter that loses its leader turns the page of its restore 
   try {
     await page.goto(`/restores/new?snapshot=${await take(page, { datacenter: "dc1" })}`);
     const word = page.getByLabel(/Type dc1/);
-    await expect(word).toBeEnabled({ timeout: 60_000 });
+    await expect(word).toBeEnabled();
     await word.fill("dc1");
     await page.getByLabel("Reason").fill("the wrong keys were deleted");
     for (const box of await page
@@ -78,17 +72,13 @@ test("a restored datacenter that loses its leader turns the page of its restore 
       await box.check();
     await page.getByRole("button", { name: /^Restore dc1 to / }).click();
     const result = page.getByRole("region", { name: "Result" });
-    await expect(result.getByRole("heading", { name: /^dc1 was restored to/ })).toBeVisible({
-      timeout: 60_000,
-    });
+    await expect(result.getByRole("heading", { name: /^dc1 was restored to/ })).toBeVisible();
     const [, other] = cluster.servers;
     await other?.kill("SIGKILL");
-    await expect(result.getByRole("heading", { name: "dc1 has no leader" })).toBeVisible({ timeout: 60_000 });
-    await expect(result).toContainText(/dc1 has been down since \d\d:/, { timeout: 60_000 });
+    await expect(result.getByRole("heading", { name: "dc1 has no leader" })).toBeVisible();
+    await expect(result).toContainText(/dc1 has been down since \d\d:/);
     await other?.restart();
-    await expect(result).toContainText(/dc1 was down from \S+ to \S+ \(/, {
-      timeout: 90_000,
-    });
+    await expect(result).toContainText(/dc1 was down from \S+ to \S+ \(/);
     await expect(result.getByRole("heading", { name: /^dc1 was restored to/ })).toBeVisible();
   } finally {
     await context.close();

@@ -1,16 +1,17 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import type { Page } from "@playwright/test";
+import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
 import type { AuditPage } from "#core/audit/contract.ts";
 import type { Preflight } from "#core/restore/contract.ts";
 import type { ScheduleList } from "#core/schedules/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/fault-proxy.ts";
+import { untilComplete } from "./support/accessible.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
-import { signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-/** Pages must send no requests in this period after their load event. */
+/** Pages must send no requests in this period after they have loaded. The test skips it instead of waiting. */
 const quietMs = 5_000;
 
 type Ids = Record<
@@ -86,7 +87,6 @@ test("every page can be read without scripts, and comes with all of its data", a
   browser,
   world: { dc1 },
 }) => {
-  test.setTimeout(600_000);
   const folders = readdirSync("app/(console)", { recursive: true, encoding: "utf8" })
     .filter((file) => path.basename(file) === "page.tsx")
     .map((file) => path.dirname(file).replace(/^\.$/, ""));
@@ -97,57 +97,53 @@ test("every page can be read without scripts, and comes with all of its data", a
     CONSUL_HTTP_ADDR: dc1.httpAddress,
     CONSUL_HTTP_TOKEN: dc1.token ?? "",
     CONSUL_BIN: process.env.CONSUL_BIN ?? "consul",
+    // So that the result doesn't depend on the speed of this host.
+    SNAPKEEP_PAGE_WAIT_MS: "60000",
   });
   const person = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
   const plain = await browser.newContext({ ...person, javaScriptEnabled: false });
   const reader = await plain.newPage();
-  const usual = await browser.newContext(person);
-  const page = await usual.newPage();
-  const errors = watchConsole(page);
-  const ids = await makeOneOfEach(page, dc1);
+  const ids = await makeOneOfEach(reader, dc1);
+  const main = reader.getByRole("main");
+  // A page rightly loads data again that background work changes meanwhile, so it gets further tries.
+  const expectNoRequests = (target: string, says: string) =>
+    expect(async () => {
+      expect(await askedAfterLoad(browser, person, target, says), target).toEqual([]);
+    }).toPass({ timeout: 120_000 });
+
   for (const [folder, { address, says }] of Object.entries({ ...pages, ...parts })) {
-    const target = addressOf(address, ids);
-    // On a busy machine, the server may take longer than a page waits. The browser loads the data then.
-    await expect(async () => {
-      await reader.goto(target);
-      await expect(reader.getByRole("main"), folder).toContainText(says, { timeout: 1_000 });
-      expect(await reader.getByRole("main").locator("[aria-busy=true]").count(), folder).toBe(0);
-      expect(await textForScripts(reader), folder).toBe("");
-      expect(await askedAfterLoad(page, target), folder).toEqual([]);
-    }).toPass({ timeout: 60_000 });
+    await reader.goto(addressOf(address, ids));
+    await expect(main, folder).toContainText(says);
+    expect(await main.locator("[aria-busy=true]").count(), folder).toBe(0);
+    expect(await textForScripts(reader), folder).toBe("");
+    await expectNoRequests(addressOf(address, ids), says);
   }
 
+  const ownEntries = async () =>
+    (await stored<AuditPage>(reader, `/api/v1/audit?actor=${admin.username}`)).rows;
   for (const [folder, { address, before, says }] of Object.entries(starting)) {
-    await expect(async () => {
-      const { rows: entries } = await stored<AuditPage>(page, "/api/v1/audit");
-      await reader.goto(addressOf(address, ids));
-      await expect(reader.getByRole("main"), folder).toContainText(before, { timeout: 1_000 });
-      expect((await stored<AuditPage>(page, "/api/v1/audit")).rows, folder).toEqual(entries);
-      expect(await askedAfterLoad(page, addressOf(address, ids)), folder).toEqual([]);
-      await expect(page.getByRole("main"), folder).toContainText(says, { timeout: 1_000 });
-    }).toPass({ timeout: 60_000 });
+    const entries = await ownEntries();
+    await reader.goto(addressOf(address, ids));
+    await expect(main, folder).toContainText(before);
+    expect(await ownEntries(), folder).toEqual(entries);
+    await expectNoRequests(addressOf(address, ids), says);
   }
-
-  expect(errors, "errors in the browser's console").toEqual([]);
   await plain.close();
-  await usual.close();
   await snapkeep.stop();
 });
 
 test("the setup and the sign-in can be read without scripts, and request no data", async ({ browser }) => {
   const snapkeep = await startSnapkeep();
   const reader = await browser.newPage({ baseURL: snapkeep.baseUrl, javaScriptEnabled: false });
-  const page = await browser.newPage({ baseURL: snapkeep.baseUrl });
   const expectComplete = async (address: string, field: string) => {
     await reader.goto(address);
     await expect(reader.getByLabel(field), address).toBeVisible();
-    expect(await askedAfterLoad(page, address), address).toEqual([]);
+    expect(await askedAfterLoad(browser, { baseURL: snapkeep.baseUrl }, address, field), address).toEqual([]);
   };
   await expectComplete("/setup", "Setup token");
   await signUp(snapkeep);
   await expectComplete("/sign-in", "Username");
   await reader.close();
-  await page.close();
   await snapkeep.stop();
 });
 
@@ -170,7 +166,7 @@ test("a page doesn't wait for Consul, and gets the rest when Consul responds", a
   const page = await browser.newPage(person);
   await page.goto("/");
   await proxy.clear();
-  await expect(page.getByRole("main")).toContainText("dc1", { timeout: 30_000 });
+  await expect(page.getByRole("main")).toContainText("dc1");
   await expect(page.getByRole("main").locator("[aria-busy=true]")).toHaveCount(0);
   await reader.close();
   await page.close();
@@ -185,18 +181,36 @@ const addressOf = (address: Row["address"], ids: Ids): string =>
 const textForScripts = async (reader: Page): Promise<string> =>
   (await reader.locator("[hidden][id^='S:']").allTextContents()).join("");
 
-/** The requests of a page to the JSON API after it has loaded. */
-async function askedAfterLoad(page: Page, address: string): Promise<string[]> {
-  const asked: string[] = [];
-  const note = (request: { url(): string }) => {
-    const { pathname } = new URL(request.url());
-    if (pathname.startsWith("/api/v1/")) asked.push(pathname);
-  };
-  page.on("request", note);
-  await page.goto(address, { waitUntil: "load" });
-  await page.waitForTimeout(quietMs);
-  page.off("request", note);
-  return asked;
+/** The requests of a page to the JSON API, until it shows `says` and its clock has run on for a while. */
+async function askedAfterLoad(
+  browser: Browser,
+  visitor: BrowserContextOptions,
+  address: string,
+  says: string,
+): Promise<string[]> {
+  // A new one each time, because its clock stays ahead of the server's.
+  const page = await browser.newPage(visitor);
+  const errors = watchConsole(page);
+  const paths: string[] = [];
+  page.on("request", (request) => paths.push(new URL(request.url()).pathname));
+  try {
+    await page.clock.install();
+    // The console opens its stream of changes when its scripts run.
+    const hasStarted =
+      visitor.storageState === undefined || address === "/setup"
+        ? null
+        : page.waitForResponse("**/stream/changes?*");
+    await Promise.all([page.goto(address, { waitUntil: "networkidle" }), hasStarted]);
+    await untilComplete(page);
+    await expect(page.locator("body"), address).toContainText(says);
+    await page.clock.runFor(quietMs);
+    // All earlier requests have been reported when this one is answered.
+    await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
+    expect(errors, "errors in the browser's console").toEqual([]);
+    return paths.filter((one) => one.startsWith("/api/v1/"));
+  } finally {
+    await page.close();
+  }
 }
 
 /** Creates an object for every detail page. */

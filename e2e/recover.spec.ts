@@ -53,7 +53,6 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   page,
   world,
 }) => {
-  test.setTimeout(180_000);
   for (const [key, value] of values) await writeKey(world.dc1, key, value);
   await writeKey(world.dc1, "shopping/list", "not below shop/");
   await callConsul(world.dc1, "PUT", "/v1/acl/policy", {
@@ -80,9 +79,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await page.getByLabel("Reason").fill("the shop was deleted, CHG-4821");
   await page.getByLabel("Reason").press("Tab");
   await recover.click();
-  await expect(page.getByRole("heading", { name: "5 keys restored in dc1" })).toBeVisible({
-    timeout: 60_000,
-  });
+  await expect(page.getByRole("heading", { name: "5 keys restored in dc1" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual(wanted);
   expect(await readKey(world.dc1, "shopping/list")).toBe("changed since");
   expect(await recoveryOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
@@ -94,7 +91,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await expect(undo).toBeDisabled();
   await dialog.getByLabel("Reason").fill("it was deleted on purpose");
   await undo.click();
-  await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual({});
   expect(await recoveryOf(page)).toMatchObject({ state: "undone", counts: { undone: 5 } });
 });
@@ -103,16 +100,13 @@ test("keys written after the plan was created aren't changed, and the page shows
   page,
   world,
 }) => {
-  test.setTimeout(180_000);
   await writeKey(world.dc1, "shop/name", "south");
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("heading", { name: "4 keys to create, 1 to update" })).toBeVisible();
   await writeKey(world.dc1, "shop/config/limits", "written by somebody else");
   await page.getByLabel("Reason").fill("bring it back");
   await page.getByRole("button", { name: "Restore 5 keys in dc1" }).click();
-  await expect(page.getByRole("heading", { name: "Only 4 keys restored" })).toBeVisible({
-    timeout: 60_000,
-  });
+  await expect(page.getByRole("heading", { name: "Only 4 keys restored" })).toBeVisible();
   await page.getByRole("button", { name: /^Skipped/ }).click();
   const items = page.getByRole("list", { name: "Planned changes" }).getByRole("listitem");
   await expect(items).toHaveCount(1);
@@ -141,7 +135,6 @@ test("a record of a kind that can come back is chosen in its table, beside a key
 });
 
 test("recoveries are accessible and fit", async ({ page }) => {
-  test.setTimeout(180_000);
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
   await expectGoodLooks(page, "a recovery");

@@ -29,14 +29,13 @@ async function taken(page: Page, note: string): Promise<string> {
   const id = await take(page, { datacenter: "dc1", note });
   const isCompared = async () =>
     (await stored<{ change: object | null }>(page, `/api/v1/snapshots/${id}/changes`)).change !== null;
-  await expect.poll(isCompared, { timeout: 60_000 }).toBe(true);
+  await expect.poll(isCompared).toBe(true);
   return id;
 }
 
 test("a deleted folder, then all keys: the alert, the overview, the protected snapshot and the suggested restore", async ({
   browser,
 }) => {
-  test.setTimeout(300_000);
   const consul: SingleServer = await startConsulServer({ dev: true });
   const fill = (folder: string, count: number) =>
     Promise.all(Array.from({ length: count }, (_, at) => writeKey(consul.target(), `${folder}${at}`, "x")));
@@ -68,9 +67,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     letPass(snapkeep, 11 * 60_000);
     await page.goto("/");
     // Snapkeep takes a second snapshot to confirm the loss.
-    await expect(page.getByRole("heading", { name: "dc1 has lost 90 of 90 keys" })).toBeVisible({
-      timeout: 60_000,
-    });
+    await expect(page.getByRole("heading", { name: "dc1 has lost 90 of 90 keys" })).toBeVisible();
     await expect(page.getByRole("region", { name: "Datacenter dc1" })).toContainText("Records removed");
     const attention = page.getByRole("region", { name: "Needs attention" });
     await expect(attention).toContainText("has lost 90 of 90 keys.");

@@ -19,13 +19,10 @@ const pages = [
   "/destinations",
   "/destinations/copies",
   "/clusters",
-  "/access",
-  "/account",
   "/audit",
 ];
 
 test("every page is accessible and fits, light and dark, on a desktop and on a phone", async ({ page }) => {
-  test.setTimeout(300_000);
   const id = await take(page, { datacenter: "dc1", note: "screens" });
   for (const address of pages) {
     await page.goto(address.replace(":id", id));

@@ -9,7 +9,6 @@ test("a restore that needs an approval waits for another user, and both see its 
   page,
   world,
 }) => {
-  test.setTimeout(360_000);
   const key = "checkout/config/guarded";
   await writeKey(world.dc1, key, "before");
   const id = await take(page, { datacenter: "dc1", note: "for two" });
@@ -24,7 +23,7 @@ test("a restore that needs an approval waits for another user, and both see its 
   const { id: preflightId } = await send<{ id: string }>(page, "post", "/restores/preflights", into);
 
   await page.goto(`/restores/new?snapshot=${id}&preflight=${preflightId}`);
-  await expect(page.getByText(/no blockers/).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByText(/Someone else must approve/).first()).toBeVisible();
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");
   // The deleted key causes at least one.
@@ -55,15 +54,13 @@ test("a restore that needs an approval waits for another user, and both see its 
 
   // The requester's page continues without a reload.
   for (const one of [second, page])
-    await expect(one.getByRole("heading", { name: /^guarded\/dc1 was restored to / })).toBeVisible({
-      timeout: 90_000,
-    });
+    await expect(one.getByRole("heading", { name: /^guarded\/dc1 was restored to / })).toBeVisible();
   expect(await readKey(world.dc1, key)).toBe("before");
   const restoreId = new URL(page.url()).pathname.split("/").at(-1) ?? "";
   const detail = await stored<RestoreDetail>(page, `/api/v1/restores/${restoreId}`);
   expect(detail).toMatchObject({ state: "succeeded", approval: { state: "approved", byName: "ops-second" } });
   await second.getByRole("button", { name: "End monitoring" }).click();
-  await expect(page.getByRole("button", { name: "End monitoring" })).toHaveCount(0, { timeout: 60_000 });
+  await expect(page.getByRole("button", { name: "End monitoring" })).toHaveCount(0);
   expect(errors).toEqual([]);
   await context.close();
   // Other tests of this worker select datacenters by name.
@@ -77,7 +74,6 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   page,
   world,
 }) => {
-  test.setTimeout(180_000);
   const headers = { origin: world.snapkeep.baseUrl };
   const policy = await callConsul<{ ID: string }>(world.dc1, "PUT", "/v1/acl/policy", {
     Name: "for-two",
@@ -111,7 +107,7 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   await expect(second.getByRole("button", { name: "Approve" })).toHaveCount(0);
   await second.goto(`/recoveries/${id}`);
   for (const one of [second, page])
-    await expect(one.getByRole("heading", { name: /restored in/ })).toBeVisible({ timeout: 30_000 });
+    await expect(one.getByRole("heading", { name: /restored in/ })).toBeVisible();
   // Consul creates it with a new ID.
   await callConsul(world.dc1, "GET", "/v1/acl/policy/name/for-two");
   await context.close();

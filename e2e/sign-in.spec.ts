@@ -219,14 +219,14 @@ test("an ended session keeps unsaved text, and continues after a sign-in in anot
   await elsewhere.goto("/");
   await signOut(elsewhere);
   const notice = tab.getByRole("link", { name: "Sign in in a new tab" });
-  await expect(notice).toBeVisible({ timeout: 45_000 });
+  await expect(notice).toBeVisible();
   await expect(name).toHaveValue("payments-eu");
 
   const [beside] = await Promise.all([tab.context().waitForEvent("page"), notice.click()]);
   await typePassword(beside);
   await inTheConsole(beside);
   await tab.bringToFront();
-  await expect(notice).toBeHidden({ timeout: 45_000 });
+  await expect(notice).toBeHidden();
   await expect(name).toHaveValue("payments-eu");
   expect(errors).toEqual([]);
   await close();

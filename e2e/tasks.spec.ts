@@ -32,7 +32,6 @@ const test = base.extend<{ page: Page; consul: FaultProxy }>({
 });
 
 test("a question about backups is answered within three clicks of the overview", async ({ page, consul }) => {
-  test.setTimeout(300_000);
   await page.goto("/");
   const set = (path: string, data: object) => send(page, "put", path, data);
   const places = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).places;

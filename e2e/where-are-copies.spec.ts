@@ -13,7 +13,6 @@ test("one click from the overview shows where the copies of dc1 are, and what wo
   world: { dc1 },
 }) => {
   test.skip(!hasS3, "no S3 server");
-  test.setTimeout(300_000);
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-where-"));
   const s3 = await startS3Server();
   // Uses its own Snapkeep, without snapshots of other tests.
@@ -36,7 +35,7 @@ test("one click from the overview shows where the copies of dc1 are, and what wo
     const coverage = async () => (await stored<Coverage>(page, "/api/v1/copies/coverage")).datacenters[0];
     await add("second folder", { kind: "folder", path: folder });
     const id = await take(page, { datacenter: "dc1" });
-    await expect.poll(async () => (await coverage())?.copies[0]?.state, { timeout: 60_000 }).toBe("good");
+    await expect.poll(async () => (await coverage())?.copies[0]?.state).toBe("good");
 
     await page.goto("/");
     await page.getByRole("link", { name: /second folder/ }).click();
@@ -50,7 +49,7 @@ test("one click from the overview shows where the copies of dc1 are, and what wo
     const { endpoint, accessKeyId, secretAccessKey } = s3;
     const away = await add("away", { kind: "s3", bucket: "where", endpoint, accessKeyId, secretAccessKey });
     await page.request.post(`/api/v1/destinations/${away}/copy-older`, { headers, data: {} });
-    await expect.poll(async () => (await coverage())?.onlyHere, { timeout: 60_000 }).toBe(0);
+    await expect.poll(async () => (await coverage())?.onlyHere).toBe(0);
     await page.goto("/");
     await page.getByRole("link", { name: /away/ }).click();
     await expect(page.getByRole("heading", { name: "dc1 can be restored without this host" })).toBeVisible();

@@ -4,13 +4,14 @@ import { dehydrate, HydrationBoundary, hashKey, QueryClient } from "@tanstack/re
 import { cache, type ReactNode } from "react";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
 import { type Asked, loadQuery } from "./load-query.ts";
+import { getRuntime } from "./runtime.ts";
 
-/** The browser requests anything that takes longer, so pages don't wait for Consul or a slow disk. */
-const patienceMs = 200;
-
-/** One limit for all queries of a request, also for those that depend on others. */
+/**
+ * One limit for all queries of a request, also for those that depend on others. The browser requests anything that takes
+ * longer, so pages don't wait for Consul or a slow disk.
+ */
 const patience = cache(async (): Promise<void> => {
-  await sleep(patienceMs);
+  await sleep(getRuntime().pageWaitMs, null, { ref: false });
   // Counts results that arrived while the process was busy.
   await nextTurn();
 });

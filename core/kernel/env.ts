@@ -171,6 +171,8 @@ const schema = z.object({
    * on their page.
    */
   SNAPKEEP_RESTORE_APPROVAL: oneOf(["none", "second-person"]).default("none"),
+  /** How long a page waits for its data before it is sent without it. */
+  SNAPKEEP_PAGE_WAIT_MS: positiveMs.default(200),
   /** How long a datacenter is monitored after a restore. */
   SNAPKEEP_RESTORE_WATCH_MS: positiveMs.default(10 * 60_000),
   /**

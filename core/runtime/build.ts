@@ -107,6 +107,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     dataFolder,
     /** The command that stops two servers of the demo's Consul; null: this is no demo. */
     demo: env.SNAPKEEP_DEMO ?? null,
+    pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,
     readiness: createReadiness({
       ...services,
       lastCheckMs: scheduler.lastCheckMs,

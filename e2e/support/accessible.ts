@@ -18,11 +18,11 @@ export async function expectGoodLooks(page: Page, where: string, sizes = [deskto
   for (const size of sizes) {
     await page.setViewportSize(size);
     for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+      await page.emulateMedia({ colorScheme });
       await expect(page.locator("html")).toHaveAttribute("data-mantine-color-scheme", colorScheme);
       const look = `${where}, ${colorScheme}, ${size.width} px`;
       await expectToFit(page, look);
-      await expectAccessible(page, look);
+      await expectAccessible(page, look, rules[colorScheme]);
     }
   }
 }
@@ -33,13 +33,15 @@ export const expectGoodLooksOnPhone = (page: Page, where: string) => expectGoodL
 
 /** axe's own script, injected once per page, which takes half as long as a check. */
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const rules: RunOptions = {
-  runOnly: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"],
-  // Passed rules are counted anyway. Describing each of their elements takes a sixth of the time.
-  resultTypes: ["violations"],
+/** The dark scheme changes only colors, so it needs only the rules about them. */
+const rules = {
+  light: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"],
+  dark: ["color-contrast", "link-in-text-block"],
 };
 
-async function expectAccessible(page: Page, where: string): Promise<void> {
+async function expectAccessible(page: Page, where: string, runOnly: string[]): Promise<void> {
+  // Passed rules are counted anyway. Describing each of their elements takes a sixth of the time.
+  const options: RunOptions = { runOnly, resultTypes: ["violations"] };
   await untilComplete(page);
   await untilNothingMoves(page);
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
@@ -50,7 +52,7 @@ async function expectAccessible(page: Page, where: string): Promise<void> {
       const first = nodes.slice(0, 3).map(({ html }) => html);
       return `${id}: ${first.join(" | ")}`;
     });
-  }, rules);
+  }, options);
   expect(words, where).toEqual([]);
 }
 
@@ -92,7 +94,7 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
  * Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). Below the fold, they can stay that
  * way.
  */
-async function untilComplete(page: Page): Promise<void> {
+export async function untilComplete(page: Page): Promise<void> {
   await page.waitForFunction(() =>
     [...document.querySelectorAll("fieldset:disabled > *")].every(
       (one) => one.getBoundingClientRect().top >= window.innerHeight,

@@ -1,4 +1,6 @@
 import { expect, type Locator, type Page } from "@playwright/test";
+import type { DatacenterList } from "#core/clusters/contract.ts";
+import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** User actions, found by the visible names. */
@@ -21,8 +23,22 @@ export async function chooseDatacenter(page: Page, dialog: Locator, name: string
   await page.getByRole("option", { name: new RegExp(`^${name}\\b`) }).click();
 }
 
-/** Takes a snapshot and waits until it is stored. @returns its ID, from the page that opens. */
-export async function take(
+/** Takes a snapshot through the API, for tests that only need one. @returns its ID, once it is verified. */
+export async function take(page: Page, input: { datacenter: string; note?: string }): Promise<string> {
+  await waitFor(`Snapkeep to find ${input.datacenter}`, async () => {
+    const { datacenters } = await stored<DatacenterList>(page, "/api/v1/datacenters");
+    return datacenters.find(({ datacenter }) => datacenter === input.datacenter) ?? null;
+  });
+  const { id } = await send<{ id: string }>(page, "post", "/snapshots", {
+    clusterId: "c-environment",
+    ...input,
+  });
+  expect(await ended<SnapshotDetail>(page, `/snapshots/${id}`)).toMatchObject({ state: "verified" });
+  return id;
+}
+
+/** Takes a snapshot as a user does, and opens its page. @returns its ID. */
+export async function takeInDialog(
   page: Page,
   options: { datacenter: string; stale?: boolean; note?: string },
 ): Promise<string> {
@@ -46,7 +62,8 @@ export async function stored<T>(page: Page, path: string): Promise<T> {
 
 /** Sends a change to the API, for what a test needs but doesn't check in the browser. */
 export async function send<T>(page: Page, method: "post" | "put", path: string, data: object): Promise<T> {
-  const headers = { origin: new URL(page.url()).origin };
+  // The page may not have opened an address yet.
+  const headers = { origin: new URL((await page.request.get("/healthz")).url()).origin };
   const answer = await page.request[method](`/api/v1${path}`, { headers, data });
   expect(answer.ok(), `${path}: ${await answer.text()}`).toBe(true);
   return (await answer.json()) as T;
@@ -56,6 +73,6 @@ export async function send<T>(page: Page, method: "post" | "put", path: string, 
 export function ended<T extends { state: string }>(page: Page, path: string): Promise<T> {
   return waitFor(path, async () => {
     const row = await stored<T>(page, `/api/v1${path}`);
-    return row.state === "running" || row.state === "planning" ? null : row;
+    return ["taking", "running", "planning"].includes(row.state) ? null : row;
   });
 }
