@@ -31,6 +31,8 @@ export function lockingFirst(factory: Factory, holder: string | null): Factory {
         await lock(transaction, holder);
         return transaction;
       } catch (error) {
+        // The driver's rollback only returns the connection to the pool, where the transaction would stay open.
+        await transaction.executeRaw({ sql: "ROLLBACK", args: [], argTypes: [] }).catch(() => undefined);
         await transaction.rollback();
         throw error;
       }
