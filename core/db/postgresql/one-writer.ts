@@ -71,7 +71,9 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
         }
         // Runs a single write in its own transaction, so that it locks the row, too.
         return gate.statement(async () => {
-          const [result] = await prisma.$transaction([query(asked) as Prisma.PrismaPromise<unknown>]);
+          const write = query(asked) as Prisma.PrismaPromise<unknown>;
+          // Prisma starts no transaction for a list with only one statement.
+          const [result] = await prisma.$transaction([write, prisma.$executeRaw`SELECT 1`]);
           gate.note(table);
           return result;
         });
