@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { AppError, type ErrorCode, toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 
 /** Right after a restore, Consul elects a leader first. The election can take longer. */
 const pausesMs = [250, 500, 1_000, 2_000, 5_000];
@@ -18,6 +18,7 @@ export type LookLimits = {
   deniedForMs: () => Promise<number>;
   signal: AbortSignal;
   onRetry: (problem: string) => Promise<void>;
+  sleep?: Timer["sleep"] | undefined;
 };
 
 /**
@@ -48,7 +49,7 @@ export async function examineUntil<Found>(
       if (isDenied || lasting.has(code) || nowMs + pauseMs > limits.untilMs) return { problem, code };
       if (problem !== last) await limits.onRetry(problem);
       last = problem;
-      await pause(pauseMs, limits.signal);
+      await pause(pauseMs, limits.signal, limits.sleep);
     } finally {
       limit.end();
     }
@@ -91,7 +92,7 @@ function limitTo({ nowMs, untilMs, signal }: LookLimits) {
 }
 
 /** @throws the signal's reason if it aborts in the meantime. */
-export async function pause(ms: number, signal: AbortSignal): Promise<void> {
-  await sleep(ms, undefined, { signal }).catch(() => undefined);
+export async function pause(ms: number, signal: AbortSignal, sleep = systemTimer.sleep): Promise<void> {
+  await sleep(ms, signal).catch(() => undefined);
   signal.throwIfAborted();
 }

@@ -7,6 +7,7 @@ import {
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import type { Timer } from "#core/kernel/timer.ts";
 import { compareSides, type Examination, type Sides } from "./compare.ts";
 import { examineUntil, pause, type Unexamined } from "./examine-until.ts";
 import { holds } from "./words.ts";
@@ -39,7 +40,12 @@ export type Examined = Sides & {
   inProcess?: boolean;
 };
 
-export type ExamineDeps = { clock: Clock; signal: AbortSignal; say: (text: string) => Promise<void> };
+export type ExamineDeps = {
+  clock: Clock;
+  signal: AbortSignal;
+  say: (text: string) => Promise<void>;
+  sleep?: Timer["sleep"];
+};
 
 export type Found = Examination & {
   /** Which of the tokens worked. */
@@ -51,7 +57,7 @@ export type Found = Examination & {
  * proves that nothing was replaced.
  */
 export async function examine(about: Examined, deps: ExamineDeps): Promise<Found | Unexamined> {
-  const { clock, signal, say } = deps;
+  const { clock, signal, say, sleep } = deps;
   // A large datacenter takes longer to fetch and compare.
   const forMs = applyMayTakeMs(examineForMs, about.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
@@ -62,6 +68,7 @@ export async function examine(about: Examined, deps: ExamineDeps): Promise<Found
       deniedForMs: async () =>
         (await primaryOf(about))?.acls === "tokens" ? replicatedAfterRestoreMs : deniedAfterRestoreMs,
       signal,
+      sleep,
       onRetry: (problem) =>
         say(`${sentence(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`),
     });
@@ -71,7 +78,7 @@ export async function examine(about: Examined, deps: ExamineDeps): Promise<Found
   const settleMs = applyMayTakeMs(about.settleMs, about.stateBytes);
   const seconds = Math.round(settleMs / 1_000);
   await say(`The datacenter currently has ${holds[first.verdict]}. Checking again in ${seconds} s…`);
-  await pause(settleMs, signal);
+  await pause(settleMs, signal, sleep);
   return look(settleMs);
 }
 

@@ -1,4 +1,5 @@
 import type { Client, QueryResultRow } from "pg";
+import type { Timer } from "#core/kernel/timer.ts";
 import { loadDriver } from "./load-driver.ts";
 
 /** Timeout of a statement, including a new connection. */
@@ -14,7 +15,7 @@ export class StoodStill extends Error {}
  * statement is its own transaction and leaves nothing in the session, because PgBouncer may run the next one in another
  * session.
  */
-export function createLeaseConnection(url: string) {
+export function createLeaseConnection(url: string, timer: Timer) {
   let open: Client | null = null;
 
   async function connect(): Promise<Client> {
@@ -37,17 +38,18 @@ export function createLeaseConnection(url: string) {
     close,
     /** @throws after {@link answerMs}. The database may still execute the statement. */
     async ask<Row extends QueryResultRow>(text: string, values: unknown[] = []): Promise<Row[]> {
-      const askedMs = performance.now();
-      let timer: NodeJS.Timeout | undefined;
+      const askedMs = timer.monotonicMs();
+      const ended = new AbortController();
       const tooLate = new Promise<never>((_, reject) => {
-        timer = setTimeout(() => {
-          const isLate = performance.now() - askedMs > answerMs + lateMs;
+        const giveUp = () => {
+          const isLate = timer.monotonicMs() - askedMs > answerMs + lateMs;
           const error = isLate
             ? new StoodStill("this process stood still")
             : new Error("the database doesn't respond");
           // A response that arrived while this process was busy is read first.
           setImmediate(reject, error);
-        }, answerMs);
+        };
+        timer.sleep(answerMs, ended.signal).then(giveUp, () => undefined);
       });
       const answer = connect().then((client) => client.query<Row>(text, values));
       // After the timeout, nobody handles its rejection.
@@ -58,7 +60,7 @@ export function createLeaseConnection(url: string) {
         close();
         throw error;
       } finally {
-        clearTimeout(timer);
+        ended.abort();
       }
     },
   };

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "#core/kernel/logger.ts";
+import { systemTimer, type Timer } from "#core/kernel/timer.ts";
 import { connectionFault } from "./address.ts";
 import { answerMs, createLeaseConnection, type LeaseConnection, StoodStill } from "./lease-connection.ts";
 
@@ -30,6 +30,7 @@ export type LeaseOptions = {
   /** Ends the waiting with a rejection. */
   signal?: AbortSignal | undefined;
   log: Logger;
+  timer?: Timer;
 };
 
 const renewEveryMs = 1_000;
@@ -92,17 +93,17 @@ const giveBack = `UPDATE "Lease" SET "holder" = '', "expiresAt" = 'epoch' WHERE 
  * @throws AppError if the database refuses the user or doesn't exist, or the reason of `signal`
  */
 export async function holdLease(options: LeaseOptions): Promise<Lease> {
-  const { url, address, onWaiting, onLost, signal, log } = options;
+  const { url, address, onWaiting, onLost, signal, log, timer = systemTimer } = options;
   const holder = `${address}#${randomUUID()}`;
-  const connection = createLeaseConnection(url);
+  const connection = createLeaseConnection(url, timer);
   let seen: Seen | null = null;
   for (;;) {
-    const askedMs = performance.now();
+    const askedMs = timer.monotonicMs();
     try {
       const other = await take(connection, holder);
       if (other === null) {
         onWaiting?.({ active: null, fault: null });
-        return keep({ connection, holder, renewedMs: askedMs, onLost, log });
+        return keep({ connection, holder, renewedMs: askedMs, onLost, log, timer });
       }
       seen = { active: other.address, fault: null };
     } catch (error) {
@@ -114,7 +115,7 @@ export async function holdLease(options: LeaseOptions): Promise<Lease> {
     }
     onWaiting?.(seen);
     try {
-      await sleep(checkEveryMs, undefined, signal === undefined ? {} : { signal });
+      await timer.sleep(checkEveryMs, signal);
     } catch {
       connection.close();
       throw signal?.reason;
@@ -168,9 +169,10 @@ type Keeping = Pick<LeaseOptions, "onLost" | "log"> & {
   connection: LeaseConnection;
   holder: string;
   renewedMs: number;
+  timer: Timer;
 };
 
-function keep({ connection, holder, renewedMs, onLost, log }: Keeping): Lease {
+function keep({ connection, holder, renewedMs, onLost, log, timer }: Keeping): Lease {
   const released = new AbortController();
 
   /** @returns why the lease was lost. Null: it was released. */
@@ -178,9 +180,9 @@ function keep({ connection, holder, renewedMs, onLost, log }: Keeping): Lease {
     let lastMs = renewedMs;
     let pauseMs = renewEveryMs;
     for (;;) {
-      await sleep(pauseMs, undefined, { signal: released.signal }).catch(() => undefined);
+      await timer.sleep(pauseMs, released.signal).catch(() => undefined);
       if (released.signal.aborted) return null;
-      const askedMs = performance.now();
+      const askedMs = timer.monotonicMs();
       try {
         const [mine] = await connection.ask<{ fence: string }>(takeOrRenew, [holder]);
         if (mine?.fence !== holder) return "Another instance has taken over.";
@@ -190,7 +192,7 @@ function keep({ connection, holder, renewedMs, onLost, log }: Keeping): Lease {
         log.warn({ err: error }, "could not tell the database that this instance is active");
         pauseMs = retryEveryMs;
         // The next attempt must time out before the lease expires. After a suspension, only the database knows who is active.
-        const isLast = performance.now() + pauseMs + answerMs + endMs > lastMs + lifeMs;
+        const isLast = timer.monotonicMs() + pauseMs + answerMs + endMs > lastMs + lifeMs;
         if (isLast && !(error instanceof StoodStill)) return "The database doesn't respond.";
       }
     }
