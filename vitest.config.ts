@@ -11,12 +11,14 @@ const onBoth = [
   "core/changes/{changes,removals}",
   "core/clusters/seen",
   "core/copies/coverage",
-  "core/db/{on-written,one-at-a-time}",
   "core/retention/retention",
   "core/runtime/matrix",
   "core/schedules/schedules",
   "core/snapshots/large-history",
 ].map((name) => `${name}.integration.test.ts`);
+
+/** These test what only PostgreSQL has, on the server of its project. */
+const onlyOnPostgresql = "core/db/postgresql/*guards.integration.test.ts";
 
 const integrationTests = {
   exclude: [...configDefaults.exclude, "**/.cache/**"],
@@ -56,6 +58,7 @@ export default defineConfig({
           include: [integration],
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
+          exclude: [...integrationTests.exclude, onlyOnPostgresql],
         },
       },
       {

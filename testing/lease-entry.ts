@@ -3,15 +3,8 @@ import pg from "pg";
 import { holdLease } from "#core/db/postgresql/lease.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 
-const {
-  DATABASE_URL: url = "",
-  NAME: name = "",
-  PAUSE_MS: pauseMs = "20",
-  AHEAD_MS: aheadMs = "0",
-} = process.env;
-const realNow = Date.now;
-const tell = (message: Record<string, unknown>) => process.send?.({ ...message, atMs: realNow() });
-Date.now = () => realNow() + Number(aheadMs);
+const { DATABASE_URL: url = "", NAME: name = "", PAUSE_MS: pauseMs = "20" } = process.env;
+const tell = (message: Record<string, unknown>) => process.send?.(message);
 
 const lease = await holdLease({
   url,

@@ -4,11 +4,11 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { hasPostgres, startPostgres } from "#testing/postgres.ts";
-import { startTcpProxy, type TcpProxy } from "#testing/tcp-proxy.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-type Message = { kind: "waiting" | "active" | "lost" | "refused"; atMs: number } & Record<string, unknown>;
+type Message = { kind: "waiting" | "active" | "lost" | "refused" } & Record<string, unknown>;
 
+// Real processes with real timers. lease-guards.integration.test.ts has each condition and the time limits.
 describe.skipIf(!hasPostgres)("several instances on one database", () => {
   let postgres: Awaited<ReturnType<typeof startPostgres>>;
   let records: pg.Client;
@@ -22,16 +22,13 @@ describe.skipIf(!hasPostgres)("several instances on one database", () => {
     await postgres.stop();
   });
 
-  let proxy: TcpProxy;
   const instances: ReturnType<typeof startInstance>[] = [];
   beforeEach(async () => {
     await records.query(`DROP TABLE IF EXISTS "Lease", "Log"`);
     await records.query(`CREATE TABLE "Log" ("entry" INT PRIMARY KEY, "by" TEXT NOT NULL)`);
-    proxy = await startTcpProxy(postgres.port);
   });
-  afterEach(async () => {
+  afterEach(() => {
     for (const one of instances.splice(0)) one.kill("SIGKILL");
-    await proxy.stop();
   });
 
   /** A process that writes row after row as soon as it is the active one. */
@@ -74,8 +71,6 @@ describe.skipIf(!hasPostgres)("several instances on one database", () => {
     expect(rows.map(({ by }) => by).filter((by, index, all) => by !== all[index - 1])).toEqual(names);
   }
 
-  const throughProxy = () => postgres.url.replace(String(postgres.port), String(proxy.port));
-
   async function startTwo(env: Record<string, string> = {}) {
     const first = start("first", env);
     await first.active();
@@ -85,86 +80,31 @@ describe.skipIf(!hasPostgres)("several instances on one database", () => {
     return { first, second };
   }
 
-  it("of several instances that start together, one is active, regardless of their clocks", async () => {
-    const all = ["a", "b", "c"].map((name, index) =>
-      start(name, { AHEAD_MS: String((index - 1) * 3_600_000) }),
-    );
-    const one = await waitFor("one to be active", async () => all.find(({ find }) => find("active")) ?? null);
-    for (const other of all.filter((instance) => instance !== one)) await other.waiting();
-    await hasWritten(["a", "b", "c"][all.indexOf(one)] ?? "");
-    expect(all.filter(({ find }) => find("active") !== undefined)).toHaveLength(1);
-  });
-
-  it("another instance takes over some seconds after the active one was killed", async () => {
+  it("another instance takes over after the active one was killed", async () => {
     const { first, second } = await startTwo();
-    const killedMs = Date.now();
     first.kill("SIGKILL");
-    const { atMs } = await second.active();
-    expect(atMs - killedMs).toBeLessThan(10_000);
+    await second.active();
     await hasWritten("second");
     await expectOneAfterTheOther("first", "second");
   });
 
-  it("another instance takes over immediately after a clean stop", async () => {
+  it("another instance takes over after a clean stop, which ends the process", async () => {
     const { first, second } = await startTwo();
-    const stoppedMs = Date.now();
     first.stop();
     expect(await first.ended).toBe(0);
-    const { atMs } = await second.active();
-    expect(atMs - stoppedMs).toBeLessThan(4_000);
+    await second.active();
     await hasWritten("second");
     await expectOneAfterTheOther("first", "second");
   });
 
   it("an instance suspended during a write can't write anymore, and exits", async () => {
     const { first, second } = await startTwo({ PAUSE_MS: "300" });
-    const suspendedMs = Date.now();
     first.kill("SIGSTOP");
-    const { atMs } = await second.active();
-    expect(atMs - suspendedMs).toBeLessThan(12_000);
+    await second.active();
     await hasWritten("second");
     first.kill("SIGCONT");
     expect(await first.ended).toBe(1);
     expect(first.find("lost")).toMatchObject({ reason: "Another instance has taken over." });
     await expectOneAfterTheOther("first", "second");
-  });
-
-  it("a suspended instance continues if no other has taken over", async () => {
-    const only = start("only");
-    await only.active();
-    await hasWritten("only");
-    only.kill("SIGSTOP");
-    await new Promise((resolve) => setTimeout(resolve, 8_000));
-    only.kill("SIGCONT");
-    const before = (await entries()).length;
-    await waitFor("more rows", async () => (await entries()).length > before + 20 || null);
-    expect(only.find("lost")).toBeUndefined();
-    only.stop();
-    expect(await only.ended).toBe(0);
-  });
-
-  it("an instance without a connection to the database exits before another takes over", async () => {
-    const { first, second } = await startTwo({
-      DATABASE_URL: throughProxy(),
-      PAUSE_MS: "300",
-    });
-    proxy.cut();
-    expect(await first.ended).toBe(1);
-    const lost = first.find("lost");
-    expect(lost).toMatchObject({ reason: "The database doesn't respond." });
-    const { atMs } = await second.active();
-    expect(atMs).toBeGreaterThan(lost?.atMs ?? Number.POSITIVE_INFINITY);
-    await hasWritten("second");
-    await expectOneAfterTheOther("first", "second");
-  });
-
-  it("an instance that can't reach the database for a moment stays active", async () => {
-    const { first, second } = await startTwo({ DATABASE_URL: throughProxy() });
-    proxy.cut();
-    await new Promise((resolve) => setTimeout(resolve, 2_000));
-    proxy.mend();
-    const before = (await entries()).length;
-    await waitFor("more rows", async () => (await entries()).length > before + 20 || null);
-    expect([first.find("lost"), second.find("active")]).toEqual([undefined, undefined]);
   });
 });

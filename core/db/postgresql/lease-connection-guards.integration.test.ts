@@ -1,0 +1,67 @@
+import { execFileSync } from "node:child_process";
+import path from "node:path";
+import { setTimeout as inTimerPhase } from "node:timers/promises";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { createManualTimer } from "#testing/lease-room.ts";
+import { askPostgres, postgresqlPrograms } from "#testing/postgres.ts";
+import { createLeaseConnection, type LeaseConnection } from "./lease-connection.ts";
+
+const url = process.env.TEST_POSTGRESQL ?? "";
+let timer: ReturnType<typeof createManualTimer>;
+let connection: LeaseConnection;
+beforeEach(() => {
+  timer = createManualTimer();
+  connection = createLeaseConnection(url, timer);
+});
+afterEach(() => connection.close());
+
+const session = async () => (await connection.ask<{ id: number }>("SELECT pg_backend_pid() AS id"))[0]?.id;
+const isOpen = async (id: unknown) =>
+  (await askPostgres(url, `SELECT 1 FROM pg_stat_activity WHERE "pid" = $1`, [id])).length > 0;
+
+describe("the connection of the lease", { timeout: 30_000 }, () => {
+  it.each<[string, (id: unknown) => Promise<unknown>, boolean]>([
+    ["is kept after a statement", () => connection.ask("SELECT 1"), true],
+    [
+      "is replaced after an error",
+      () => expect(connection.ask("SELECT 1 / 0")).rejects.toThrow("zero"),
+      false,
+    ],
+    [
+      "is replaced after a timeout",
+      async () => {
+        const asked = connection.ask("SELECT pg_sleep(60)");
+        timer.wake();
+        await expect(asked).rejects.toThrow("the database doesn't respond");
+      },
+      false,
+    ],
+    [
+      "is replaced if the database ended it between two statements",
+      async (id) => {
+        await askPostgres(url, "SELECT pg_terminate_backend($1)", [id]);
+        await expect.poll(() => isOpen(id)).toBe(false);
+      },
+      false,
+    ],
+  ])("%s", async (_, between, isKept) => {
+    const first = await session();
+    await between(first);
+    expect([(await session()) === first, timer.sleepsMs()]).toEqual([isKept, []]);
+  });
+
+  it("reads a response that arrived while the process was busy before it reports a timeout", async () => {
+    const id = await session();
+    // Node runs a timeout before it reads from sockets.
+    await inTimerPhase();
+    const asked = connection.ask("SELECT 7 AS seven");
+    await new Promise(process.nextTick);
+    const hasResponded = `"pid" = ${id} AND "query" LIKE '%seven' AND "wait_event" = 'ClientRead'`;
+    const block = `DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE ${hasResponded})
+      LOOP PERFORM pg_stat_clear_snapshot(); END LOOP; END $$`;
+    const env = { ...process.env, PGOPTIONS: "-c statement_timeout=20s" };
+    execFileSync(path.join(postgresqlPrograms, "psql"), ["-X", "-c", block, url], { env });
+    timer.wake();
+    expect(await asked).toEqual([{ seven: 7 }]);
+  });
+});

@@ -1,0 +1,101 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { makeTempFolder } from "#testing/leftovers.ts";
+import { askPostgres } from "#testing/postgres.ts";
+import { refusal } from "#testing/refusal.ts";
+import { createTestDatabase, databaseUrlOf, postgresqlMigrations } from "#testing/test-records.ts";
+import type { Database } from "../database.ts";
+import { replacedWords } from "./one-writer.ts";
+import { openPostgresql } from "./open.ts";
+
+let url: string;
+/** The instance "a", and a command beside it. */
+let instance: Database;
+let command: Database;
+beforeAll(async () => {
+  const folder = makeTempFolder("snapkeep-one-writer-");
+  createTestDatabase(folder);
+  url = databaseUrlOf(folder);
+  const open = (holder: string | null) =>
+    openPostgresql({ url, migrationsFolder: postgresqlMigrations, holder });
+  instance = await open("a");
+  command = await open(null);
+});
+beforeEach(() =>
+  askPostgres(
+    url,
+    `DELETE FROM "Setting"; DELETE FROM "Lease";
+     INSERT INTO "Lease" VALUES ('beat', 'a', 'epoch'), ('active', 'a', 'epoch')`,
+  ),
+);
+afterAll(() => Promise.all([instance.close(), command.close()]));
+
+const limit = { timeout: 30_000 };
+const moveFence = (holder: string) =>
+  askPostgres(url, `UPDATE "Lease" SET "holder" = $1 WHERE "name" = 'active'`, [holder]);
+const stored = async () => (await instance.prisma.setting.findMany()).map(({ value }) => value);
+const data = { key: "key", value: "a\0" };
+
+describe.each<[string, (db: Database) => Promise<unknown>]>([
+  ["a transaction", (db) => db.transaction((tx) => tx.setting.create({ data }))],
+  ["a single write", (db) => db.prisma.setting.create({ data })],
+  [
+    "a write in SQL",
+    (db) => db.prisma.$executeRawUnsafe(`INSERT INTO "Setting" ("key", "value") VALUES (?, ?)`, "key", "a\0"),
+  ],
+])("%s", limit, (_, write) => {
+  it.each([
+    ["of the active instance is stored", () => instance, "a", true],
+    ["of a replaced instance is refused, although it still has the lease", () => instance, "b", false],
+    ["of an instance that has released the lease is refused", () => instance, "", false],
+    ["of a command is stored, whichever instance is active", () => command, "b", true],
+  ])("%s", async (_, db, fence, isStored) => {
+    await moveFence(fence);
+    expect(await refusal(write(db()))).toContain(isStored ? "ok" : replacedWords);
+    expect(await stored()).toEqual(isStored ? ["a␀"] : []);
+  });
+});
+
+describe("the lock on the fence", limit, () => {
+  const tryLock = (name: string) =>
+    refusal(askPostgres(url, `SELECT 1 FROM "Lease" WHERE "name" = $1 FOR SHARE NOWAIT`, [name]));
+
+  it.each([
+    ["an instance", () => instance],
+    ["a command", () => command],
+  ])("is held by %s from the start of a transaction, and doesn't block renewals", async (_, db) => {
+    const during = await db().transaction(async () => [await tryLock("active"), await tryLock("beat")]);
+    expect(during).toEqual([expect.stringContaining("could not obtain lock"), "ok"]);
+    expect(await tryLock("active")).toBe("ok");
+  });
+
+  it("is freed by the database if its host disappears, but later than a transaction times out", async () => {
+    const text = `SELECT current_setting('idle_in_transaction_session_timeout') AS "idle"`;
+    expect(await instance.transaction((tx) => tx.$queryRawUnsafe(text))).toEqual([{ idle: "40s" }]);
+    expect(await instance.prisma.$queryRawUnsafe(text)).toEqual([{ idle: "0" }]);
+  });
+
+  it("isn't needed for reading, also with a character that PostgreSQL can't store", async () => {
+    await moveFence("b");
+    expect(await instance.prisma.setting.count({ where: data })).toBe(0);
+  });
+
+  it("leaves no transaction open, and no connection in use, if it is refused", async () => {
+    await moveFence("b");
+    // More often than the pool has connections.
+    for (let round = 0; round < 11; round += 1)
+      await expect(instance.transaction(async () => undefined)).rejects.toThrow(replacedWords);
+    const open = `SELECT 1 FROM pg_stat_activity WHERE "datname" = current_database() AND "state" LIKE 'idle in%'`;
+    expect(await askPostgres(url, open)).toEqual([]);
+  });
+
+  it("doesn't make later reads fail if waiting for it was cancelled", async () => {
+    const cancel = `SELECT pg_cancel_backend("pid") FROM pg_stat_activity
+      WHERE "datname" = current_database() AND "wait_event_type" = 'Lock'`;
+    await command.transaction(async () => {
+      const waiting = refusal(instance.transaction(async () => undefined));
+      await expect.poll(() => askPostgres(url, cancel)).toHaveLength(1);
+      expect(await waiting).toContain("canceling statement");
+    });
+    expect(await stored()).toEqual([]);
+  });
+});
