@@ -55,6 +55,7 @@ const approve = (id: string, caller: Caller = bob) =>
 const decline = (id: string) => room.act(bob, ({ tx }) => room.services.restores.decline(id, bob, "no", tx));
 const cancel = (id: string) => room.services.restores.cancel(id, "ada");
 const stored = (id: string) => room.services.restores.row(id);
+const changeRow = (data: object) => (id: string) => room.prisma.restore.update({ where: { id }, data });
 const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
   room.prisma.restore.create({ data: restoreRow("r-other", more) });
 const addRecovery = (more: Parameters<typeof recoveryRow>[1]) =>
@@ -68,14 +69,16 @@ describe("a new restore", () => {
     ["can't be requested there", "none", "request", "Start the restore directly", []],
   ] as const)("%s", async (_, restoreApproval, how, outcome, states) => {
     await room.changeCluster({ restoreApproval });
-    expect(await refusal(begin(how))).toMatch(outcome === "ok" ? /^ok$/ : outcome);
+    expect(await refusal(begin(how, ada, { confirmDatacenter: "prod/dc1" }))).toMatch(
+      outcome === "ok" ? /^ok$/ : outcome,
+    );
     expect((await room.prisma.restore.findMany()).map(({ state, phase }) => `${state}/${phase}`)).toEqual(
       states,
     );
   });
 
   it.each<[string, object, () => unknown, string]>([
-    ["with the name of another datacenter", { confirmDatacenter: "dc2" }, () => undefined, "doesn't match"],
+    ["with the name of another cluster", { confirmDatacenter: "test/dc1" }, () => undefined, "doesn't match"],
     [
       "without a safety snapshot if one can be taken",
       { withoutSafetyReason: "it takes too long" },
@@ -122,7 +125,6 @@ describe("a requested restore", () => {
     await expectApproval(await begin("request", requester), approver, refused);
   });
 
-  const changeRow = (data: object) => (id: string) => room.prisma.restore.update({ where: { id }, data });
   it.each<[string, (id: string) => unknown, string | null]>([
     ["starts just before an hour has passed", () => room.setTime(hourMs - 1), null],
     ["expires after an hour", () => room.setTime(hourMs), "expired"],
@@ -250,10 +252,26 @@ describe("the page of a request", () => {
     ["doesn't let its user approve it", () => undefined, ada, { state: "waiting", mayApprove: false }],
     ["shows that it was approved", approve, bob, { state: "approved", mayApprove: false }],
     ["shows a cancelled one as declined", cancel, bob, { state: "declined", mayApprove: false }],
+    [
+      "shows the approval of a restore that was cancelled later",
+      changeRow({ state: "cancelled", approvedAt: at(0) }),
+      bob,
+      { state: "approved" },
+    ],
+    [
+      "shows that it has expired",
+      changeRow({ state: "expired" }),
+      bob,
+      { state: "expired", mayApprove: false },
+    ],
     ["shows that it was declined", decline, bob, { state: "declined", mayApprove: false }],
   ])("%s", async (_, meanwhile, viewer, approval) => {
     const id = await begin("request");
     await meanwhile(id);
     expect((await room.services.restores.get(id, viewer)).approval).toMatchObject(approval);
+  });
+
+  it("has no approval for a restore that needed none", async () => {
+    expect((await room.services.restores.get((await addRestore({})).id, bob)).approval).toBeNull();
   });
 });

@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Primary } from "#core/consul/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -69,8 +70,8 @@ async function run(responses: Response[], about: Partial<Examined> = {}, { isCan
       },
     },
   ).catch((error: unknown) => ({ problem: "", code: String(error) }));
-  // Whatever the result is, no temporary snapshot and no timer is left.
-  expect([seen.files, vi.getTimerCount()]).toEqual([0, 0]);
+  // Whatever the result is, no temporary snapshot, timer or listener is left.
+  expect([seen.files, vi.getTimerCount(), getEventListeners(cancelling.signal, "abort")]).toEqual([0, 0, []]);
   return { ...seen, result, end: "verdict" in result ? result.verdict : result.code };
 }
 
@@ -102,6 +103,10 @@ describe("a second comparison", () => {
     ["doesn't follow a first one that failed", ["not_found", previous], lost, "not_found", []],
   ])("%s", async (_, responses, about, end, pausesMs) => {
     expect(await run(responses, about)).toMatchObject({ end, pausesMs });
+  });
+
+  it("is announced with its delay", async () => {
+    expect((await run([previous, previous], lost)).said).toEqual([expect.stringContaining("again in 5 s")]);
   });
 });
 
