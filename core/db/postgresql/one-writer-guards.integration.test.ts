@@ -55,6 +55,14 @@ describe.each<[string, (db: Database) => Promise<unknown>]>([
   });
 });
 
+it("a single write returns its own result or error from its transaction", async () => {
+  const { prisma } = instance;
+  expect(await prisma.setting.create({ data })).toMatchObject({ key: "key" });
+  await expect(prisma.setting.create({ data })).rejects.toMatchObject({ code: "P2002" });
+  expect(await prisma.$executeRawUnsafe(`DELETE FROM "Setting" WHERE "key" = ?`, "other")).toBe(0);
+  expect(await prisma.$queryRawUnsafe(`DELETE FROM "Setting" RETURNING "key"`)).toEqual([{ key: "key" }]);
+});
+
 describe("the lock on the fence", limit, () => {
   const tryLock = (name: string) =>
     refusal(askPostgres(url, `SELECT 1 FROM "Lease" WHERE "name" = $1 FOR SHARE NOWAIT`, [name]));
@@ -72,6 +80,18 @@ describe("the lock on the fence", limit, () => {
     const text = `SELECT current_setting('idle_in_transaction_session_timeout') AS "idle"`;
     expect(await instance.transaction((tx) => tx.$queryRawUnsafe(text))).toEqual([{ idle: "40s" }]);
     expect(await instance.prisma.$queryRawUnsafe(text)).toEqual([{ idle: "0" }]);
+  });
+
+  it("is awaited without a connection, so that reads still get one", async () => {
+    let end: (value?: unknown) => void = () => undefined;
+    const ended = new Promise((resolve) => {
+      end = resolve;
+    });
+    // More than the pool has connections.
+    const writers = Array.from({ length: 11 }, () => instance.transaction(() => ended));
+    await expect.poll(() => tryLock("active")).not.toBe("ok");
+    expect(await stored().finally(end)).toEqual([]);
+    await Promise.all(writers);
   });
 
   it("isn't needed for reading, also with a character that PostgreSQL can't store", async () => {
