@@ -11,7 +11,6 @@ const onBoth = [
   "core/changes/{changes,removals}",
   "core/clusters/seen",
   "core/copies/coverage",
-  "core/db/{on-written,one-at-a-time}",
   "core/retention/retention",
   "core/runtime/matrix",
   "core/schedules/schedules",
@@ -23,6 +22,8 @@ const needBuild = [
   "core/cli/admin/commands",
   "server/{actions,api,doors,matrix-doors,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
+/** These test what only PostgreSQL has, on the server of its project. */
+const onlyOnPostgresql = "core/db/postgresql/*guards.integration.test.ts";
 const excluded = [...configDefaults.exclude, "**/.cache/**"];
 const withoutBuild = { TEST_WITHOUT_BUILD: "1" };
 
@@ -64,7 +65,7 @@ export default defineConfig({
           include: [integration],
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
-          exclude: [...excluded, ...needBuild],
+          exclude: [...excluded, ...needBuild, onlyOnPostgresql],
           env: { ...withoutBuild },
         },
       },

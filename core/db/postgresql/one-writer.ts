@@ -31,6 +31,8 @@ export function lockingFirst(factory: Factory, holder: string | null): Factory {
         await lock(transaction, holder);
         return transaction;
       } catch (error) {
+        // The driver's rollback only returns the connection to the pool, where the transaction would stay open.
+        await transaction.executeRaw({ sql: "ROLLBACK", args: [], argTypes: [] }).catch(() => undefined);
         await transaction.rollback();
         throw error;
       }
@@ -69,7 +71,9 @@ export function withOneWriter(prisma: PrismaClient, gate: Gate): PrismaClient {
         }
         // Runs a single write in its own transaction, so that it locks the row, too.
         return gate.statement(async () => {
-          const [result] = await prisma.$transaction([query(asked) as Prisma.PrismaPromise<unknown>]);
+          const write = query(asked) as Prisma.PrismaPromise<unknown>;
+          // Prisma starts no transaction for a list with only one statement.
+          const [result] = await prisma.$transaction([write, prisma.$executeRaw`SELECT 1`]);
           gate.note(table);
           return result;
         });
