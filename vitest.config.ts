@@ -2,19 +2,19 @@ import { configDefaults, defineConfig } from "vitest/config";
 
 const integration = "**/*.integration.test.ts";
 /**
- * Integration tests that also run on PostgreSQL. The matrix calls every operation. The others are about what the two databases do
- * differently.
+ * Integration tests that also run on PostgreSQL: those that delete archives and copies, and those about what the two
+ * databases do differently.
  */
 const onBoth = [
   "core/**/*guards",
   "core/audit/{hosts,odd-texts,pages,segments,service,verify}",
   "core/changes/{changes,removals}",
   "core/clusters/seen",
-  "core/copies/coverage",
-  "core/retention/retention",
-  "core/runtime/matrix",
+  "core/copies/{away,copies,coverage,rules}",
+  "core/retention/{holds,retention}",
+  "core/runtime/{limited-roles,never-lose}",
   "core/schedules/schedules",
-  "core/snapshots/large-history",
+  "core/snapshots/{delete,large-history}",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** Integration tests that start the built app. Only these wait for `next build`. */

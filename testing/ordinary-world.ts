@@ -14,7 +14,6 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
 import { hourMs } from "#core/kernel/durations.ts";
-import { databaseName } from "#core/runtime/backup/held.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "./consul-cluster.ts";
 import { fetchArchive, writeKey } from "./consul-http.ts";
 import { joinWan } from "./consul-wan.ts";
@@ -23,6 +22,7 @@ import { createHold } from "./hold.ts";
 import { startKillableServer } from "./killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "./runtime.ts";
+import { copyTestDatabase } from "./test-records.ts";
 
 export const disks = ["first", "second"] as const;
 export type Disk = (typeof disks)[number];
@@ -66,7 +66,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
   let snapkeep: TestRuntime = await startRuntime({ ...options(), clock });
   const mountPoint = (disk: Disk): string => path.join(room, disk);
   const aside = (disk: Disk): string => path.join(room, `${disk}.aside`);
-  const oldDatabase = path.join(room, "old.db");
+  const oldDatabase = path.join(room, "old-database");
   for (const disk of disks) mkdirSync(mountPoint(disk));
   let oldEnv = env;
   /** The recovery kits of each destination, latest last. */
@@ -157,7 +157,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
     },
     async keepDatabase(): Promise<void> {
       await snapkeep.stop();
-      cpSync(path.join(dataFolder, databaseName), oldDatabase);
+      copyTestDatabase(dataFolder, oldDatabase);
       oldEnv = env;
       oldKits = structuredClone(kits);
       snapkeep = await startRuntime({ ...options(), clock });
@@ -165,9 +165,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
     hasOldDatabase: () => existsSync(oldDatabase),
     async putDatabaseBack(): Promise<void> {
       await snapkeep.stop();
-      for (const end of ["-wal", "-shm"])
-        rmSync(path.join(dataFolder, `${databaseName}${end}`), { force: true });
-      cpSync(oldDatabase, path.join(dataFolder, databaseName));
+      copyTestDatabase(oldDatabase, dataFolder);
       env = oldEnv;
       kits = structuredClone(oldKits);
       snapkeep = await startRuntime({ ...options(), clock });
@@ -179,6 +177,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
     async tryWithCopy(hours: number): Promise<void> {
       const copy = path.join(room, "test-instance");
       cpSync(dataFolder, copy, { recursive: true, filter: (file) => !file.endsWith(".lock") });
+      copyTestDatabase(dataFolder, copy);
       const other = await startRuntime({ ...options(), dataFolder: copy, clock });
       const { destinations } = await other.execute("copies.destinations", {});
       for (const { id, name, adopts, giveUpDays } of destinations)

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { type Database, openDatabase } from "#core/db/index.ts";
@@ -16,7 +16,7 @@ export const postgresqlMigrations = path.resolve("prisma", "migrations-postgresq
 const server = process.env.TEST_POSTGRESQL ?? "";
 export const isOnPostgresql = server !== "";
 
-const databases = new Map<string, string>();
+const databases = new Set<string>();
 
 /** The address of the database that belongs to a data folder. The same folder has the same one in each process. */
 export function databaseUrlOf(dataFolder: string): string {
@@ -28,23 +28,41 @@ export function databaseUrlOf(dataFolder: string): string {
 export function createTestDatabase(dataFolder: string): void {
   const url = databaseUrlOf(dataFolder);
   if (databases.has(url)) return;
-  databases.set(url, dataFolder);
-  const text = `CREATE DATABASE "${new URL(url).pathname.slice(1)}" TEMPLATE "${templateName}"`;
-  psql(text);
+  databases.add(url);
+  psql(server, `CREATE DATABASE "${nameOf(url)}" TEMPLATE "${templateName}"`);
+}
+
+/** Replaces the database of a data folder by a copy of another one's, which may be in use. */
+export function copyTestDatabase(from: string, to: string): void {
+  mkdirSync(to, { recursive: true });
+  if (!isOnPostgresql) {
+    for (const name of ["snapkeep.db", "snapkeep.db-wal", "snapkeep.db-shm"]) {
+      rmSync(path.join(to, name), { force: true });
+      if (existsSync(path.join(from, name))) cpSync(path.join(from, name), path.join(to, name));
+    }
+    return;
+  }
+  const url = databaseUrlOf(to);
+  databases.add(url);
+  psql(server, `DROP DATABASE IF EXISTS "${nameOf(url)}" WITH (FORCE); CREATE DATABASE "${nameOf(url)}";`);
+  psql(url, execFileSync(programOf("pg_dump"), [databaseUrlOf(from)], { encoding: "utf8", maxBuffer: 2 ** 28 }));
 }
 
 /** Removes the databases created by the tests of a file. */
 export function dropTestDatabases(): void {
-  const names = [...databases.keys()].map((url) => new URL(url).pathname.slice(1));
+  const drops = [...databases].map((url) => `DROP DATABASE IF EXISTS "${nameOf(url)}" WITH (FORCE);`);
   databases.clear();
-  for (const name of names) psql(`DROP DATABASE IF EXISTS "${name}" WITH (FORCE)`);
+  if (drops.length > 0) psql(server, drops.join("\n"));
 }
 
+const nameOf = (url: string): string => new URL(url).pathname.slice(1);
+const programOf = (name: string): string => path.join(process.env.POSTGRESQL_BIN ?? "", name);
+
 /** Data folders are made without waiting, so this is, too. */
-function psql(text: string): void {
-  const program = path.join(process.env.POSTGRESQL_BIN ?? "", "psql");
-  execFileSync(program, ["-q", "-X", "-v", "ON_ERROR_STOP=1", "-c", text, server], {
-    stdio: ["ignore", "ignore", "inherit"],
+function psql(url: string, input: string): void {
+  execFileSync(programOf("psql"), ["-q", "-X", "-v", "ON_ERROR_STOP=1", url], {
+    input: `SET client_min_messages = warning; ${input}`,
+    stdio: ["pipe", "ignore", "inherit"],
   });
 }
 

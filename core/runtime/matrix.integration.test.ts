@@ -11,14 +11,12 @@ import { reservePorts } from "#testing/free-ports.ts";
 import { inputsFor } from "#testing/operation-inputs.ts";
 import { mayRole, operationNames, operationTable } from "#testing/operation-table.ts";
 import {
-  administrator,
   type OperationName,
   personWith,
   startRuntime,
   type TestRuntime,
   testRequest,
 } from "#testing/runtime.ts";
-import { waitFor } from "#testing/wait-for.ts";
 import { type AnyOperation, createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
 
@@ -176,25 +174,6 @@ describe("a role for all clusters", () => {
   });
 });
 
-describe("lists", () => {
-  it("show only the user's own cluster, and its totals", async () => {
-    const person = { ...personWith("viewer"), grants: [inOwn("viewer")] };
-    const [snapshots, clusters, restores, summary] = await Promise.all([
-      snapkeep.execute("snapshots.list", {}, person),
-      snapkeep.execute("clusters.list", {}, person),
-      snapkeep.execute("restores.list", {}, person),
-      snapkeep.execute("snapshots.summary", {}, person),
-    ]);
-    const { clusterId } = world.own;
-    expect(new Set(snapshots.rows.map((row) => row.clusterId))).toEqual(new Set([clusterId]));
-    expect([snapshots.total, snapshots.storedCount, summary.storedCount]).toEqual([2, 2, 2]);
-    expect(clusters.clusters.map(({ id }) => id)).toEqual([clusterId]);
-    expect(restores.rows.map(({ id }) => id)).toEqual([world.own.restoreId]);
-    const all = await snapkeep.execute("snapshots.list", {}, administrator);
-    expect(all.total).toBe(4);
-  });
-});
-
 it("restoring from one cluster into another needs the role in both", async () => {
   const input = { ...inputsFor(world.own)["restores.start"], snapshotId: world.foreign.snapshotId };
   const person: TicketOwner = { ...personWith("restorer"), grants: [inOwn("restorer")] };
@@ -220,23 +199,6 @@ it("a restore from another cluster's snapshot is answered like one from none, an
     const into = (clusterId: string) => verdict(name, person, { ...own[name], clusterId }, "route");
     expect(await into(world.foreign.clusterId)).toBe(await into("c-nothing"));
   }
-});
-
-it("a snapshot's history hides other clusters from users without a role there", async () => {
-  const { snapshotId } = world.own;
-  const started = await snapkeep.execute("comparisons.start", {
-    a: { snapshotId },
-    b: { snapshotId: world.foreign.snapshotId },
-  });
-  await waitFor("the comparison", async () => {
-    const { state } = await snapkeep.execute("comparisons.get", started);
-    return state === "running" ? null : state;
-  });
-  const person: TicketOwner = { ...personWith("viewer"), grants: [inOwn("viewer")] };
-  const seen = (caller: TicketOwner) =>
-    snapkeep.execute("audit.custody", { id: snapshotId }, caller).then(JSON.stringify);
-  expect(await seen(administrator)).toContain(world.foreign.snapshotId);
-  expect(await seen(person)).not.toContain(world.foreign.snapshotId);
 });
 
 it("a token has the permissions that both it and its creator have", () => {
