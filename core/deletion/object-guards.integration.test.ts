@@ -1,0 +1,169 @@
+import { existsSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { Readable } from "node:stream";
+import { describe, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import type { CopyPlace, RemovablePlace } from "#core/storage/index.ts";
+import { content, type DeletionRoom, daysAgo, prepareDeletionRooms } from "../../testing/deletion-room.ts";
+import { refusal } from "../../testing/refusal.ts";
+import { createFresh } from "./fresh.ts";
+
+const newRoom = prepareDeletionRooms();
+const stored = { version: null, lockedUntil: null };
+
+/** A destination with the copy `s@a` and another object. */
+async function roomWith(name: string, around?: (place: RemovablePlace) => RemovablePlace) {
+  const room = await newRoom();
+  await room.addDestinations({ a: {} });
+  await room.addCopies({ "s@a": {} });
+  const file = path.join(room.folder, "copies", "a", name);
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, content);
+  return { room, file, place: await room.open("a", around) };
+}
+
+describe("an object in a destination", () => {
+  type Removal = (room: DeletionRoom, place: CopyPlace, name: string) => Promise<unknown>;
+  const asTrial: Removal = (r, place, name) => r.deletion.removeTrial(place, name, stored);
+  const asBackup: Removal = (r, place, name) => r.deletion.removeBackup(place, name);
+  const asReplaced =
+    (before: (room: DeletionRoom) => unknown): Removal =>
+    async (r, place, objectName) => {
+      await before(r);
+      await r.deletion.removeReplaced(place, "s@a", { objectName });
+    };
+  const asCopy: Removal = async (r, place, objectName) => {
+    await r.addCopies({ "t@a": { state: "expired" } });
+    await r.deletion.removeCopy(place, { ...(await r.copy("s@a")), objectName });
+  };
+
+  it.each<[string, string, Removal]>([
+    ["a test object", "snapkeep-test-1", asTrial],
+    ["a database backup", "snapkeep-database/1", asBackup],
+    ["replaced by a copy that was read", "old", asReplaced((r) => r.read("s@a"))],
+  ])("is deleted if it is %s", async (_, name, remove) => {
+    const { room, file, place } = await roomWith(name);
+    await remove(room, place, name);
+    expect(existsSync(file)).toBe(false);
+    expect(room.filesIn("a")).toContain("s@a");
+  });
+
+  it.each<[string, string, Removal]>([
+    ["only looks like a test object", "prod/snapkeep-test-1", asTrial],
+    ["is a backup, and no test object", "snapkeep-database/1", asTrial],
+    ["only looks like a backup", "prod/snapkeep-database/1", asBackup],
+    ["is in a folder with a similar name as that of backups", "snapkeep-database-prod/1", asBackup],
+    ["is a copy, and only another one was marked as deleted", "old", asCopy],
+    ["is replaced by a copy that nobody has read", "old", asReplaced(() => null)],
+    [
+      "is replaced by a copy that was read a day ago",
+      "old",
+      asReplaced((r) => r.read("s@a").then(() => r.pass(dayMs))),
+    ],
+    [
+      "is replaced by a damaged copy",
+      "old",
+      asReplaced((r) => Promise.all([r.damage(r.copyFile("s@a")), r.read("s@a")])),
+    ],
+    [
+      "is in a destination that was opened in another way",
+      "snapkeep-test-1",
+      (r, place, name) => asTrial(r, { ...place }, name),
+    ],
+  ])("stays if it %s", async (_, name, remove) => {
+    const { room, file, place } = await roomWith(name);
+    expect(await refusal(remove(room, place, name))).not.toBe("ok");
+    expect(existsSync(file)).toBe(true);
+  });
+
+  it.each([
+    ["own.partial", 3, false],
+    ["snapkeep-test-1", 3, false],
+    ["own.partial", 1, true],
+    ["foreign.partial", 3, true],
+    ["own", 3, true],
+  ])("named %s and %i days old survives the removal of leftovers: %s", async (name, days, stays) => {
+    const { room, file, place } = await roomWith(name);
+    utimesSync(file, daysAgo(days), daysAgo(days));
+    await room.deletion.removeLeftovers(place, { isOwn: (one) => one === "own", before: daysAgo(2) });
+    expect(existsSync(file)).toBe(stays);
+  });
+
+  it("is read and deleted in the version that Snapkeep wrote", async () => {
+    const { room, place } = await roomWith("s@a.1", (whole) => ({
+      ...whole,
+      open: (name, version) => whole.open(`${name}.${version}`),
+      remove: (name, version) => whole.remove(`${name}.${version}`),
+    }));
+    for (const version of [2, 3]) writeFileSync(`${room.copyFile("s@a")}.${version}`, "other bytes");
+    const copy = await room.setCopy("s@a", { version: "1", state: "expired" });
+    expect(await room.deletion.readCopy(place, copy)).toBe("good");
+    await room.deletion.removeReplaced(place, copy.id, { ...copy, version: "2" });
+    expect(room.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
+    await room.deletion.removeCopy(place, copy);
+    expect(room.filesIn("a")).toEqual(["s@a", "s@a.3"]);
+  });
+
+  it.each([
+    [conflict("Locked."), "ok"],
+    [new AppError({ code: "storage_failed", userMessage: "Denied." }), "storage_failed: Denied."],
+    [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
+  ])("of a test that can't be deleted (%s) ends it with: %s", async (error, result) => {
+    const endTrial = () => Promise.reject(error);
+    const { room, place } = await roomWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
+    expect(await refusal(asTrial(room, place, "snapkeep-test-1"))).toBe(result);
+  });
+});
+
+describe("reading a copy", () => {
+  const failing = (error: Error) => (whole: RemovablePlace) => ({
+    ...whole,
+    open: async () =>
+      Readable.from(
+        (function* () {
+          yield content;
+          throw error;
+        })(),
+      ),
+  });
+  const failure = (code: AppError["code"]) => failing(new AppError({ code, userMessage: "Failed." }));
+
+  it.each<[string, (room: DeletionRoom) => unknown, string]>([
+    ["is intact", () => null, "good"],
+    ["has other bytes", (r) => r.damage(r.copyFile("s@a")), "damaged"],
+    ["is cut off", (r) => writeFileSync(r.copyFile("s@a"), content.subarray(0, -1)), "damaged"],
+    ["is missing", (r) => rmSync(r.copyFile("s@a")), "gone"],
+  ])("that %s only counts if it is good", async (_, change, found) => {
+    const { room } = await roomWith("other");
+    change(room);
+    expect(await room.read("s@a")).toBe(found);
+    expect(room.deletion.isFresh("s@a")).toBe(found === "good");
+  });
+
+  it.each([
+    ["can't be decrypted to its end", failure("archive_invalid"), "damaged"],
+    ["has no known key", failure("conflict"), "sealed"],
+    ["is refused by the destination", failure("forbidden"), "forbidden"],
+    ["loses its connection after the last byte", failing(new Error("reset")), "storage_failed"],
+  ])("that %s doesn't count, and only blames the copy for its own faults", async (_, around, result) => {
+    const { room, place } = await roomWith("other", around);
+    const reading = room.deletion.readCopy(place, await room.copy("s@a"));
+    expect(await reading.catch((error: AppError) => error.code)).toBe(result);
+    expect(room.deletion.isFresh("s@a")).toBe(false);
+  });
+
+  it("ends when Snapkeep stops, and doesn't count", async () => {
+    const { room } = await roomWith("other");
+    room.stop();
+    expect(await refusal(room.read("s@a"))).toMatch(/^storage_failed/);
+    expect(room.deletion.isFresh("s@a")).toBe(false);
+  });
+
+  it("counts for a day, however many others are read", async () => {
+    const room = await newRoom();
+    const fresh = createFresh<number>(room.clock);
+    for (let count = 0; count <= 10_000; count += 1) fresh.set(String(count), count);
+    expect(fresh.get("0")).toBe(0);
+  });
+});
