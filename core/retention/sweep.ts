@@ -40,6 +40,7 @@ export function createSweep(deps: SweepDeps) {
   let isStopping = false;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
+  const isRestoring = async (held: Held): Promise<boolean> => (await deps.restoringPlaces()).has(keyOf(held));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
@@ -51,7 +52,7 @@ export function createSweep(deps: SweepDeps) {
     for (const held of await retention.places()) {
       const rules = held.retention;
       if (isStopping || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
-      if ((await deps.restoringPlaces()).has(keyOf(held))) continue;
+      if (await isRestoring(held)) continue;
       const round = { held, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
       rounds.push(round);
       await sweep(round, []);
@@ -123,6 +124,8 @@ export function createSweep(deps: SweepDeps) {
       going.sort((a, b) => first(a.id) - first(b.id) || a.takenAt - b.takenAt);
       for (const { id, archiveBytes } of going.slice(0, atOnce)) {
         if (isStopping || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
+        // A restore can start at any time, and a long history takes minutes to delete.
+        if (await isRestoring(held)) return freedBytes;
         try {
           await deps.remove(id, systemRequest());
           swept.deleted += 1;
