@@ -1,0 +1,121 @@
+import { describe, expect, it } from "vitest";
+import { hourMs } from "#core/kernel/durations.ts";
+import { ago, daysAgo, dc1, prepareDeletionRooms, type Step } from "../../testing/deletion-room.ts";
+import { refusal } from "../../testing/refusal.ts";
+import { type RetentionRoom, withRetention } from "../../testing/retention-room.ts";
+import { noRules } from "./names.ts";
+import type { RetentionRecord } from "./store.ts";
+
+type Change = Partial<RetentionRecord>;
+const newRoom = prepareDeletionRooms();
+const input = { ...noRules, last: 5, clusterId: "c", datacenter: null, enabled: true };
+
+/** The cluster `c` has the rules `g`, which keep five snapshots. */
+async function roomWith(...more: Change[]) {
+  const room = withRetention(await newRoom());
+  await room.addCluster("c");
+  for (const rules of [...more, {}]) await room.putRules({ last: 5, ...rules });
+  return room;
+}
+const save = (r: RetentionRoom, change: Change) =>
+  r.retention.save({ ...input, ...change }, "ada", r.db.prisma);
+const manage = (r: RetentionRoom) => r.managed.hold("settings.yaml", ["g"]);
+
+describe("saving rules", () => {
+  it.each<[string, Step<RetentionRoom>, string]>([
+    ["rules that keep nothing", (r) => save(r, { last: 0 }), "invalid_input"],
+    ["an unknown time zone", (r) => save(r, { timeZone: "Nowhere" }), "invalid_input"],
+    ["an unknown cluster", (r) => save(r, { clusterId: "d" }), "not_found"],
+    ["a change of managed rules", (r) => Promise.all([manage(r), save(r, { last: 1 })]), "conflict"],
+    [
+      "the removal of managed rules",
+      (r) => Promise.all([manage(r), r.retention.remove("g", r.db.prisma)]),
+      "conflict",
+    ],
+  ])("refuses %s", async (_, change, code) => {
+    const room = await roomWith();
+    const before = await room.store.list();
+    expect(await refusal(Promise.resolve(change(room)))).toMatch(code);
+    expect(await room.store.list()).toEqual(before);
+  });
+
+  it.each<[string, Change, Date]>([
+    ["a change", { last: 1 }, ago(-hourMs)],
+    ["turning them off, even without a rule", { last: 0, enabled: false }, ago(-hourMs)],
+    ["new rules of a datacenter", dc1, ago(-hourMs)],
+    ["the last change, if the same are saved again", {}, new Date(daysAgo(400).getTime() + hourMs)],
+  ])("delays deletions until an hour after %s", async (_, change, begin) => {
+    const room = await roomWith();
+    const { after } = await save(room, change);
+    expect(room.retention.beginsAt(await room.retention.find(after.id))).toEqual(begin);
+  });
+
+  it("delays deletions by an hour also if the clock was behind, and is corrected", async () => {
+    const room = await roomWith();
+    room.setClock(-9 * hourMs);
+    await save(room, { last: 1 });
+    room.setClock(0);
+    expect(room.retention.beginsAt(await room.retention.find("g"))).toEqual(ago(-hourMs));
+  });
+
+  it("changes no rules of another cluster or datacenter", async () => {
+    const room = await roomWith({ id: "a", clusterId: "b" }, { id: "b", ...dc1 });
+    await save(room, { last: 1 });
+    expect((await room.store.list()).map(({ id, last }) => `${id} ${last}`)).toEqual(["a 5", "g 1", "b 5"]);
+  });
+});
+
+it.each<[string, Change[], string | null, string | null]>([
+  ["a datacenter are its own", [{ id: "h", ...dc1 }], "dc1", "h"],
+  ["a datacenter without its own are the cluster's", [{ id: "h", ...dc1 }], "dc2", "g"],
+  ["a datacenter are none if its own are off", [{ id: "h", ...dc1, enabled: false }], "dc1", null],
+  ["a cluster are not those of another one", [{ id: "h", clusterId: "b" }], null, "g"],
+])("the rules of %s", async (_, more, datacenter, id) => {
+  const { retention } = await roomWith(...more);
+  expect((await retention.rulesAt({ clusterId: "c", datacenter }))?.id ?? null).toBe(id);
+});
+
+it("the rules of a datacenter don't count as those of its cluster", async () => {
+  const { retention } = await roomWith({ id: "h", clusterId: "b", datacenter: "dc1" });
+  expect(await retention.rulesAt({ clusterId: "b", datacenter: null })).toBeNull();
+});
+
+describe("a change needs approval", () => {
+  const fewer = "keep fewer snapshots: last 5 instead of 9";
+  const own = { id: "h", ...dc1, last: 9 };
+
+  it.each<[string, Change[], Change | string, string | null]>([
+    ["if it keeps fewer", [], { last: 4 }, "keep fewer snapshots: last 4 instead of 5"],
+    ["not if it keeps more", [], { last: 6 }, null],
+    [
+      "if a datacenter gets rules that keep fewer",
+      [],
+      { ...dc1, last: 4 },
+      "keep fewer snapshots: last 4 instead of 5",
+    ],
+    ["if it replaces the rules of a datacenter by ones that keep fewer", [own], dc1, fewer],
+    ["if a datacenter falls back to rules that keep fewer", [own], "h", fewer],
+    ["also if another cluster has rules", [{ id: "a", clusterId: "b", last: 1 }, own], "h", fewer],
+    ["not if a datacenter keeps its own rules", [own], { last: 6 }, null],
+    ["not if the only rules are removed", [], "g", null],
+    ["if a cluster gets its first rules", [], { clusterId: "b" }, "delete old snapshots automatically"],
+  ])("%s", async (_, more, change, text) => {
+    const { retention, db } = await roomWith(...more);
+    const effect =
+      typeof change === "string"
+        ? retention.effectOf(null, change, db.prisma)
+        : retention.effectOf({ ...input, ...change }, null, db.prisma);
+    expect(await effect).toMatchObject({ text });
+  });
+
+  it.each<[Change, boolean]>([
+    [{ last: 6 }, false],
+    [{ id: "h", clusterId: "b" }, true],
+  ])("that is still valid after the rules %o were saved: %s", async (other, isValid) => {
+    const room = await roomWith();
+    const stateNow = async () => (await room.retention.effectOf(input, null, room.db.prisma)).state;
+    const before = await stateNow();
+    await room.putRules({ ...other, updatedAt: ago(0) });
+    expect((await stateNow()) === before).toBe(isValid);
+  });
+});

@@ -1,0 +1,277 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import {
+  ago,
+  daysAgo,
+  dc1,
+  inTurn,
+  prepareDeletionRooms,
+  type SnapshotChange,
+  type Step,
+  series,
+} from "../../testing/deletion-room.ts";
+import { withRetention } from "../../testing/retention-room.ts";
+import { createSweep } from "./sweep.ts";
+
+type Room = Awaited<ReturnType<typeof roomWith>>;
+type Row = [string, Step<Room>];
+const newRoom = prepareDeletionRooms();
+
+/** The rules only keep the snapshot `new`. */
+async function roomWith(others: Record<string, SnapshotChange>) {
+  const room = withRetention(await newRoom());
+  const { snapshots, db } = room;
+  await room.addCluster("c");
+  await room.putRules();
+  await room.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
+  const restoring = new Set<string>();
+  const deleted: string[] = [];
+  const hooks = { afterDeletion: (): unknown => null };
+  const sweep = createSweep({
+    ...room,
+    waitingForFirstCopy: room.copies.waitingForFirst,
+    restoringPlaces: async () => new Set(restoring),
+    unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
+    async remove(id) {
+      await snapshots.remove(id);
+      deleted.push(id);
+      await hooks.afterDeletion();
+    },
+  });
+  return { ...room, sweep, restoring, deleted, hooks };
+}
+
+async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Room>) {
+  const room = await roomWith(others);
+  await change(room);
+  await room.sweep.runRound();
+  return room.archives();
+}
+
+const nothing = () => null;
+const restore: Step<Room> = (r) => r.restoring.add("c/dc1");
+const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
+const wantCopies: Step<Room> = (r) => r.addDestinations({ a: {} });
+const attempt =
+  (change: SnapshotChange): Step<Room> =>
+  (r) =>
+    r.addSnapshots({ try: { state: "failed", takenAt: ago(1), ...change } });
+const fail = attempt({});
+const changeRules =
+  (ms: number): Step<Room> =>
+  (r) =>
+    r.putRules({ updatedAt: ago(ms), seenAt: ago(ms) });
+const pinUntil =
+  (at: Date): Step<Room> =>
+  (r) =>
+    r.setSnapshot("old", { pinned: true, pinnedUntil: at, pinnedUntilSeen: at });
+const inUse =
+  (...ids: string[]): Step<Room> =>
+  (r) =>
+    r.snapshots.addChangeGuard(async (id) => (ids.includes(id) ? "In use." : null));
+const freeBytes =
+  (bytes: number): Step<Room> =>
+  (r) =>
+    Object.assign(r.disk, { freeBytes: async () => bytes });
+
+describe("a snapshot that no rule keeps", () => {
+  const old = { takenAt: daysAgo(2) };
+
+  it.each<Row>([
+    ["nothing protects it", nothing],
+    ["the rules were changed an hour ago", changeRules(hourMs)],
+    ["another datacenter is being restored", (r) => r.restoring.add("c/dc2")],
+    ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
+    ["the latest attempt in another datacenter failed", attempt({ datacenter: "dc2" })],
+    ["a good snapshot has followed a failed one", attempt({ takenAt: ago(1.5 * dayMs) })],
+    ["it has its first copy", inTurn(wantCopies, (r) => r.addCopies({ "old@a": {} }))],
+    ["it has waited 14 days for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs))],
+    ["its pin has expired", pinUntil(ago(0))],
+    [
+      "the rules of another datacenter are broken",
+      inTurn<Room>(
+        (r) => r.addSnapshots({ x: { datacenter: "dc0" } }),
+        (r) => r.putRules({ id: "h", datacenter: "dc0", daily: 1, timeZone: "Nowhere" }),
+      ),
+    ],
+  ])("is deleted if %s", async (_, change) => {
+    const left = await leftAfter({ old }, change);
+    expect(left).toContain("new");
+    expect(left).not.toContain("old");
+  });
+
+  it.each<Row>([
+    ["there are no rules", (r) => r.db.prisma.retention.deleteMany()],
+    ["only another cluster has rules", (r) => r.putRules({ clusterId: "d" })],
+    ["only another datacenter has rules", (r) => r.putRules({ datacenter: "dc2" })],
+    ["retention is off", (r) => r.putRules({ enabled: false })],
+    ["retention is off for its datacenter only", (r) => r.putRules({ id: "h", ...dc1, enabled: false })],
+    ["its cluster was removed", (r) => r.db.prisma.cluster.deleteMany()],
+    ["the rules were changed within the last hour", changeRules(hourMs - 1)],
+    [
+      "the rules were just changed, and the clock jumped ahead",
+      inTurn(changeRules(0), (r) => r.setClock(dayMs)),
+    ],
+    [
+      "it is below the minimum age, and the clock jumped ahead",
+      inTurn<Room>(
+        (r) => r.putRules({ leastDays: 3 }),
+        (r) => r.setClock(9 * dayMs),
+      ),
+    ],
+    ["its datacenter is being restored", restore],
+    ["many records of its datacenter are gone", empty],
+    ["the latest attempt failed", fail],
+    ["the latest snapshot is stale", attempt({ state: "stale" })],
+    ["the latest snapshot is damaged", attempt({ state: "corrupt" })],
+    ["it waits for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs - 1))],
+    [
+      "it waits for its first copy, and the clock jumped ahead",
+      inTurn(wantCopies, (r) => r.setClock(99 * dayMs)),
+    ],
+    [
+      "it has a copy, but many records are gone",
+      inTurn(wantCopies, empty, (r) => r.addCopies({ "old@a": {} })),
+    ],
+    ["it is the latest one with all records", (r) => Object.assign(r.full, { latest: "old" })],
+    ["it has records that were removed since", (r) => Object.assign(r.full, { before: new Set(["old"]) })],
+    ["it is the latest one whose restore is proven", (r) => r.setSnapshot("old", { drillState: "passed" })],
+    ["its pin hasn't expired", pinUntil(ago(-1))],
+    ["its pin has expired, but it is in use", inTurn(pinUntil(ago(0)), inUse("old"))],
+    ["it is in use", inUse("old")],
+    ["Snapkeep stops", (r) => r.sweep.stop()],
+  ])("stays if %s", async (_, change) => {
+    expect(await leftAfter({ old }, change)).toEqual(expect.arrayContaining(["new", "old"]));
+  });
+
+  it("is deleted if its datacenter only has uploaded snapshots", async () => {
+    const left = await leftAfter({ old: { mode: "file" } }, (r) => r.setSnapshot("new", { mode: "file" }));
+    expect(left).toEqual(["new"]);
+  });
+
+  it("is deleted although only copies have its archive", async () => {
+    const room = await roomWith({ old: { awayAt: ago(0) } });
+    await room.sweep.runRound();
+    expect(room.deleted).toEqual(["old"]);
+  });
+});
+
+describe("a running sweep", () => {
+  const meanwhile =
+    (change: Step<Room>): Step<Room> =>
+    (r) => {
+      r.hooks.afterDeletion = () => r.deleted.length === 1 && change(r);
+    };
+
+  it.each<[string, Step<Room>, string[]]>([
+    ["nothing happens", nothing, ["new"]],
+    ["a restore starts", restore, ["01", "02", "new"]],
+    ["Snapkeep stops", (r) => r.sweep.stop(), ["01", "02", "new"]],
+    ["the next snapshot is pinned", (r) => r.setSnapshot("01", { pinned: true }), ["01", "new"]],
+  ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
+    expect(await leftAfter(series(3), meanwhile(change))).toEqual(left);
+  });
+
+  it("applies the rules again after 50 deletions, because the latest snapshot may be damaged", async () => {
+    const damage = meanwhile((r) => r.setSnapshot("new", { state: "corrupt" }));
+    expect(await leftAfter(series(51), damage)).toEqual(["50", "new"]);
+  });
+
+  it.each([
+    [4, false],
+    [5, true],
+  ])("after %i failed deletions leaves the next snapshot alone: %s", async (count, stays) => {
+    const left = await leftAfter(series(6), inUse(...Object.keys(series(count))));
+    expect(left.includes("05")).toBe(stays);
+  });
+});
+
+describe("on a full disk", () => {
+  // Each archive has 10 bytes, and Snapkeep makes room for two.
+  const three = { a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) }, c: { takenAt: daysAgo(3) } };
+  const full = freeBytes(10);
+  const overQuota = attempt({ failureCode: "storage_full" });
+  const copied: Step<Room> = (r) => r.addCopies({ "b@a": {} });
+  const inDc2: Step<Room> = (r) =>
+    r.addSnapshots({
+      x: { datacenter: "dc2", takenAt: daysAgo(5) },
+      y: { datacenter: "dc2", takenAt: daysAgo(4) },
+    });
+
+  it.each<[string, string[], Step<Room>]>([
+    ["the next archive still fits", [], inTurn(wantCopies, freeBytes(11))],
+    ["snapshots wait for copies", ["a"], inTurn(wantCopies, full)],
+    ["two archives are missing", ["a", "b"], inTurn(wantCopies, freeBytes(0))],
+    ["the latest attempt failed", ["a"], inTurn(fail, full)],
+    ["the attempt failed, and only one snapshot has a copy", ["b"], inTurn(wantCopies, copied, fail, full)],
+    [
+      "the oldest archive isn't on this disk",
+      ["b"],
+      inTurn(fail, full, (r) => r.setSnapshot("a", { awayAt: ago(0) })),
+    ],
+    ["the first datacenter frees enough", ["a"], inTurn(wantCopies, inDc2, full)],
+    ["a datacenter without a failure frees enough", ["x"], inTurn(wantCopies, inDc2, fail, full)],
+    ["only a quota is exceeded", ["a", "b"], overQuota],
+    ["a quota is exceeded in one of two datacenters", ["x", "a"], inTurn(wantCopies, inDc2, overQuota)],
+    ["the attempt failed for another reason, and there is space", [], attempt({ failureCode: "timeout" })],
+    [
+      "room was already made after the failed attempt",
+      ["a", "b"],
+      inTurn(attempt({ failureCode: "storage_full", takenAt: ago(0) }), (r) => r.sweep.runRound()),
+    ],
+    ["many records are gone", [], inTurn(empty, full)],
+    ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
+    ["the rules keep all", [], inTurn(fail, full, (r) => r.putRules({ last: 4 }))],
+    ["retention is off", [], inTurn(fail, full, (r) => r.putRules({ enabled: false }))],
+    ["the rules were just changed", [], inTurn(fail, full, changeRules(0))],
+    ["the datacenter is being restored", [], inTurn(fail, full, restore)],
+    [
+      "a restore starts while the disk is checked",
+      [],
+      inTurn(fail, (r) => Object.assign(r.disk, { freeBytes: async () => r.restoring.add("c/dc1") && 0 })),
+    ],
+  ])("if %s, %j are deleted early", async (_, deleted, change) => {
+    const room = await roomWith(three);
+    await change(room);
+    await room.sweep.runRound();
+    expect(room.deleted).toEqual(deleted);
+  });
+});
+
+describe("the run history", () => {
+  const runsOf = ({ db }: Room) => db.prisma.retentionRun.findMany({ orderBy: { at: "asc" } });
+  const why = (text: RegExp, deleted = 0) => [
+    { deleted, kept: 3 - deleted, text: expect.stringMatching(text) },
+  ];
+
+  it.each<[string, Step<Room>, object[]]>([
+    ["deletions", nothing, [{ deleted: 2, freedBytes: 20n, kept: 1, text: null }]],
+    ["nothing if the rules keep all", (r) => r.putRules({ last: 3 }), []],
+    ["nothing during a restore", inTurn(restore, fail), []],
+    ["nothing after a stop", inTurn(fail, (r) => r.sweep.stop()), []],
+    ["a removal first", inTurn(empty, fail), why(/^Many records/)],
+    ["a failure", fail, why(/^The latest snapshot failed/)],
+    ["a missing copy", wantCopies, why(/until they have a copy/)],
+    ["a refused deletion", inUse("b"), why(/^One was kept: In use/, 1)],
+    ["refused deletions", inUse("a", "b"), why(/^2 were kept: In use/)],
+    ["early deletions", inTurn(fail, freeBytes(10)), why(/^The archive disk was full/, 1)],
+  ])("shows %s", async (_, change, runs) => {
+    const room = await roomWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });
+    await change(room);
+    await room.sweep.runRound();
+    expect(await runsOf(room)).toMatchObject(runs);
+  });
+
+  it("has the same reason once per datacenter, and keeps runs for 400 days", async () => {
+    const room = await roomWith({ old: {} });
+    await empty(room);
+    const run = { ...dc1, clusterName: "c", deleted: 1, freedBytes: 1, kept: 1, at: ago(-1) };
+    await room.store.createRun({ ...run, id: "expired", at: ago(400 * dayMs + 1) });
+    await room.store.createRun({ ...run, id: "old", at: daysAgo(400) });
+    await room.store.createRun({ ...run, id: "cluster", clusterId: "d" });
+    await room.store.createRun({ ...run, id: "datacenter", datacenter: "dc2" });
+    await room.sweep.runRound();
+    await room.sweep.runRound();
+    expect((await runsOf(room)).map(({ deleted }) => deleted)).toEqual([1, 0, 1, 1]);
+  });
+});
