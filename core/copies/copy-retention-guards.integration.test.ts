@@ -1,0 +1,306 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { noRules } from "#core/retention/names.ts";
+import type { RemovablePlace } from "#core/storage/index.ts";
+import {
+  ago,
+  type CopyChange,
+  daysAgo,
+  inTurn,
+  prepareDeletionRooms,
+  type Step,
+  series,
+} from "../../testing/deletion-room.ts";
+import { withRetention } from "../../testing/retention-room.ts";
+import { createCopyRetention } from "./copy-retention.ts";
+import { createLocks } from "./locks.ts";
+
+type Room = Awaited<ReturnType<typeof roomWith>>;
+type Row = [string, Step<Room>];
+const newRoom = prepareDeletionRooms();
+const keepLast = (last: number) => ({ rulesJson: JSON.stringify({ ...noRules, last }) });
+const leftAgo = (ms: number) => ({ leftAt: ago(ms), leftSeenAt: ago(ms) });
+const outlived = leftAgo(30 * dayMs);
+
+/** The destination `a` has these copies, and that of the latest snapshot. */
+async function roomWith(others: Record<string, CopyChange>) {
+  const room = withRetention(await newRoom());
+  await room.addDestinations({ a: {}, b: {} });
+  await room.addSnapshots({ new: { takenAt: daysAgo(1) } });
+  await room.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
+  const places = {
+    isSealed: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
+    locksByRules: ({ kind }: { kind: string }) => kind === "s3",
+  };
+  const store = room.copies;
+  const locks = createLocks({ ...room, store, places });
+  const readOther = async ({ id }: { id: string }) => void (await room.read(id));
+  const copyRetention = createCopyRetention({ ...room, store, places, locks, readOther });
+  /** Tests set these to let the destination fail, or something happen at the moment of a deletion. */
+  const hooks: Pick<RemovablePlace, "readLock"> & { beforeDeletion?: (name: string) => unknown } = {};
+  const around = (whole: RemovablePlace): RemovablePlace => ({
+    ...whole,
+    ...hooks,
+    lock: async (_name, _version, until) => until,
+    async remove(name) {
+      await hooks.beforeDeletion?.(name);
+      await whole.remove(name);
+    },
+  });
+  return {
+    ...room,
+    hooks,
+    lookSoon: copyRetention.lookSoon,
+    plan: async () => copyRetention.planCopies(await room.destination("a")),
+    sweep: async () => copyRetention.deleteExpired(await room.destination("a"), await room.open("a", around)),
+  };
+}
+
+async function swept(others: Record<string, CopyChange>, change: Step<Room>) {
+  const room = await roomWith(others);
+  await change(room);
+  await room.sweep();
+  return room;
+}
+
+const nothing = () => null;
+const old =
+  (change: CopyChange): Step<Room> =>
+  (r) =>
+    r.setCopy("old@a", change);
+const ownRules: Step<Room> = (r) => r.setDestination("a", keepLast(1));
+const edit =
+  (ms: number): Step<Room> =>
+  (r) =>
+    r.setDestination("a", { updatedAt: ago(ms), seenAt: ago(ms) });
+const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
+const fail: Step<Room> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
+const refuse =
+  (...names: string[]): Step<Room> =>
+  (r) => {
+    r.hooks.beforeDeletion = (name) => (names.includes(name) ? Promise.reject(new Error("denied")) : null);
+  };
+
+describe("the copy of a snapshot that was deleted 30 days ago", () => {
+  const damaged = old({ state: "damaged" });
+  const lookBefore = (ms: number) =>
+    inTurn<Room>(
+      empty,
+      (r) => r.sweep(),
+      (r) => [r.emptied.clear(), r.pass(ms)],
+    );
+
+  it.each<Row>([
+    ["nothing protects it", nothing],
+    ["it is damaged", damaged],
+    ["it has no datacenter", old({ datacenter: null })],
+    ["its lock has just ended", old({ lockedUntil: ago(0) })],
+    ["the destination was edited an hour ago", edit(hourMs)],
+    ["the destination is new", inTurn(edit(0), (r) => r.setDestination("a", { createdAt: ago(0) }))],
+    ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
+    ["its datacenter has no snapshots left", (r) => r.db.prisma.snapshot.deleteMany()],
+    ["the last check was ten minutes ago", lookBefore(10 * minuteMs)],
+    ["the clock was set back since the last check", inTurn(lookBefore(0), (r) => r.setClock(-hourMs))],
+    ["something has changed since the last check", inTurn(lookBefore(0), (r) => r.lookSoon())],
+  ])("is deleted with its row if %s", async (_, change) => {
+    const room = await swept({ "old@a": outlived, "old@b": outlived }, change);
+    expect([room.filesIn("a"), room.filesIn("b")]).toEqual([["new@a"], ["old@b"]]);
+    expect(await room.copies.find("old@a")).toBeNull();
+  });
+
+  it.each<Row>([
+    ["a moment is missing", old(leftAgo(30 * dayMs - 1))],
+    ["a moment is missing, and it is damaged", inTurn(damaged, old(leftAgo(30 * dayMs - 1)))],
+    ["only the clock says so", inTurn(old(leftAgo(0)), (r) => r.setClock(99 * dayMs))],
+    [
+      "only the clock says so, and it is damaged",
+      inTurn(damaged, old(leftAgo(0)), (r) => r.setClock(99 * dayMs)),
+    ],
+    ["the destination keeps copies for longer", (r) => r.setDestination("a", { outliveDays: 31 })],
+    ["the destination's own rules keep it", (r) => r.setDestination("a", keepLast(2))],
+    ["it is the latest good copy", (r) => r.setCopy("new@a", { state: "damaged" })],
+    ["it is the latest copy of its datacenter", old({ datacenter: "dc2" })],
+    ["it is locked", old({ lockedUntil: ago(-1) })],
+    ["it is locked and damaged", inTurn(damaged, old({ lockedUntil: ago(-1) }))],
+    ["its next attempt isn't due", old({ nextTryAt: ago(-1) })],
+    ["the destination was edited within the last hour", edit(hourMs - 1)],
+    ["the destination was just edited, and it is damaged", inTurn(edit(0), damaged)],
+    [
+      "the destination was just edited, and the clock jumped ahead",
+      inTurn(edit(0), (r) => r.setClock(dayMs)),
+    ],
+    [
+      "the destination was just edited by a clock that was behind",
+      inTurn(edit(0), (r) => r.setDestination("a", { updatedAt: daysAgo(1) })),
+    ],
+    ["the destination is on hold", (r) => r.setDestination("a", { heldFor: "shared" })],
+    ["many records of its datacenter are gone", empty],
+    ["the latest attempt failed", fail],
+    ["the latest snapshot is stale", (r) => r.addSnapshots({ try: { state: "stale", takenAt: ago(0) } })],
+    ["the last check was less than ten minutes ago", lookBefore(10 * minuteMs - 1)],
+    ["Snapkeep stops", (r) => r.stop()],
+  ])("stays if %s", async (_, change) => {
+    const room = await swept({ "old@a": outlived }, change);
+    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect((await room.copy("old@a")).state).not.toBe("expired");
+  });
+});
+
+describe("a copy of a listed snapshot", () => {
+  const listed: Step<Room> = (r) => r.addSnapshots({ old: {} });
+  const away: Step<Room> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });
+  const second: Step<Room> = (r) => r.addCopies({ "old@b": {} });
+  const damageArchive: Step<Room> = (r) => r.damage(r.archiveFile("old"));
+  const interrupted = old({ state: "expired" });
+
+  it.each<Row>([
+    ["the destination's own rules don't keep it", inTurn(listed, ownRules)],
+    ["they don't keep it, and only another destination has the archive", inTurn(away, second, ownRules)],
+    ["its deletion was interrupted", inTurn(listed, interrupted)],
+  ])("is deleted, and not created again, if %s", async (_, change) => {
+    const room = await swept({ "old@a": {} }, change);
+    expect(room.filesIn("a")).toEqual(["new@a"]);
+    expect(await room.copy("old@a")).toMatchObject({ state: "expired", copiedAt: null });
+  });
+
+  it.each<Row>([
+    ["the destination has no rules of its own", listed],
+    ["the snapshot is pinned", inTurn(listed, ownRules, (r) => r.setSnapshot("old", { pinned: true }))],
+    ["it is the only archive", inTurn(away, ownRules)],
+    ["the local archive is damaged", inTurn(listed, ownRules, damageArchive)],
+    ["the only other copy is damaged", inTurn(away, second, ownRules, (r) => r.damage(r.copyFile("old@b")))],
+    ["many records of its datacenter are gone", inTurn(listed, ownRules, empty)],
+    [
+      "its deletion was interrupted, and the archive was damaged since",
+      inTurn(listed, interrupted, damageArchive),
+    ],
+  ])("stays good if %s", async (_, change) => {
+    const room = await swept({ "old@a": {} }, change);
+    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect(await room.copy("old@a")).toMatchObject({ state: "good" });
+  });
+
+  it("is verified at once if an interrupted deletion is cancelled, because it may be gone", async () => {
+    const room = await swept({ "old@a": {} }, inTurn(away, interrupted));
+    expect(await room.copies.longestUnread("a", daysAgo(99), ago(0))).toMatchObject({ id: "old@a" });
+  });
+
+  it("is locked for as long as the rules certainly keep it, even just after an edit", async () => {
+    const rulesJson = JSON.stringify({ ...noRules, last: 1, leastDays: 40 });
+    const lockByRules: Step<Room> = (r) => r.setDestination("a", { kind: "s3", rulesJson });
+    const room = await swept({ "old@a": {} }, inTurn(listed, lockByRules, edit(0)));
+    expect(await room.copy("old@a")).toMatchObject({ lockedUntil: daysAgo(-10) });
+  });
+
+  it("loses its row when both it and its snapshot are deleted", async () => {
+    const room = await swept({ "old@a": { ...outlived, state: "expired", copiedAt: null } }, nothing);
+    expect(await room.copies.find("old@a")).toBeNull();
+  });
+});
+
+describe("a copy that can't be deleted", () => {
+  const lock =
+    (until: Date): Step<Room> =>
+    (r) =>
+      Object.assign(r.hooks, { readLock: async () => ({ until, isFinal: false }) });
+  const again = {
+    state: "good",
+    checkedAt: null,
+    nextTryAt: ago(-hourMs),
+    text: expect.not.stringMatching(/lock/),
+  };
+  const locked = {
+    state: "good",
+    lockedUntil: ago(-1),
+    nextTryAt: null,
+    text: expect.stringMatching(/its lock/),
+  };
+  const stopMeanwhile: Step<Room> = (r) => {
+    r.hooks.beforeDeletion = () => Promise.reject(r.stop());
+  };
+
+  it.each<[string, Step<Room>, object]>([
+    ["is verified again before the next attempt", nothing, again],
+    ["is verified again if its lock has ended", lock(ago(0)), again],
+    ["waits for a lock that someone has extended", lock(ago(-1)), locked],
+    ["doesn't become good if it was damaged", old({ state: "damaged" }), { state: "damaged" }],
+    [
+      "doesn't count as good after a stop, because it may be gone",
+      stopMeanwhile,
+      { state: "expired", copiedAt: daysAgo(30) },
+    ],
+  ])("%s", async (_, change, row) => {
+    const room = await swept({ "old@a": outlived }, inTurn(refuse("old@a"), change));
+    expect(await room.copy("old@a")).toMatchObject(row);
+  });
+});
+
+describe("a running sweep", () => {
+  const many = (count: number) =>
+    Object.fromEntries(
+      Object.entries(series(count, "@a"))
+        .reverse()
+        .map(([id, at]) => [id, { ...at, ...outlived }]),
+    );
+  const meanwhile =
+    (change: Step<Room>): Step<Room> =>
+    (r) => {
+      r.hooks.beforeDeletion = (name) => name === "00@a" && change(r);
+    };
+
+  it.each<[string, Step<Room>, string[]]>([
+    ["nothing happens", nothing, []],
+    ["Snapkeep stops", (r) => r.stop(), ["01@a", "02@a"]],
+    ["the destination is put on hold", (r) => r.setDestination("a", { heldFor: "shared" }), ["01@a", "02@a"]],
+    ["the next copy is no longer listed", (r) => r.copies.remove("01@a"), ["01@a"]],
+    ["the next snapshot is listed again", (r) => r.addSnapshots({ "01": { awayAt: ago(0) } }), ["01@a"]],
+  ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
+    expect((await swept(many(3), meanwhile(change))).filesIn("a")).toEqual([...left, "new@a"]);
+  });
+
+  it("checks the holds again after 50 deletions", async () => {
+    expect((await swept(many(51), meanwhile(empty))).filesIn("a")).toEqual(["50@a", "new@a"]);
+  });
+
+  it("continues after 50 copies that must stay", async () => {
+    const ids = Object.keys(series(50));
+    const awayAll: Step<Room> = (r) =>
+      r.addSnapshots(Object.fromEntries(ids.map((id) => [id, { state: "deleting" }])));
+    expect((await swept(many(51), awayAll)).filesIn("a")).not.toContain("50@a");
+  });
+
+  it.each([
+    [4, false],
+    [5, true],
+  ])("after %i failed deletions leaves the next copy alone: %s", async (count, stays) => {
+    const room = await swept(many(6), refuse(...Object.keys(series(count, "@a"))));
+    expect(room.filesIn("a").includes("05@a")).toBe(stays);
+  });
+});
+
+describe("before copying, a missing copy", () => {
+  const waiting = { state: "waiting", copiedAt: null } as const;
+  const expired = { state: "expired", copiedAt: null } as const;
+  const keepTwo: Step<Room> = (r) => r.setDestination("a", keepLast(2));
+  const justChecked: Step<Room> = (r) => r.sweep();
+  const encrypt: Step<Room> = (r) => r.setDestination("a", { sealedKeys: "keys" });
+
+  it.each<[string, CopyChange, Step<Room>, string]>([
+    ["is skipped if the destination's rules would delete it", waiting, ownRules, "expired"],
+    ["is skipped also between two checks", waiting, inTurn(ownRules, justChecked), "expired"],
+    ["is created if they keep it", waiting, keepTwo, "waiting"],
+    ["is created if there are no such rules", waiting, nothing, "waiting"],
+    ["is created again if new rules want it", expired, keepTwo, "waiting"],
+    ["is only created again at the next check", expired, inTurn(keepTwo, justChecked), "expired"],
+    ["isn't created again if no rule wants it", expired, ownRules, "expired"],
+    ["is planned in encrypted form if the destination got keys", {}, encrypt, "waiting"],
+    ["is only planned in encrypted form at the next check", {}, inTurn(encrypt, justChecked), "good"],
+    ["isn't planned if a good one exists", {}, nothing, "good"],
+  ])("%s", async (_, copy, change, state) => {
+    const room = await roomWith({ "old@a": copy });
+    await room.addSnapshots({ old: {} });
+    await change(room);
+    await room.plan();
+    expect(await room.copy("old@a")).toMatchObject({ state });
+  });
+});
