@@ -183,7 +183,7 @@ describe("one of two copies without a local archive", () => {
   });
 
   it("is deleted if the other one is intact, and the local archive is about to be removed or is damaged", async () => {
-    const leaving = inTurn(
+    const leaving: Step = inTurn(
       (r) => r.addSnapshots({ s: {} }),
       (r) => r.addCopies({ "s@b": {} }),
     );

@@ -25,6 +25,7 @@ describe("saving rules", () => {
   it.each<[string, Step<RetentionRoom>, string]>([
     ["rules that keep nothing", (r) => save(r, { last: 0 }), "invalid_input"],
     ["an unknown time zone", (r) => save(r, { timeZone: "Nowhere" }), "invalid_input"],
+    ["rules that no longer exist", (r) => r.retention.find("h"), "not_found"],
     ["an unknown cluster", (r) => save(r, { clusterId: "d" }), "not_found"],
     ["a change of managed rules", (r) => Promise.all([manage(r), save(r, { last: 1 })]), "conflict"],
     [

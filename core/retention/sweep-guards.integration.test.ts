@@ -219,6 +219,11 @@ describe("on a full disk", () => {
       ["a", "b"],
       inTurn(attempt({ failureCode: "storage_full", takenAt: ago(0) }), (r) => r.sweep.runRound()),
     ],
+    [
+      "the attempt started before the last check, and exceeded the quota later",
+      ["a", "b"],
+      inTurn(wantCopies, (r) => r.sweep.runRound(), overQuota),
+    ],
     ["many records are gone", [], inTurn(empty, full)],
     ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
     ["the rules keep all", [], inTurn(fail, full, (r) => r.putRules({ last: 4 }))],
@@ -251,10 +256,11 @@ describe("the run history", () => {
     ["nothing after a stop", inTurn(fail, (r) => r.sweep.stop()), []],
     ["a removal first", inTurn(empty, fail), why(/^Many records/)],
     ["a failure", fail, why(/^The latest snapshot failed/)],
+    ["a stale snapshot", (r) => r.setSnapshot("new", { state: "stale" }), why(/snapshot is stale/)],
     ["a missing copy", wantCopies, why(/until they have a copy/)],
     ["a refused deletion", inUse("b"), why(/^One was kept: In use/, 1)],
     ["refused deletions", inUse("a", "b"), why(/^2 were kept: In use/)],
-    ["early deletions", inTurn(fail, freeBytes(10)), why(/^The archive disk was full/, 1)],
+    ["early deletions", inTurn(fail, freeBytes(0)), why(/^The archive disk was full/, 2)],
   ])("shows %s", async (_, change, runs) => {
     const room = await roomWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });
     await change(room);
