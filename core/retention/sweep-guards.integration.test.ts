@@ -20,7 +20,7 @@ const newRoom = prepareDeletionRooms();
 /** The rules only keep the snapshot `new`. */
 async function roomWith(others: Record<string, SnapshotChange>) {
   const room = withRetention(await newRoom());
-  const { snapshots, db } = room;
+  const { snapshots, retention, db } = room;
   await room.addCluster("c");
   await room.putRules();
   await room.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
@@ -29,6 +29,8 @@ async function roomWith(others: Record<string, SnapshotChange>) {
   const hooks = { afterDeletion: (): unknown => null };
   const sweep = createSweep({
     ...room,
+    // The database promises no order, but usually returns the oldest first.
+    retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
     waitingForFirstCopy: room.copies.waitingForFirst,
     restoringPlaces: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
