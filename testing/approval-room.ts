@@ -56,11 +56,11 @@ export async function openApprovalRoom() {
     writeFileSync(path.join(archivesFolder, `${id}.snap`), archive);
     const by = {
       clusterName: "prod",
-      source: "consul",
+      source: "manual",
       mode: "consistent",
       byName: "ada",
       correlationId: id,
-    };
+    } as const;
     const file = { archiveBytes: archive.length, archiveSha256: "checksum" };
     await prisma.snapshot.create({
       data: { id, state: "verified", takenAt: at(0), startedAt: at(0), ...dc1, ...by, ...file, ...more },
@@ -112,7 +112,7 @@ export async function openApprovalRoom() {
       await db.transaction(async (tx) => {
         const tables = "Approval RestoreEvent Restore RestorePreflight Recovery Snapshot Cluster".split(" ");
         for (const table of tables) await tx.$executeRawUnsafe(`DELETE FROM "${table}"`);
-        const settings = { addressesJson: '["http://consul.invalid"]', restoreApproval: "second-person" };
+        const settings = { addressesJson: '["http://consul.invalid"]', restoreApproval: "second-person" } as const;
         await tx.cluster.create({
           data: {
             id: dc1.clusterId,

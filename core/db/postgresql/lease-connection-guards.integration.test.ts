@@ -3,7 +3,7 @@ import path from "node:path";
 import { setTimeout as inTimerPhase } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createManualTimer } from "#testing/lease-room.ts";
-import { askPostgres, postgresqlPrograms } from "#testing/postgres.ts";
+import { askPostgres } from "#testing/postgres.ts";
 import { createLeaseConnection, type LeaseConnection } from "./lease-connection.ts";
 
 const url = process.env.TEST_POSTGRESQL ?? "";
@@ -60,7 +60,7 @@ describe("the connection of the lease", { timeout: 30_000 }, () => {
     const block = `DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE ${hasResponded})
       LOOP PERFORM pg_stat_clear_snapshot(); END LOOP; END $$`;
     const env = { ...process.env, PGOPTIONS: "-c statement_timeout=20s" };
-    execFileSync(path.join(postgresqlPrograms, "psql"), ["-X", "-c", block, url], { env });
+    execFileSync(path.join(process.env.POSTGRESQL_BIN ?? "", "psql"), ["-X", "-c", block, url], { env });
     timer.wake();
     expect(await asked).toEqual([{ seven: 7 }]);
   });
