@@ -19,7 +19,7 @@ const session = async () => (await connection.ask<{ id: number }>("SELECT pg_bac
 const isOpen = async (id: unknown) =>
   (await askPostgres(url, `SELECT 1 FROM pg_stat_activity WHERE "pid" = $1`, [id])).length > 0;
 
-describe("the connection of the lease", { timeout: 30_000 }, () => {
+describe("the connection of the lease", () => {
   it.each<[string, (id: unknown) => Promise<unknown>, boolean]>([
     ["is kept after a statement", () => connection.ask("SELECT 1"), true],
     [

@@ -10,7 +10,6 @@ beforeEach(() => room.reset());
 afterAll(() => room.close());
 
 /** No test waits for a timer, so one that runs this long hangs. */
-const limit = { timeout: 30_000 };
 const expiredMs = 6_001;
 const replaced = "lost: Another instance has taken over.";
 const unreachable = "lost: The database doesn't respond.";
@@ -31,7 +30,7 @@ async function runUntilLost(one: Instance): Promise<number> {
   return one.timer.monotonicMs();
 }
 
-describe("a starting instance", limit, () => {
+describe("a starting instance", () => {
   it.each([
     ["waits while the lease is new", 0, "waiting", "a", "a"],
     ["waits until the last moment of the lease", 6_000, "waiting", "a", null],
@@ -84,7 +83,7 @@ describe("a starting instance", limit, () => {
   });
 });
 
-describe("a fault while waiting", limit, () => {
+describe("a fault while waiting", () => {
   it.each([
     ["an unknown user", { username: "nobody" }],
     ["an unknown database", { pathname: "/nothing" }],
@@ -124,7 +123,7 @@ describe("a fault while waiting", limit, () => {
   });
 });
 
-describe("the fence", limit, () => {
+describe("the fence", () => {
   it.each([
     ["is moved by a delayed statement if nobody took over", false, "active", "a"],
     ["isn't moved by a delayed statement after another instance took over", true, "waiting", "b"],
@@ -181,7 +180,7 @@ describe("the fence", limit, () => {
   });
 });
 
-describe("the active instance", limit, () => {
+describe("the active instance", () => {
   it("renews the lease every second for six seconds, also during its own transaction", async () => {
     const a = await room.start("a");
     await room.begin(lockFence);
@@ -270,7 +269,7 @@ describe("the active instance", limit, () => {
   });
 });
 
-describe("releasing the lease", limit, () => {
+describe("releasing the lease", () => {
   it("clears the fence, closes the connection, and lets another instance take over at once", async () => {
     const a = await room.start("a");
     await a.release();

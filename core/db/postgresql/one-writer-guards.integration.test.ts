@@ -29,7 +29,6 @@ beforeEach(() =>
 );
 afterAll(() => Promise.all([instance.close(), command.close()]));
 
-const limit = { timeout: 30_000 };
 const moveFence = (holder: string) =>
   askPostgres(url, `UPDATE "Lease" SET "holder" = $1 WHERE "name" = 'active'`, [holder]);
 const stored = async () => (await instance.prisma.setting.findMany()).map(({ value }) => value);
@@ -42,7 +41,7 @@ describe.each<[string, (db: Database) => Promise<unknown>]>([
     "a write in SQL",
     (db) => db.prisma.$executeRawUnsafe(`INSERT INTO "Setting" ("key", "value") VALUES (?, ?)`, "key", "a\0"),
   ],
-])("%s", limit, (_, write) => {
+])("%s", (_, write) => {
   it.each([
     ["of the active instance is stored", () => instance, "a", true],
     ["of a replaced instance is refused, although it still has the lease", () => instance, "b", false],
@@ -63,7 +62,7 @@ it("a single write returns its own result or error from its transaction", async 
   expect(await prisma.$queryRawUnsafe(`DELETE FROM "Setting" RETURNING "key"`)).toEqual([{ key: "key" }]);
 });
 
-describe("the lock on the fence", limit, () => {
+describe("the lock on the fence", () => {
   const tryLock = (name: string) =>
     refusal(askPostgres(url, `SELECT 1 FROM "Lease" WHERE "name" = $1 FOR SHARE NOWAIT`, [name]));
 
