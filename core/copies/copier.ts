@@ -152,7 +152,7 @@ export function createCopier(deps: CopierDeps) {
     failure: AppError,
   ): Promise<void> {
     const { userMessage: text, said } = failure;
-    const again = { state: "waiting", text, said };
+    const again = { state: "waiting", text, said } as const;
     // A stop says nothing about the destination.
     if (stopping.signal.aborted) return void (await store.update(copy.id, { ...again, nextTryAt: now() }));
     log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
@@ -284,7 +284,7 @@ export function createCopier(deps: CopierDeps) {
   /** Whether another copy is good or was not tried yet. */
   async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
     const isOpen = ({ state, attempts }: CopyRecord): boolean =>
-      state === "good" || (["waiting", "copying"].includes(state) && attempts === 0);
+      state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
     return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
   }
 
