@@ -45,8 +45,8 @@ export async function createTarFile(
       end = (error) => (error ? reject(error) : resolve());
     });
     ended.catch(() => undefined);
-    const sink = tar.entry(header, (error) => end(error));
     const all = async () => {
+      const sink = tar.entry(header, (error) => end(error));
       for await (const chunk of source) {
         hash.update(chunk);
         if (!sink.write(chunk)) await new Promise((resolve) => sink.once("drain", resolve));
@@ -54,7 +54,9 @@ export async function createTarFile(
       sink.end();
       await ended;
     };
-    await Promise.race([all(), failed]);
+    // A failed write destroys the tar, whose own error would hide the cause.
+    const withCause = all().catch((error: unknown) => (tar.destroying ? failed : Promise.reject(error)));
+    await Promise.race([withCause, failed]);
     sums.set(name, hash.digest("hex"));
   }
 
