@@ -112,7 +112,10 @@ export async function openApprovalRoom() {
       await db.transaction(async (tx) => {
         const tables = "Approval RestoreEvent Restore RestorePreflight Recovery Snapshot Cluster".split(" ");
         for (const table of tables) await tx.$executeRawUnsafe(`DELETE FROM "${table}"`);
-        const settings = { addressesJson: '["http://consul.invalid"]', restoreApproval: "second-person" } as const;
+        const settings = {
+          addressesJson: '["http://consul.invalid"]',
+          restoreApproval: "second-person",
+        } as const;
         await tx.cluster.create({
           data: {
             id: dc1.clusterId,

@@ -31,6 +31,8 @@ const whereTheyAre = "TEST_PROGRAMS";
  * find their packages.
  */
 export default async function bundlePrograms(): Promise<() => void> {
+  // One run can have the projects of both databases.
+  if (process.env[whereTheyAre] !== undefined) return () => undefined;
   mkdirSync(cacheFolder, { recursive: true });
   const folder = makeTempFolder("test-programs-", cacheFolder);
   // A test can start them as another user.

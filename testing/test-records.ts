@@ -45,7 +45,10 @@ export function copyTestDatabase(from: string, to: string): void {
   const url = databaseUrlOf(to);
   databases.add(url);
   psql(server, `DROP DATABASE IF EXISTS "${nameOf(url)}" WITH (FORCE); CREATE DATABASE "${nameOf(url)}";`);
-  psql(url, execFileSync(programOf("pg_dump"), [databaseUrlOf(from)], { encoding: "utf8", maxBuffer: 2 ** 28 }));
+  psql(
+    url,
+    execFileSync(programOf("pg_dump"), [databaseUrlOf(from)], { encoding: "utf8", maxBuffer: 2 ** 28 }),
+  );
 }
 
 /** Removes the databases created by the tests of a file. */

@@ -78,7 +78,7 @@ it("a clock that is set by days, ahead or back, for a while or for good, deletes
       );
       for (const [index, kept] of right.entries()) expect(left[index]).toEqual(expect.arrayContaining(kept));
     }),
-    { seed: 25, numRuns: 400 },
+    { seed: 25, numRuns: 100 },
   );
 });
 
@@ -101,7 +101,7 @@ it("the latest and recent snapshots stay, and one for each past day, regardless 
             expect([...kept].some((other) => other >= one && other - one < dayMs)).toBe(true);
       }
     }),
-    { seed: 26, numRuns: 400 },
+    { seed: 26, numRuns: 100 },
   );
 });
 

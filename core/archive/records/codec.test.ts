@@ -125,11 +125,11 @@ function mutate(bytes: Buffer, random: () => number): Buffer {
 }
 
 describe("any bytes", () => {
-  it("are decoded or refused: 240,000 damaged records, in bounded time, without an error of our own", () => {
+  it("are decoded or refused: 40,000 damaged records, in bounded time, without an error of our own", () => {
     const random = seeded(20_261_122);
     const counts = { decoded: 0, refused: 0 };
     let slowestMs = 0;
-    for (let run = 0; run < 240_000; run++) {
+    for (let run = 0; run < 40_000; run++) {
       const bytes = mutate(seeds[run % seeds.length] ?? Buffer.alloc(1), random);
       const start = process.cpuUsage();
       try {

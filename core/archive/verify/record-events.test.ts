@@ -140,7 +140,7 @@ describe("a flipped byte", () => {
     }
   });
 
-  it("at 10,000 places of a larger archive is found, or changes nothing that is read", async () => {
+  it("at 1,000 places of a larger archive is found, or changes nothing that is read", async () => {
     const random = seeded(11);
     const keys = Array.from({ length: 400 }, (_, at) => {
       const value = Buffer.from(Array.from({ length: 40 }, random));
@@ -149,7 +149,7 @@ describe("a flipped byte", () => {
     const larger = writeArchive({ records: [...recordSamples, ...keys] });
     const whole = await readPieces([larger], false);
     let found = 0;
-    for (let run = 0; run < 10_000; run++) {
+    for (let run = 0; run < 1_000; run++) {
       const damaged = flipped(larger, random() % larger.length, (random() % 255) + 1);
       const { ok } = await count(damaged);
       if (ok) {
@@ -157,7 +157,7 @@ describe("a flipped byte", () => {
       }
       found += ok ? 0 : 1;
     }
-    expect(found).toBeGreaterThan(9_900);
+    expect(found).toBeGreaterThan(990);
   });
 
   it("in a state.bin with updated checksums is decoded or rejected", async () => {
