@@ -23,7 +23,6 @@ const connection = ({ cluster, token }: Generation) => ({
 test("a rebuilt cluster is restored with only its bootstrap token, and two actions later lookups and snapshots work", async ({
   browser,
 }) => {
-  test.setTimeout(420_000);
   const [lost, snapkeep] = await Promise.all([buildCluster(oldAddress), startSnapkeep()]);
   const page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
   const errors = watchConsole(page);
@@ -41,7 +40,7 @@ test("a rebuilt cluster is restored with only its bootstrap token, and two actio
 
   await page.goto(`/restores/new?snapshot=${id}`);
   const confirm = page.getByLabel(/^Type .* to confirm$/);
-  await expect(page.getByText(/no blockers/).first()).toBeVisible({ timeout: 90_000 });
+  await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByText("4 nodes have the same name but a new ID")).toBeVisible();
   await expect(page.getByRole("region", { name: "Impact" })).toBeVisible();
   for (const box of await page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox").all())
@@ -51,7 +50,7 @@ test("a rebuilt cluster is restored with only its bootstrap token, and two actio
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();
 
   const result = page.getByRole("region", { name: "Result" }).getByRole("heading");
-  await expect(result).toContainText("was restored", { timeout: 120_000 });
+  await expect(result).toContainText("was restored");
   expect(await result.textContent()).toMatch(/, but 4 nodes have old addresses$/);
   expect(await web()).toEqual([oldAddress]);
   await expect(page.getByText("Snapshots of dc1 fail.")).toBeVisible();
