@@ -32,6 +32,15 @@ export async function buildCluster(address: string): Promise<Generation> {
     );
     return TrustDomain !== "" && (await lookUp(cluster.target(), "web")).length === 1 ? true : null;
   });
+  // Otherwise, the health of the servers can change between a preflight and its restore.
+  await waitFor("autopilot to know all servers", async () => {
+    const { Servers } = await callConsul<{ Servers: unknown[] }>(
+      cluster.target(),
+      "GET",
+      "/v1/operator/autopilot/health",
+    );
+    return Servers.length === 3 ? true : null;
+  });
   const stop = async () => void (await Promise.all([client.stop(), cluster.stop()]));
   return { cluster, client, token, stop };
 }

@@ -208,7 +208,11 @@ describe("a request that was read earlier", () => {
   /** The approvals of the service, whose methods get rows that were read earlier. */
   function createApprovals(waiting = room.services.store.waiting) {
     const deps = { ...room.services, store: { ...room.services.store, waiting } };
-    const jobs = createRestoreJobs({ ...deps, keepAuthMethods: async () => [] });
+    const jobs = createRestoreJobs({
+      ...deps,
+      checkRepairs: async () => undefined,
+      keepAuthMethods: async () => [],
+    });
     return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createNewRows(deps) }) };
   }
   const expiryEntries = (id: string) =>

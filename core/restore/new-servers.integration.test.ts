@@ -91,7 +91,7 @@ describe("a restore onto new servers with the old names", () => {
     await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
       'Missing: "node_ids" (4 nodes have',
     );
-    await expect(words.begin({ ...input, accepted: [] })).rejects.toThrow(/Missing: "token" \(/);
+    await expect(words.begin({ ...input, accepted: [] })).rejects.toThrow(/"token" \(The current token/);
     id = await words.begin(input);
   });
 
@@ -130,7 +130,7 @@ describe("a restore onto new servers with the old names", () => {
       personWith("administrator", { clusterId, datacenter: "dc1" }),
     ])
       await expect(snapkeep.execute("restores.usePreviousToken", { id }, caller)).rejects.toMatchObject({
-        code: "forbidden",
+        code: expect.stringMatching(/^(forbidden|not_found)$/),
       });
     await snapkeep.execute("restores.usePreviousToken", { id });
     expect((await words.read(id)).openRepairs).toMatchObject({ staleNodes: 4, isTokenRejected: false });

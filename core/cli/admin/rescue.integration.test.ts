@@ -26,7 +26,7 @@ it("the manual's commands turn the data folder of a dead server into an archive 
   expect(values?.code).toMatch(/^export CONSUL_DATA=/);
   const script = `set -eu\nsnapkeep() { "${process.execPath}" "${room.folder}/snapkeep.mjs" "$@"; }\n${commands?.code}`;
   const env = { NODE_ENV: "test", PATH: process.env.PATH, CONSUL_DATA: dead.server.dataFolder } as const;
-  expect(execFileSync("bash", ["-c", script], { cwd: room.folder, env, encoding: "utf8" })).toContain(
+  expect(execFileSync("sh", ["-c", script], { cwd: room.folder, env, encoding: "utf8" })).toContain(
     "rescued.snap: verified",
   );
   const archive = readFileSync(path.join(room.folder, "rescued.snap"));

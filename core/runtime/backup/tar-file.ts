@@ -21,10 +21,17 @@ export async function createTarFile(
   const handle = await open(file, "wx", 0o600);
   const tar = pack();
   const sums = new Map<string, string>();
+  let isBroken = false;
+  const writeChunk = async (chunk: Buffer): Promise<void> => {
+    for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;
+    onBytes(chunk.length);
+  };
   const write = async (chunks: AsyncIterable<Buffer>): Promise<void> => {
     for await (const chunk of chunks) {
-      for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;
-      onBytes(chunk.length);
+      await writeChunk(chunk).catch((error: unknown) => {
+        isBroken = true;
+        throw error;
+      });
     }
   };
   const written = (async () => {
@@ -55,7 +62,7 @@ export async function createTarFile(
       await ended;
     };
     // A failed write destroys the tar, whose own error would hide the cause.
-    const withCause = all().catch((error: unknown) => (tar.destroying ? failed : Promise.reject(error)));
+    const withCause = all().catch((error: unknown) => (isBroken ? failed : Promise.reject(error)));
     await Promise.race([withCause, failed]);
     sums.set(name, hash.digest("hex"));
   }
