@@ -27,7 +27,7 @@ export function finishSql(sql) {
     .replace(/(?:CREATE|ALTER) TABLE "Audit(?:Entry|Segment)"[\s\S]*?;/g, (table) =>
       table.replaceAll("TIMESTAMP(3)", "TEXT"),
     )
-    .replace(/^(\s+(?:ADD COLUMN\s+)?"\w+" TEXT)\b/gm, '$1 COLLATE "C"');
+    .replace(/((?:^\s+|ADD COLUMN\s+)"\w+" TEXT)\b/gm, '$1 COLLATE "C"');
 }
 
 /** Writes and checks migrations for PostgreSQL. Prisma needs a server for both, which stays empty. */

@@ -1,5 +1,5 @@
 -- AlterTable
-ALTER TABLE "Snapshot" ADD COLUMN     "tokenAccessorId" TEXT;
+ALTER TABLE "Snapshot" ADD COLUMN     "tokenAccessorId" TEXT COLLATE "C";
 
 -- AlterTable
-ALTER TABLE "Restore" ADD COLUMN     "openRepairsJson" TEXT;
+ALTER TABLE "Restore" ADD COLUMN     "openRepairsJson" TEXT COLLATE "C";
