@@ -57,7 +57,7 @@ const isMissing = (outcome) => vital.has(outcome.id) && outcome.result.failed > 
 function runAll(chosen, context) {
   return runInLanes(chosen, 2, async (check, before) => {
     const missing = before.find(isMissing);
-    const run = async () => failedOnce(check.name, `Skipped because "${missing.name}" failed.`);
+    const run = async (name) => failedOnce(name, `Skipped because "${missing.name}" failed.`);
     return { id: check.id, ...(await runCheck(missing ? { ...check, run } : check, context)) };
   });
 }

@@ -326,7 +326,11 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
       datacenters: [facts()],
       own: well,
       nowMs: now,
-      ask: { ...nobodyAsked, drills: { newestEnded: broken }, restores: { ...nobodyAsked.restores, unsettled: waiting, waiting } },
+      ask: {
+        ...nobodyAsked,
+        drills: { newestEnded: broken },
+        restores: { ...nobodyAsked.restores, unsettled: waiting, waiting },
+      },
     },
     (condition) => failed.push(condition),
   );

@@ -219,6 +219,15 @@ describe("the next ACL token", () => {
     expect(await run(responses, { tokens: ["a", "b"] })).toMatchObject({ tokens, result });
   });
 
+  it.each<[string, Response[], string[], number]>([
+    ["isn't read while another one works", [denied, restored], ["a", "b"], 1],
+    ["isn't read after another error of Consul", [denied, noLeader, restored], ["a", "b", "a"], 0],
+    ["is tried after all others were denied", [denied, denied, restored], ["a", "b", "last"], 2],
+  ])("from the archive %s", async (_, responses, tokens, tokenAt) => {
+    const about = { tokens: ["a", "b"], lastToken: async () => "last" };
+    expect(await run(responses, about)).toMatchObject({ tokens, result: { tokenAt } });
+  });
+
   it("is reported as missing if there is none", async () => {
     const { result } = await run([], { tokens: [] });
     expect(result).toEqual({ code: denied, problem: "No ACL token is available for the comparison." });

@@ -44,7 +44,7 @@ describe("the steps after a restore", () => {
   });
 
   it("have the order in which they must be done", () => {
-    const later = { sessions: true, nodeIds: true, vault: true, agentTokens: true };
+    const later = { sessions: true, mesh: true, vault: true, agentTokens: true };
     expect(
       titles({ ...later, oldTokens: true, replicatedToken: true, snapkeepToken: true, leader: true }),
     ).toEqual([
@@ -54,7 +54,7 @@ describe("the steps after a restore", () => {
       "Use ACL tokens from the snapshot",
       "Set the agent tokens again",
       "Start Vault again",
-      "Check for node ID conflicts",
+      "Restart agents and proxies that were running during the restore",
       "Check services that use sessions and locks",
     ]);
   });

@@ -16,7 +16,7 @@ it("the manual's commands turn the data folder of a dead server into an archive 
   ]);
   for (const value of ["older", "rescued"]) {
     await writeKey(dead.target(), "kept", value);
-    // Makes raft write a snapshot into its folder, as it does by itself after many writes.
+    // Makes raft write a snapshot into its folder, as it does automatically after many writes.
     await fetchArchive(dead.target());
   }
   await dead.server.kill();

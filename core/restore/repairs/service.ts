@@ -32,7 +32,6 @@ export type RepairsDeps = {
   contents: ContentsService;
   log: Logger;
 };
-export type Repairs = ReturnType<typeof createRepairs>;
 
 export const openRepairsOf = ({
   openRepairsJson,

@@ -74,6 +74,7 @@ describe("before the red button", () => {
       datacenter: "dc1",
       preflightId: "p-1",
       accepted: ["token", "age"],
+      strict: true,
       confirmDatacenter: "dc1",
       reason: "CHG-4821",
     });
