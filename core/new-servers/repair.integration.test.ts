@@ -3,12 +3,13 @@ import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { createConsulClient, renewedConnectionFromEnv } from "#core/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { planRepair, type ReplacedNode, repairNodes, type Where } from "./index.ts";
 
-// Through an agent of dc1, which doesn't know the members of dc2. So the nodes are those that the preflight found.
+// Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.
 
 let consul: Federation;
 let proxy: FaultProxy;
@@ -90,4 +91,25 @@ it("names a node that Consul refuses, and repairs the others", async () => {
     /^Consul refused to change refused \(Bad node ID.*\)\. Snapkeep repaired 1 other node\.$/,
   );
   expect(await listed("accepted")).toMatchObject({ Address: "192.0.2.2" });
+});
+
+it("doesn't touch a failed member, but counts it while Consul returns its old host as healthy", async () => {
+  const dc1 = consul.primary.target();
+  const client = await startConsulClient(consul.primary);
+  const node = () => callConsul<{ Node: object } | null>(dc1, "GET", "/v1/catalog/node/client-1");
+  await expect.poll(() => callConsul(dc1, "GET", "/v1/health/node/client-1")).toHaveLength(1);
+  // What a restore would leave.
+  const old = { Node: "client-1", ID: randomUUID(), Address: "192.0.2.1" };
+  await callConsul(
+    dc1,
+    "PUT",
+    "/v1/txn",
+    [{ ...old, ID: "" }, old].map((Node) => ({ Node: { Verb: "set", Node } })),
+  );
+  await client.stop();
+  const own = { ...where, datacenter: "dc1" };
+  const known = { archived, replaced: [] };
+  await expect.poll(() => planRepair(own, known)).toMatchObject({ stale: [], unsynced: ["client-1"] });
+  expect(await repairNodes(own, known, { endSessions: true })).toEqual({ repaired: [], endedSessions: 0 });
+  expect((await node())?.Node).toMatchObject(old);
 });

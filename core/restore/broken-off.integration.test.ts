@@ -1,10 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
+import { fetchArchive } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
 import { refusal } from "#testing/refusal.ts";
 import { hideTable, refuseWrites } from "#testing/refuse-writes.ts";
 import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 
@@ -262,7 +264,11 @@ describe("the steps token and watch", () => {
   it("say that no token works any more", async () => {
     const cluster = { name: `has-no-token-${randomUUID()}`, addresses: [room.proxy.address], token: "" };
     const { id: clusterId } = await room.snapkeep().execute("clusters.create", cluster);
-    const input = await room.input({ clusterId, token: await newToken("the-only-one") });
+    // An uploaded archive, so that Snapkeep has no token of its own in it.
+    const place = { clusterId, datacenter: "dc1" };
+    const snapshotId = await uploadArchive(room.snapkeep(), await fetchArchive(dc1()), place);
+    await room.snapkeep().waitForSnapshot(snapshotId);
+    const input = await room.input({ clusterId, snapshotId, token: await newToken("the-only-one") });
     const id = await room.begin(input);
     await waitFor("the look to be denied", async () => {
       const { log } = await room.read(id);

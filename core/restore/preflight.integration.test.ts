@@ -194,7 +194,8 @@ describe("the token", () => {
     // With a token from the snapshot, no manual check is needed.
     const row = await room.restore({ ...input, tokenAfter: typedToken });
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
-    expect(row.nextSteps.map(({ title }) => title)).toContain("Update Snapkeep's ACL token");
+    // Only the typed token is gone. The token that Snapkeep has saved is in the snapshot.
+    expect(row.nextSteps.map(({ title }) => title)).not.toContain("Update Snapkeep's ACL token");
     for (const secret of [later, typedToken]) expect(room.snapkeep().logLines.join("")).not.toContain(secret);
   });
 

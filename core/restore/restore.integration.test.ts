@@ -304,7 +304,9 @@ describe("the rollback", () => {
       const run = events.filter(({ action, outcome }) => action === "restore.run" && outcome === "ok");
       return run.map(({ target, reallyOf }) => [target, reallyOf]);
     };
-    expect(await restores(second.snapshotId)).toEqual([[`dc1 in default from ${second.snapshotId}`, null]]);
+    expect(await restores(second.snapshotId)).toEqual([
+      [`dc1 in default from ${second.snapshotId} (rollback of ${first.id})`, null],
+    ]);
     for (const [target] of await restores(first.snapshotId)) expect(target).toContain(first.snapshotId);
     // The rollback took its own safety snapshot, so it can be rolled back, too.
     expect(second.canReturn).toBe(true);

@@ -1,0 +1,36 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { type ApprovalRoom, at, openApprovalRoom, restoreRow } from "#testing/approval-room.ts";
+import { previousAccessorOf } from "./previous-token.ts";
+
+let room: ApprovalRoom;
+beforeAll(async () => {
+  room = await openApprovalRoom();
+});
+beforeEach(() => room.reset());
+afterAll(() => room.close());
+
+const address = "http://consul.invalid";
+type Situation = { row?: Parameters<typeof restoreRow>[1]; addresses?: string[]; accessorId?: null };
+
+it.each<[string, Situation, string | null]>([
+  ["is used after the whole archive was sent", {}, "own"],
+  ["is used after Consul responded with 200", { row: { allSentAt: null, consulStatus: 200 } }, "own"],
+  ["isn't used after only a part was sent", { row: { allSentAt: null, consulStatus: 500 } }, null],
+  [
+    "isn't used if the cluster has a further address now",
+    { addresses: [address, "http://other.invalid"] },
+    null,
+  ],
+  ["isn't used if the addresses at that time are unknown", { row: { addressesJson: null } }, null],
+  ["isn't used if the cluster was removed", { row: { clusterId: "c-removed" } }, null],
+  ["is unknown if another token took the snapshot", { accessorId: null }, null],
+])(
+  "the token that took the snapshot %s",
+  async (_, { row, addresses = [address], accessorId = "own" }, found) => {
+    await room.addSnapshot("s-1", { tokenAccessorId: accessorId });
+    await room.changeCluster({ addressesJson: JSON.stringify(addresses) });
+    const sent = { allSentAt: at(0), addressesJson: JSON.stringify([address]) };
+    const restore = await room.prisma.restore.create({ data: restoreRow("r-1", { ...sent, ...row }) });
+    expect(await previousAccessorOf(room.services, restore)).toBe(found);
+  },
+);
