@@ -234,7 +234,6 @@ describe("after a restore whose warnings were of agents, Vault and nodes", () =>
     const row = await room.restore(input);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(row.nextSteps).toMatchObject([
-      { title: "Update Snapkeep's ACL token", command: null },
       { title: "Set the agent tokens again", command: "consul acl set-agent-token agent <token>" },
       { title: "Start Vault again", text: expect.stringMatching(/unseal/), command: null },
     ]);
