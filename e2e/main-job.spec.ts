@@ -96,6 +96,8 @@ test("a deleted key is back after a restore in the browser, and gone again after
   const dialog = page.getByRole("dialog", { name: "Roll back dc1 to the safety snapshot" });
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
   await expect(dialog.getByRole("list", { name: "Keys that change" })).toContainText(`${key}removed`);
+  await expect(dialog.getByRole("status")).toHaveText(/^Records: [1-9]\d* removed/);
+  await expect(dialog.getByLabel(/^Type .* to confirm$/)).toBeInViewport();
   await dialog.getByLabel("Reason").fill("it was the wrong one");
   await dialog.getByLabel(/^Type .* to confirm$/).fill("dc1");
   await dialog.getByRole("button", { name: /^Roll back dc1 to / }).click();

@@ -4,13 +4,14 @@ import { type ConsulClient, parseAs } from "#core/consul/index.ts";
 /** A datacenter, and the token to use there. undefined is the token of the connection. */
 export type Where = { client: ConsulClient; datacenter: string; token: string | undefined };
 export type LiveNode = { name: string; id: string; address: string };
-export type Member = LiveNode & { isAlive: boolean };
+/** `segment` is a network segment of Consul Enterprise. An agent only knows the members of its own. */
+export type Member = LiveNode & { isAlive: boolean; segment: string };
 
 export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
-async function read<Schema extends z.ZodType>(where: Where, path: string, schema: Schema) {
-  const json = await where.client.getJson(`${path}?${inDatacenter(where)}&consistent`, {
+async function read<Schema extends z.ZodType>(where: Where, path: string, schema: Schema, query = "") {
+  const json = await where.client.getJson(`${path}?${inDatacenter(where)}&consistent${query}`, {
     token: where.token,
   });
   return parseAs(schema, json, path);
@@ -36,6 +37,7 @@ export async function readMembers({ client, datacenter, token }: Where): Promise
         id: Tags?.id ?? "",
         address: Addr,
         isAlive: Status === alive,
+        segment: Tags?.segment ?? "",
       }));
   const isPoor = (json: unknown): boolean => membersIn(json).length === 0;
   const members = membersIn(await client.getJson(path, { token, isPoor }));
@@ -55,6 +57,15 @@ export type CatalogNode = z.output<typeof catalogNode>;
 /** The nodes that the token can read. */
 export const readCatalog = (where: Where): Promise<CatalogNode[]> =>
   read(where, "/v1/catalog/nodes", z.array(catalogNode));
+
+/** The names of the nodes whose agent is alive according to the catalog. External nodes have no agent. */
+export async function readPassingAgents(where: Where): Promise<Set<string>> {
+  const schema = z.array(z.object({ Node: z.string(), CheckID: z.string() }));
+  const filter = `&filter=${encodeURIComponent('CheckID == "serfHealth"')}`;
+  const checks = await read(where, "/v1/health/state/passing", schema, filter);
+  // Consul before 1.5 ignores the filter.
+  return new Set(checks.flatMap(({ Node, CheckID }) => (CheckID === "serfHealth" ? [Node] : [])));
+}
 
 const servicesSchema = z.object({
   Services: z.record(z.string(), z.object({ Address: z.string() })).nullish(),

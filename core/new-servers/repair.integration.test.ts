@@ -113,3 +113,23 @@ it("doesn't touch a failed member, but counts it while Consul returns its old ho
   expect(await repairNodes(own, known, { endSessions: true })).toEqual({ repaired: [], endedSessions: 0 });
   expect((await node())?.Node).toMatchObject(old);
 });
+
+it("counts a node of a rebuilt cluster whose agent hasn't joined yet, but no external node", async () => {
+  const dc1 = consul.primary.target();
+  const own = { ...where, datacenter: "dc1" };
+  const known = { archived, replaced: await replace(["rebuilt"]) };
+  await callConsul(dc1, "PUT", "/v1/catalog/register", {
+    Node: "billing",
+    ID: randomUUID(),
+    Address: "192.0.2.7",
+  });
+  // The leader removes such a node once a minute.
+  const waiting = async (replaced: ReplacedNode[]) => {
+    const Check = { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" };
+    await callConsul(dc1, "PUT", "/v1/catalog/register", { Node: "late-1", Address: "192.0.2.1", Check });
+    const { unsynced } = await planRepair(own, { archived, replaced });
+    return unsynced.filter((name) => name !== "client-1");
+  };
+  await expect.poll(() => waiting(known.replaced)).toEqual(["late-1"]);
+  expect(await waiting([])).toEqual([]);
+});

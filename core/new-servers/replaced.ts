@@ -14,11 +14,15 @@ export const replacedNode = z.object({
 export type ReplacedNode = z.output<typeof replacedNode>;
 
 /** Compares the archive with the live members before a restore, or with the catalog if no agent knows the members. */
-export async function findReplaced(where: Where, archived: Archived): Promise<ReplacedNode[]> {
+export async function findReplaced(
+  where: Where,
+  archived: Archived,
+): Promise<{ replaced: ReplacedNode[]; knowsMembers: boolean }> {
+  const members = await readMembers(where);
   const live =
-    (await readMembers(where)) ??
+    members ??
     (await readCatalog(where)).map(({ Node, ID, Address }) => ({ name: Node, id: ID, address: Address }));
-  return replacedAmong(live, archived);
+  return { replaced: replacedAmong(live, archived), knowsMembers: members !== null };
 }
 
 export function replacedAmong(live: readonly LiveNode[], { nodes }: Pick<Archived, "nodes">): ReplacedNode[] {

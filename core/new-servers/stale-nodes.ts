@@ -4,6 +4,7 @@ import {
   type Member,
   readCatalog,
   readMembers,
+  readPassingAgents,
   readServiceAddresses,
   type Where,
 } from "./consul-nodes.ts";
@@ -13,7 +14,10 @@ export type StaleNode = { listed: CatalogNode; live: LiveNode };
 export type StaleNodes = {
   /** Nodes that the catalog lists with another ID or address than they have. */
   stale: StaleNode[];
-  /** The names of nodes that wait for their agent: it has failed, or hasn't corrected a service with the old address. */
+  /**
+   * The names of nodes that wait for their agent: it hasn't joined yet, has failed, or hasn't corrected a service with the
+   * old address.
+   */
   unsynced: string[];
   /** null: no agent of this datacenter could be asked, so the nodes are those from before the restore. */
   members: Member[] | null;
@@ -34,12 +38,32 @@ export async function findStaleNodes(
   // The leader can't mark such a member as failed, because its name is reserved. So the old host stays healthy.
   const failed = (members ?? []).flatMap((member) => (member.isAlive ? [] : [{ ...member, isAlive: true }]));
   const unsynced = staleAmong(catalog, failed, []).map(({ live }) => live.name);
+  if (members !== null && replaced.length > 0) unsynced.push(...(await findAbsent(where, catalog, members)));
   const names = new Set([...stale.map(({ live }) => live.name), ...unsynced]);
   for (const { name, oldAddress, address, hasServiceAddress } of replaced) {
     if (!hasServiceAddress || oldAddress === address || names.has(name)) continue;
     if ((await readServiceAddresses(where, name)).includes(oldAddress)) unsynced.push(name);
   }
   return { stale, unsynced, members };
+}
+
+/**
+ * Nodes that count as healthy although no member has their name. The leader removes them within a minute, but an agent
+ * that joins before that finds its name reserved.
+ */
+async function findAbsent(
+  where: Where,
+  catalog: readonly CatalogNode[],
+  members: readonly Member[],
+): Promise<string[]> {
+  const names = new Set(members.map(({ name }) => name.toLowerCase()));
+  const absent = catalog
+    .filter(({ Meta }) => (Meta?.["consul-network-segment"] ?? "") === members[0]?.segment)
+    .map(({ Node }) => Node)
+    .filter((name) => !names.has(name.toLowerCase()));
+  if (absent.length === 0) return [];
+  const passing = await readPassingAgents(where);
+  return absent.filter((name) => passing.has(name));
 }
 
 export function staleAmong(

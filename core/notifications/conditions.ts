@@ -229,22 +229,27 @@ export const conditions = {
         },
       ),
   },
-  nodes: {
-    label: "Nodes with old addresses",
+  repairs: {
+    label: "Restore needs a repair",
     worst: "critical",
     seenWith: "restore.read",
     find: async ({ ask }) =>
-      (await ask.restores.withOpenRepairs()).flatMap((row): Found[] => {
+      (await ask.restores.withOpenRepairs()).map((row): Found => {
         const { id, clusterId, clusterName, datacenter } = row;
         const { staleNodes = 0, unsyncedNodes = 0 } = openRepairsOf(row) ?? {};
-        if (staleNodes + unsyncedNodes === 0) return [];
-        const said = {
-          severity: "critical",
-          title: `${staleText(staleNodes + unsyncedNodes)} in the catalog of ${nameOf({ clusterName, datacenter })}.`,
-          detail: "Since the restore, lookups can return hosts that no longer exist.",
-          action: link(staleNodes > 0 ? "Repair nodes…" : "View", `/restores/${id}`),
-        } as const;
-        return [{ id, clusterId, clusterName, datacenter, said }];
+        const name = nameOf({ clusterName, datacenter });
+        const words =
+          staleNodes + unsyncedNodes > 0
+            ? {
+                title: `${staleText(staleNodes + unsyncedNodes)} in the catalog of ${name}.`,
+                detail: "Since the restore, lookups can return hosts that no longer exist.",
+              }
+            : {
+                title: `Snapshots of ${name} fail since its restore.`,
+                detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
+              };
+        const action = link(staleNodes > 0 ? "Repair nodes…" : "View", `/restores/${id}`);
+        return { id, clusterId, clusterName, datacenter, said: { severity: "critical", ...words, action } };
       }),
   },
   approval: {

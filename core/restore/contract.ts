@@ -223,7 +223,7 @@ export const planNodeRepairInput = restoreRef.extend({ token: oneTimeToken });
 export const nodeRepairPlan = z.object({
   /** The catalog has another ID or address for these nodes than they have. */
   nodes: z.array(z.object({ name: z.string(), oldAddress: z.string(), address: z.string() })),
-  /** Nodes that wait for their agent: it has failed, or hasn't corrected a service with the old address. */
+  /** Nodes that wait for their agent: it hasn't joined yet, has failed, or hasn't corrected a service's old address. */
   unsynced: z.array(z.string()),
   /** `preflight`: no agent of this datacenter could be asked, so the new addresses are those from before the restore. */
   source: z.enum(["members", "preflight"]),
@@ -351,6 +351,8 @@ export const restoreDetail = restoreRow.extend({
   accepted: z.array(z.enum(preflightNames)),
   /** Warnings of the preflight that a caller without `strict` didn't have to accept. */
   unaccepted: z.array(z.object({ name: z.enum(preflightNames), title: z.string() })),
+  /** The `source` of a repair as the preflight found it. null: it found no node with a new ID. */
+  nodeSource: nodeRepairPlan.shape.source.nullable(),
   /** What is still wrong although the data is restored. null: nothing. */
   openRepairs: openRepairs.extend({ whyNoPreviousToken: z.string().nullable() }).nullable(),
   preflightId: z.string().nullable(),

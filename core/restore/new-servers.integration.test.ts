@@ -43,10 +43,10 @@ const catalog = () => callConsul<{ Node: string }[]>(consul(), "GET", "/v1/catal
 const repair = (more: { token?: string; endSessions?: boolean } = { token: old.management }) =>
   snapkeep.execute("restores.repairNodes", { id, reason: "new servers", ...more });
 
-async function nodeAlerts(): Promise<string[]> {
+async function repairAlerts(): Promise<string[]> {
   await snapkeep.runtime.watch();
   const { alarms } = await snapkeep.execute("alerts.list", {});
-  const open = alarms.filter(({ condition, endedAt }) => condition === "nodes" && endedAt === null);
+  const open = alarms.filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null);
   return open.map(({ severity, title }) => `${severity}: ${title}`);
 }
 
@@ -100,6 +100,7 @@ describe("a restore onto new servers with the old names", () => {
     expect(row).toMatchObject({
       state: "succeeded",
       unaccepted: [{ name: "node_ids" }],
+      nodeSource: "members",
       openRepairs: { staleNodes: 4, isTokenRejected: true, whyNoPreviousToken: null },
     });
     expect(await lookUp(consul(), "web")).toEqual([oldAddress]);
@@ -115,7 +116,7 @@ describe("a restore onto new servers with the old names", () => {
 
   it("raises a critical alert that outlasts the monitoring", async () => {
     await snapkeep.execute("restores.finishWatch", { id });
-    expect(await nodeAlerts()).toEqual([
+    expect(await repairAlerts()).toEqual([
       "critical: 4 nodes have old addresses in the catalog of dc1 in prod.",
     ]);
   });
@@ -193,14 +194,14 @@ describe("a restore onto new servers with the old names", () => {
 
   it("isn't finished until the agent has corrected a service that has the old address as its own", async () => {
     expect(await lookUp(consul(), "db")).toEqual([oldAddress]);
-    expect(await nodeAlerts()).toEqual([
+    expect(await repairAlerts()).toEqual([
       "critical: 1 node has an old address in the catalog of dc1 in prod.",
     ]);
     const agent = { httpAddress: rebuilt.client.httpAddress, token: old.management };
     await callConsul(agent, "PUT", "/v1/agent/service/register", { Name: "db", Address: newAddress });
     await expect.poll(() => lookUp(consul(), "db")).toEqual([newAddress]);
     await repair();
-    expect([(await words.read(id)).openRepairs, await nodeAlerts()]).toEqual([null, []]);
+    expect([(await words.read(id)).openRepairs, await repairAlerts()]).toEqual([null, []]);
   });
 
   it("leaves a cluster whose own snapshots restore without any of this", async () => {
@@ -212,6 +213,16 @@ describe("a restore onto new servers with the old names", () => {
     const row = await words.restore({ clusterId, snapshotId, preflightId: preflight.id });
     expect(row).toMatchObject({ state: "succeeded", openRepairs: null, unaccepted: [] });
     expect(JSON.stringify(row.nextSteps)).not.toMatch(/Restart agents|ACL token/);
+  });
+
+  it("raises the alert, too, if only the saved token is gone after a later restore", async () => {
+    const snapshotId = (await snapkeep.take({ clusterId })).id;
+    const later = await createToken(consul(), "later", rules);
+    await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
+    const row = await words.restore({ clusterId, snapshotId });
+    expect(await repairAlerts()).toEqual(["critical: Snapshots of dc1 in prod fail since its restore."]);
+    await snapkeep.execute("restores.usePreviousToken", { id: row.id });
+    expect(await repairAlerts()).toEqual([]);
   });
 
   it("shows the previous token's secret in no log, audit entry or response", async () => {

@@ -52,6 +52,7 @@ describe("a preflight where nothing is wrong", () => {
     expect(results).toEqual({
       age: "warning",
       archive: "pass",
+      impact: "pass",
       edition: "pass",
       version: "pass",
       records: "pass",

@@ -19,6 +19,7 @@ import {
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { type LookedLine, warningsBut } from "./preflight/line.ts";
+import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
 import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
@@ -49,6 +50,8 @@ export type DetailParts = {
   authMethods: KeptAuthMethods | null;
   /** The checks of its preflight. */
   lines: readonly LookedLine[];
+  /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
+  undoneLines: readonly LookedLine[] | null;
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };
@@ -74,6 +77,7 @@ export function toDetail(
     approval: toApproval(row, viewer),
     accepted: acceptedOf(row),
     unaccepted: warningsBut(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
+    nodeSource: nodeSourceOf(parts.lines),
     openRepairs: parts.openRepairs,
     preflightId: row.preflightId,
     againstSnapshot: found.snapshot,
@@ -83,7 +87,7 @@ export function toDetail(
     leaderChanges: leaderChanges(samples),
     outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
     watch: watchOf(row, samples),
-    nextSteps: nextStepsOf({ ...shown, openRepairs: parts.openRepairs }, parts.lines),
+    nextSteps: nextStepsOf({ ...shown, openRepairs: parts.openRepairs }, parts.undoneLines ?? parts.lines),
     canReturn: whyNoReturn === null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),

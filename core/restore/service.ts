@@ -145,6 +145,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         withoutSafety: await mayGoWithout(deps, found, []),
         authMethods: await authMethods.of(found),
         lines: await store.linesOf(found),
+        undoneLines: found.returnOf === null ? null : await store.linesOf(await row(found.returnOf)),
         openRepairs: await repairs.openOf(found),
         nowMs: clock.nowMs(),
       };

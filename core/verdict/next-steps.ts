@@ -10,7 +10,7 @@ const steps = {
   },
   snapkeepToken: {
     title: "Update Snapkeep's ACL token",
-    text: "The current token isn't in the snapshot and no longer works. Edit the cluster and enter a token that is in the snapshot.",
+    text: "The current token isn't in the snapshot and no longer works. The cluster needs a token that is in the snapshot.",
     command: null,
   },
   replicatedToken: {
@@ -40,7 +40,7 @@ const steps = {
   },
   sessions: {
     title: "Check services that use sessions and locks",
-    text: "Sessions restarted with their full TTL. Services that elect a leader through a Consul lock may have a different leader now.",
+    text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced. Services that elect a leader through a Consul lock may have a different leader now.",
     command: null,
   },
 } as const satisfies Record<string, NextStep>;

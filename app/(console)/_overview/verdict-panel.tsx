@@ -34,9 +34,9 @@ export function VerdictPanel({ views, unreached, checkedAt, now }: Props) {
   const unscheduled = data?.places.filter(({ scheduleId }) => scheduleId === null) ?? [];
   const keys = new Set(unscheduled.map(({ clusterId, datacenter }) => `${clusterId}/${datacenter}`));
   const level = levelOf({ views, unreached });
-  // A restore isn't finished while lookups return dead hosts.
+  // A restore isn't finished while lookups return dead hosts or snapshots fail.
   const alerts = useQuery(alertsQuery).data?.alarms ?? [];
-  const stale = alerts.find(({ condition, endedAt }) => condition === "nodes" && endedAt === null);
+  const stale = alerts.find(({ condition, endedAt }) => condition === "repairs" && endedAt === null);
   const isStale = level !== "bad" && stale !== undefined;
   return (
     <Panel className={classes.verdict} aria-label="Summary">

@@ -15,6 +15,7 @@ import {
   staleText,
   type Where,
 } from "#core/new-servers/index.ts";
+import { unsyncedText } from "#core/restore/names.ts";
 import type { NextStep } from "#core/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
@@ -38,7 +39,8 @@ export async function readKnownNodes(archive: ArchiveFile, where: Where): Promis
     visitor: { kv: collector.lock, other: (record) => collector.take(record.kind, record) },
   });
   const archived = collector.result();
-  return { archived, replaced: await findReplaced(where, archived).catch(() => []) };
+  const found = await findReplaced(where, archived).catch(() => null);
+  return { archived, replaced: found?.replaced ?? [] };
 }
 
 export function nodeWarnings(
@@ -82,7 +84,7 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
   const locks = sessions.flatMap((session) => session.locks);
   const waiting: NextStep = {
     title: `Wait for the agents of ${someOf(unsynced)}`,
-    text: "Consul returns an old address for each of them until its agent runs and has a valid token, and for up to two minutes afterwards.",
+    text: unsyncedText,
     command: null,
   };
   const ending: NextStep = {

@@ -16,7 +16,7 @@ export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): LookedLin
         lockedKeys === 0
           ? "They don't lock any keys."
           : `${countOf(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
-      todo: "Clients may have to wait for a lock for up to one TTL.",
+      todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
       accept: "Old sessions and locks may be restored",
     },
   );
@@ -27,6 +27,8 @@ type Since = {
   liveIndex: number | null;
   /** How many records a restore would change. null: the live data could not be read. */
   changes: Impact["total"] | null;
+  /** The raft indexes of two clusters can't be compared. */
+  isSameHistory: boolean;
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
@@ -48,7 +50,7 @@ export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): LookedL
   });
 }
 
-function writesSince({ snapshotIndex, liveIndex, changes }: Since): string {
+function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
   const entries = snapshotIndex === null || liveIndex === null ? null : liveIndex - snapshotIndex;
   // The index of live data that can't be read is that of the last health check, which can be behind.
   const isOld = changes === null;
@@ -56,6 +58,7 @@ function writesSince({ snapshotIndex, liveIndex, changes }: Since): string {
     return "The number of raft entries committed since then is unknown.";
   if (entries < 0)
     return `The snapshot is at raft index ${formatCount(snapshotIndex ?? 0)}, the target at ${formatCount(liveIndex ?? 0)}. The target is a different or newly created cluster.`;
+  if (!isSameHistory) return "After the restore, the target's own data exists only in the safety snapshot.";
   const count = countOf(entries, "raft entry has", "raft entries have");
   return `${isOld ? `At least ${count}` : count} been committed since. After the restore, they exist only in the safety snapshot.`;
 }

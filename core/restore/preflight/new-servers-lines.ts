@@ -8,8 +8,19 @@ import {
   replacedWarning,
   type Where,
 } from "#core/new-servers/index.ts";
+import type { NodeRepairPlan } from "../contract.ts";
 import { type LookedLine, warning } from "./line.ts";
 import { records } from "./snapshot-facts.ts";
+
+/** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
+const withoutMembers = "replaced in the catalog";
+
+/** How the nodes with new IDs were found. null if there are none. */
+export function nodeSourceOf(lines: readonly LookedLine[]): NodeRepairPlan["source"] | null {
+  const line = lines.find(({ name }) => name === "node_ids");
+  if (line === undefined) return null;
+  return line.reason === withoutMembers ? "preflight" : "members";
+}
 
 /** @param withLocks also finds the keys that sessions hold, for which it reads every key. */
 export async function readArchived(index: ContentsIndex, { withLocks = false } = {}): Promise<Archived> {
@@ -29,14 +40,17 @@ export async function newServersLines(
 ): Promise<LookedLine[]> {
   const archived = await readArchived(index);
   // If the nodes can't be read, the check `nodes` says so.
-  const replaced = await findReplaced(where, archived).catch(() => []);
+  const found = await findReplaced(where, archived).catch(() => null);
+  const replaced = found?.replaced ?? [];
   const ids = replacedWarning(replaced);
   const name = otherNameWarning(archived.bound, { from, to: where.datacenter });
   const lines: LookedLine[] = [];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {
-      reason: "replaced",
-      detail: ids.detail,
+      reason: found?.knowsMembers ? "replaced" : withoutMembers,
+      detail: found?.knowsMembers
+        ? ids.detail
+        : `${ids.detail} Snapkeep can't ask for the members of ${where.datacenter}, so it won't notice nodes that join after this check.`,
       todo: "This is expected after rebuilding a cluster. After the restore, select Repair nodes on its page. That needs a token from the snapshot with node:write.",
       accept: "I will repair the nodes after the restore",
     });

@@ -226,7 +226,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
         const [live] = comparisons.archives(ready.id);
         const wayBack = wayBackLine(loadFaultsIn(await contents.indexOf(live)), now.consulVersion);
         const fewer = await fewerThan(place, live);
-        const lines = [verified, wayBack, ...(fewer === null ? [] : [fewer])];
+        const compared = pass("impact", "Compared with the live data");
+        const lines = [verified, compared, wayBack, ...(fewer === null ? [] : [fewer])];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
       }
       problem = ready.failureText;
@@ -264,7 +265,14 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? now.raftIndex;
-    const age = ageLine({ ageMs, snapshotIndex: snapshot.raftIndex, liveIndex: index, changes });
+    const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
+    const age = ageLine({
+      ageMs,
+      snapshotIndex: snapshot.raftIndex,
+      liveIndex: index,
+      changes,
+      isSameHistory,
+    });
     return { ...found, liveIndex: index, lines: inOrder([...found.lines, ...lines, age]) };
   }
 

@@ -17,7 +17,7 @@ export async function assertUnchangedSincePreflight(
       const titles = found.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
       throw new AppError({
         code: "conflict",
-        userMessage: `The target has changed since the preflight: ${titles}`,
+        userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
       });
     }
     say("No changes since the preflight");

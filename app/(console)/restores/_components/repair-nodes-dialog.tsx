@@ -17,6 +17,7 @@ import type { NodeRepairPlan, RestoreDetail } from "#core/restore/contract.ts";
 import { reasonCharsMin } from "#core/restore/names.ts";
 import { planNodeRepair, repairNodes } from "../actions.ts";
 import { Why } from "./act-fields.tsx";
+import { RejectedTokenNote } from "./rejected-token-note.tsx";
 import classes from "./restores.module.css";
 import { OneTimeToken } from "./token-action-dialog.tsx";
 import { useFirstRun } from "./use-review.ts";
@@ -46,6 +47,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
         };
   return (
     <ActionDialog {...common} {...step} title={`Repair nodes in ${placeName(row)}`} size={560}>
+      <RejectedTokenNote row={row} />
       {list.isPending && <SkeletonList rows={3} />}
       {plan !== undefined && <Nodes plan={plan} />}
       {plan !== undefined && plan.sessions.length > 0 && (
@@ -75,7 +77,8 @@ function missingIn(
 }
 
 function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
-  if (nodes.length === 0) return <p className="t2">No node has an old ID or address.</p>;
+  const checked = source === "preflight" ? "node that the preflight found" : "live node";
+  if (nodes.length === 0) return <p className="t2">No {checked} has an old ID or address.</p>;
   return (
     <>
       <p className="t2">These nodes get their live IDs and addresses. Their services stay registered.</p>

@@ -13,6 +13,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import type { RestoreDetail } from "#core/restore/contract.ts";
+import { unsyncedText } from "#core/restore/names.ts";
 import { restorePreviousToken } from "../actions.ts";
 
 const RepairNodesDialog = lazy(() =>
@@ -22,8 +23,7 @@ const RepairNodesDialog = lazy(() =>
 /** What a restore onto new servers leaves to do. It stays afterwards, because sessions can still be ended. */
 export function RepairsPanel({ row }: { row: RestoreDetail }) {
   const open = row.openRepairs;
-  const isRebuilt = [...row.accepted, ...row.unaccepted.map(({ name }) => name)].includes("node_ids");
-  const hasNodes = isRebuilt || (open !== null && open.staleNodes + open.unsyncedNodes > 0);
+  const hasNodes = row.nodeSource !== null || (open !== null && open.staleNodes + open.unsyncedNodes > 0);
   if (row.state !== "succeeded" || (open === null && !hasNodes)) return null;
   return (
     <Panel aria-label="Repairs">
@@ -38,25 +38,28 @@ export function RepairsPanel({ row }: { row: RestoreDetail }) {
 
 function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | null }) {
   const act = useAction(restorePreviousToken);
+  const button = (
+    <GuardedButton
+      permission="cluster.manage"
+      places={[{ clusterId: row.clusterId, datacenter: null }]}
+      variant="primary"
+      leftSection={<IconKey aria-hidden />}
+      loading={act.isPending}
+      onClick={() => act.mutate({ id: row.id })}
+    >
+      Use the previous token again
+    </GuardedButton>
+  );
   return (
     <>
-      <Note tone="bad" title={`Snapshots of ${placeName(row)} fail.`}>
+      <Note
+        tone="bad"
+        title={`Snapshots of ${placeName(row)} fail.`}
+        action={whyNot === null ? button : undefined}
+      >
         Consul rejects the cluster's saved ACL token.{" "}
         {whyNot ?? "The token that took the snapshot works again."}
       </Note>
-      {whyNot === null && (
-        <GuardedButton
-          permission="cluster.manage"
-          places={[{ clusterId: row.clusterId, datacenter: null }]}
-          fullWidth
-          variant="primary"
-          leftSection={<IconKey aria-hidden />}
-          loading={act.isPending}
-          onClick={() => act.mutate({ id: row.id })}
-        >
-          Use the previous token again
-        </GuardedButton>
-      )}
       {act.isError && <ErrorNote title="Could not change the token." error={act.error} />}
     </>
   );
@@ -65,32 +68,40 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
 function Nodes({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
   const { staleNodes = 0, unsyncedNodes = 0, isTokenRejected = false } = row.openRepairs ?? {};
+  const button = (
+    <GuardedButton
+      permission="restore.run"
+      places={[row]}
+      {...(staleNodes > 0 && !isTokenRejected && { variant: "primary" })}
+      leftSection={<IconTool aria-hidden />}
+      onClick={() => dialog.open(row.id)}
+    >
+      Repair nodes…
+    </GuardedButton>
+  );
   return (
     <>
-      {staleNodes > 0 && (
-        <Note tone="bad" title={`Consul rejects ${formatCount(staleNodes, "new node")}.`}>
-          The catalog has the IDs and addresses from the snapshot under their names.
+      {staleNodes > 0 ? (
+        <Note tone="bad" title="Lookups can return hosts that no longer exist." action={button}>
+          The snapshot has brought back {formatCount(staleNodes, "old node")}, and Consul rejects new nodes
+          with the same names.
+        </Note>
+      ) : (
+        <Note action={button}>
+          The last check found no node to repair. You can still end sessions of old hosts.
         </Note>
       )}
       {unsyncedNodes > 0 && (
         <Note tone="warn" title={`Waiting for the agents of ${formatCount(unsyncedNodes, "node")}.`}>
-          Consul returns an old address for each of them until its agent runs and has a valid token, and for
-          up to two minutes afterwards.
+          {unsyncedText}
         </Note>
       )}
-      {staleNodes + unsyncedNodes === 0 && (
-        <p className="t2">The last check found no node with an old address.</p>
+      {row.nodeSource === "preflight" && (
+        <Note tone="warn" title="Nodes that joined after the preflight aren't checked.">
+          None of the cluster's addresses belongs to an agent of {row.datacenter}. To check and repair all
+          nodes, run <span className="mono">snapkeep restore --repair-only FILE</span> against one.
+        </Note>
       )}
-      <GuardedButton
-        permission="restore.run"
-        places={[row]}
-        fullWidth
-        {...(staleNodes > 0 && !isTokenRejected && { variant: "primary" })}
-        leftSection={<IconTool aria-hidden />}
-        onClick={() => dialog.open(row.id)}
-      >
-        Repair nodes…
-      </GuardedButton>
       <DialogSlot dialog={dialog}>{(common) => <RepairNodesDialog row={row} {...common} />}</DialogSlot>
     </>
   );

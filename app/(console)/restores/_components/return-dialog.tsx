@@ -5,14 +5,16 @@ import { useState } from "react";
 import { placeName } from "#app/_client/place-name.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { formatNumber } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { Preflight, RestoreDetail } from "#core/restore/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";
 import { ImpactPanel } from "./impact-panel.tsx";
+import { RejectedTokenNote } from "./rejected-token-note.tsx";
 import { useReview } from "./use-review.ts";
 
 type Props = {
@@ -31,6 +33,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
     common.onClose();
     router.push(`/restores/${id}`);
   });
+  const seen = useRollbackPreflight(snapshotId);
   const name = placeName(row);
   const point = pointInTime(takenAt, now);
   return (
@@ -38,7 +41,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
       {...common}
       danger
       title={`Roll back ${name} to the safety snapshot`}
-      size={640}
+      size={720}
       act={act}
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
@@ -47,8 +50,11 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
     >
       <Note tone="bad" title={`All data in ${name} is reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
+        <div role="status">
+          <b>{summaryOf(seen)}</b>
+        </div>
       </Note>
-      <RollbackImpact snapshotId={snapshotId} name={name} />
+      <RejectedTokenNote row={row} />
       <SafetyField
         draft={draft}
         onChange={setDraft}
@@ -58,12 +64,15 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
         without={row.withoutSafety}
       />
       <ActFields draft={draft} onChange={setDraft} name={name} blocked={false} />
+      <Impact {...seen} name={name} />
     </ActionDialog>
   );
 }
 
+type Seen = { preflight: Preflight | undefined; problem: string | null };
+
 /** Runs a preflight of the safety snapshot. The rollback doesn't wait for it, because it can be urgent. */
-function RollbackImpact({ snapshotId, name }: { snapshotId: string; name: string }) {
+function useRollbackPreflight(snapshotId: string): Seen {
   const [preflightId, setPreflightId] = useState<string | null>(null);
   const { preflight, can, error, startError } = useReview({
     snapshotId,
@@ -72,12 +81,34 @@ function RollbackImpact({ snapshotId, name }: { snapshotId: string; name: string
   });
   const isWithout = preflight !== undefined && preflight.state !== "running" && preflight.impact === null;
   const first = preflight?.lines.find(({ name, result }) => result === "block" || name === "impact");
-  const problem = isWithout ? (preflight.failureText ?? first?.detail) : (error ?? startError)?.message;
-  if (!isWithout && problem === undefined && can.allowed)
-    return <ImpactPanel preflight={preflight} name={name} />;
+  const problem = isWithout ? (preflight.failureText ?? first?.detail ?? "") : (error ?? startError)?.message;
+  return { preflight, problem: problem ?? (can.allowed ? null : "") };
+}
+
+/** One line above the fields, so that they don't move when the result arrives. */
+function summaryOf({ preflight, problem }: Seen): string {
+  const total = preflight?.impact?.total;
+  if (total === undefined) return problem === null ? "Checking the impact…" : "The impact is unknown.";
+  return `Records: ${formatNumber(total.disappears)} removed, ${formatNumber(total.reverts)} reverted, ${formatNumber(total.comesBack)} restored.`;
+}
+
+function Impact({ preflight, problem, name }: Seen & { name: string }) {
+  if (problem !== null)
+    return (
+      <Note tone="warn" title="Could not compare with the live data.">
+        {problem}
+      </Note>
+    );
+  // The note at the top already says that later writes are lost.
+  const warnings = preflight?.lines.filter(({ name, result }) => result !== "pass" && name !== "age") ?? [];
   return (
-    <Note tone="warn" title="The impact is unknown.">
-      {problem}
-    </Note>
+    <>
+      {warnings.map(({ name, result, title, detail }) => (
+        <Note key={name} tone={result === "block" ? "bad" : "warn"} title={`${title}.`}>
+          {detail}
+        </Note>
+      ))}
+      <ImpactPanel preflight={preflight} name={name} />
+    </>
   );
 }

@@ -32,8 +32,8 @@ export function SafetyPanel({ row }: { row: RestoreDetail }) {
       <PanelHeader title="Roll back" />
       <div className={layout.confirm}>
         <p className="t2">
-          Reset {placeName(row)} to {pointInTime(safety.takenAt, now)}, right before this restore. Everything
-          written since then is lost.
+          Reset {placeName(row)} to {pointInTime(safety.takenAt, now)}, right before this{" "}
+          {row.returnOf === null ? "restore" : "rollback"}. Everything written since then is lost.
         </p>
         <SafetyCard safety={safety} />
         {back !== undefined && (

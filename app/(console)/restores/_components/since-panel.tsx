@@ -22,7 +22,7 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={`${placeName(row)} since the restore`}
+        title={`${placeName(row)} since the ${row.returnOf === null ? "restore" : "rollback"}`}
         actions={row.watch !== null && <WatchBadge watch={row.watch} />}
       />
       <Facts className={layout.facts} facts={factsOf(row, first, last)} />
