@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ConsulAgent } from "#testing/consul-agent.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
-import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
+import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { deleteTree, readTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -29,24 +29,37 @@ afterAll(async () => {
   await consul?.stop();
 });
 
+/** What a recovery shows while another application uses up the limit, which a slow host wouldn't reach by itself. */
+async function waiting(id: string, state: string): Promise<string> {
+  let isUsed = true;
+  const use = async () => {
+    while (isUsed) await askConsul({ ...target, httpAddress: client.httpAddress }, "GET", "/v1/kv/other");
+  };
+  const using = Promise.all(Array.from({ length: 4 }, use));
+  try {
+    return await waitFor(`the word that it waits while ${state}`, async () => {
+      const row = await words.get(id);
+      return row.state === state && row.waitingText !== null ? row.waitingText : null;
+    });
+  } finally {
+    isUsed = false;
+    await using;
+  }
+}
+
 it("waits for a rate limit, shows that, and writes each key once", async () => {
   await deleteTree(target, "many/");
   await callConsul(target, "DELETE", "/v1/config/service-defaults/web");
   const chosen = [{ prefix: "many/" }, { kind: "config-entry" as const, identity: "service-defaults/web" }];
   const id = await words.beginPlan(chosen);
-  const waiting = (state: string) =>
-    waitFor(`the word that it waits while ${state}`, async () => {
-      const row = await words.get(id);
-      return row.state === state && row.waitingText !== null ? row.waitingText : null;
-    });
-  expect(await waiting("planning")).toBe(
+  expect(await waiting(id, "planning")).toBe(
     "Consul is rate-limiting requests. Snapkeep waits and then continues.",
   );
   const plan = await words.settled(id);
   expect(plan).toMatchObject({ state: "planned", waitingText: null, counts: { create: 3_001 } });
 
   await snapkeep.execute("recoveries.apply", { id, reason: "a test" });
-  expect(await waiting("applying")).toBe(
+  expect(await waiting(id, "applying")).toBe(
     "Consul is rate-limiting requests. Snapkeep waits and then continues.",
   );
   const applied = await words.settled(id);
