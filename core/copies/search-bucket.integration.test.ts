@@ -3,10 +3,10 @@ import { writeArchive } from "#testing/archive-writer.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 
-/** Ten times the size of one listing. */
-const objects = 10_000;
+/** A listing has 1,000 objects, so there is a first, a middle and a last page. */
+const objects = 2_100;
 
-describe.skipIf(!hasS3)("a bucket of ten thousand objects", () => {
+describe.skipIf(!hasS3)("a bucket with more objects than one listing has", () => {
   let s3: S3Server;
   let snapkeep: TestRuntime;
   beforeAll(async () => {
@@ -17,7 +17,7 @@ describe.skipIf(!hasS3)("a bucket of ten thousand objects", () => {
       Array.from({ length: objects }, (_, at) => `consul/logs/${at}`),
     );
     // The first and the last of the list, and one in between.
-    for (const [at, name] of ["0.snap", "logs/5000.snap", "z/1700000000.snap"].entries())
+    for (const [at, name] of ["0.snap", "logs/2000.snap", "z/1700000000.snap"].entries())
       await s3.put("backups", `consul/${name}`, writeArchive({ meta: { Index: 100 + at } }));
     await s3.put("backups", "other/1.snap", writeArchive({ meta: { Index: 200 } }));
     // These tests don't use Consul.
