@@ -36,7 +36,11 @@ const named = (each: Difference) =>
 describe("two snapshots of a real server", () => {
   it("differ only in churn if nothing was changed", async () => {
     const target = consul.target();
-    const { result, differences } = await compare(await fetchArchive(target), await fetchArchive(target));
+    // A new agent updates its own node once, at a random time after its start.
+    const compareTwo = async () => compare(await fetchArchive(target), await fetchArchive(target));
+    const first = await compareTwo();
+    const isOwnNode = first.differences.map(named).join() === "changed node dc1-server-1";
+    const { result, differences } = isOwnNode ? await compareTwo() : first;
     expect(differences.map(named)).toEqual([]);
     expect(result.summary?.identical).toBe(true);
     expect(result.summary?.total.identical).toBeGreaterThan(330);
