@@ -79,7 +79,9 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await expect(page).toHaveURL(new RegExp(`snapshot=${full}`));
 
     await page.goto(`/snapshots/${full}`);
-    await expect(page.getByText("This is the last snapshot that has them.")).toBeVisible();
+    // With its capital letter, because the snapshot's history will quote the same words from the refused deletion.
+    const note = page.getByText(/This is the last snapshot that has them\./);
+    await expect(note).toBeVisible();
     const refused = await page.request.delete(`/api/v1/snapshots/${full}`, {
       headers: { origin: snapkeep.baseUrl },
     });
@@ -89,7 +91,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await page.getByRole("button", { name: "Confirm removal…" }).click();
     await page.getByLabel("Reason").fill("moved to another datacenter");
     await page.getByRole("button", { name: "Confirm removal", exact: true }).click();
-    await expect(page.getByText("This is the last snapshot that has them.")).toBeHidden();
+    await expect(note).toBeHidden();
     await page.goto("/");
     await expect(page.getByRole("heading", { name: "dc1 has a recent good snapshot" })).toBeVisible();
   } finally {

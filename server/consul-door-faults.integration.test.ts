@@ -113,6 +113,8 @@ describe("a client", () => {
     const both = await Promise.all([1, 2].map(() => saveWithConsul({ address: door.origin, token })));
     expect(both.map(({ code }) => code)).toEqual([0, 0]);
     const rows = (await snapkeep.listRows()).slice(0, 2);
+    // A client can have its last byte before Snapkeep has moved its own copy into place.
+    await Promise.all(rows.map(({ id }) => snapkeep.waitForSnapshot(id)));
     const kept = rows.map(({ id }) => readFileSync(snapkeep.archivePath(id)));
     for (const { archive } of both) expect(kept.some((one) => archive?.equals(one))).toBe(true);
     expect(kept[0]?.equals(kept[1] ?? Buffer.alloc(0))).toBe(false);
