@@ -235,4 +235,11 @@ describe("a restore onto new servers with the old names", () => {
     ];
     for (const secret of [old.own, old.management]) expect(JSON.stringify(shown)).not.toContain(secret);
   });
+
+  it("doesn't claim that the saved token works while Consul can't be asked", async () => {
+    await rebuilt.stop();
+    await expect(snapkeep.execute("restores.usePreviousToken", { id })).rejects.toThrow(
+      "Could not check the cluster's saved token.",
+    );
+  });
 });

@@ -197,8 +197,12 @@ export function createRepairs(deps: RepairsDeps) {
       const whyNot = await whyNoPreviousToken(row);
       if (whyNot !== null) throw conflict(whyNot);
       const { client, datacenter } = await whereOf(row);
-      if ((await isRejected({ client, datacenter, token: undefined })) !== true)
-        throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
+      const rejected = await isRejected({ client, datacenter, token: undefined });
+      if (rejected === null)
+        throw conflict(
+          `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
+        );
+      if (!rejected) throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
       const token = await readPreviousToken(deps, row);
       const self = token === null ? null : await readTokenSelf(client, token, datacenter);
       if (token === null || self === null)
