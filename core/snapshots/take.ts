@@ -120,7 +120,7 @@ async function keepSnapshot(
       progress.answered(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
       answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
-      around = askAround(client, input, (await deps.clusters.get(input.clusterId)).hasToken);
+      around = askAround(deps, client, input);
     },
   });
   progress.enter("storing");
@@ -152,7 +152,12 @@ function answerColumns(answer: SnapshotAnswer) {
 }
 
 /** Reads the leader, its version and the token's AccessorID while the archive is being transferred. All can stay unknown. */
-async function askAround(client: ConsulClient, input: TakeInput, hasToken: boolean) {
+async function askAround({ clusters }: TakeDeps, client: ConsulClient, input: TakeInput) {
+  // A token that was entered for one snapshot must never become the cluster's.
+  const readSavedToken = async () =>
+    !input.token && (await clusters.get(input.clusterId)).hasToken
+      ? readTokenSelf(client, undefined, input.datacenter)
+      : null;
   const limit = <T>(work: Promise<T>): Promise<T | null> =>
     Promise.race([
       work.catch(() => null),
@@ -161,8 +166,7 @@ async function askAround(client: ConsulClient, input: TakeInput, hasToken: boole
   const [leader, health, self] = await Promise.all([
     limit(readLeader(client, input.datacenter)),
     limit(readAutopilot(client, input.datacenter, input.token)),
-    // A token that was entered for one snapshot must never become the cluster's.
-    hasToken && !input.token ? limit(readTokenSelf(client, undefined, input.datacenter)) : null,
+    limit(readSavedToken()),
   ]);
   return {
     leader,
