@@ -1,6 +1,6 @@
 export { createHealthMonitor, type HealthMonitor } from "./health.ts";
 export { createClusterOperations } from "./operations.ts";
-export { hasOtherAddresses } from "./other-addresses.ts";
+export { hasNewAddress, hasOtherAddresses } from "./other-addresses.ts";
 export { createSeenDatacenters } from "./seen.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { createClusterStore } from "./store.ts";

@@ -12,3 +12,9 @@ export function hasOtherAddresses(thenJson: string | null, addresses: readonly s
   const then = new Set(list.parse(JSON.parse(thenJson)));
   return !addresses.some((address) => then.has(address));
 }
+
+/** Whether a cluster has an address that it didn't have at the time of an operation, or may have one. */
+export function hasNewAddress(thenJson: string | null, addresses: readonly string[]): boolean {
+  const then = new Set(list.parse(JSON.parse(thenJson ?? "[]")));
+  return addresses.some((address) => !then.has(address));
+}

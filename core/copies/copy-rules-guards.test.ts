@@ -2,33 +2,14 @@ import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { Rules } from "#core/retention/index.ts";
 import { noRules } from "#core/retention/names.ts";
+import { copyOf as goodCopy } from "#testing/held-copy.ts";
 import { byDatacenter, copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 
 type Change = Partial<HeldCopy>;
 const now = Date.parse("2026-12-19T12:30Z");
-const copyOf = (id: string, takenAt: number, change: Change): HeldCopy => ({
-  id,
-  snapshotId: id,
-  clusterId: "c",
-  datacenter: "dc1",
-  state: "good",
-  hasFailed: false,
-  hasSource: true,
-  isStale: false,
-  isProven: false,
-  isNeeded: false,
-  takenAt,
-  cameAt: takenAt,
-  startedAt: takenAt,
-  seenAt: takenAt,
-  leftAt: null,
-  leftSeenAt: null,
-  bytes: 1,
-  lockedUntil: null,
-  nextTryAt: null,
-  ...change,
-});
+const copyOf = (id: string, takenAt: number, change: Change): HeldCopy =>
+  goodCopy(takenAt, { id, snapshotId: id, ...change });
 /** Two copies of the same day, three days ago. */
 const pair = (old: Change, latest: Change = {}) => [
   copyOf("old", now - 3 * dayMs - hourMs, old),

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type Candidate, plan, type Rules } from "#core/retention/index.ts";
 import { noRules } from "#core/retention/names.ts";
+import { copyOf } from "#testing/held-copy.ts";
 import {
   byDatacenter,
   copiesToDelete,
@@ -16,28 +17,6 @@ import { longerLock } from "./locks.ts";
 import { firstLock, leastLockMs } from "./names.ts";
 
 const now = Date.parse("2026-12-19T12:30:00Z");
-const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCopy => ({
-  id: new Date(takenAt).toISOString(),
-  snapshotId: "s",
-  clusterId: "c",
-  datacenter: "dc1",
-  state: "good",
-  hasFailed: false,
-  hasSource: true,
-  isStale: false,
-  isProven: false,
-  isNeeded: false,
-  takenAt,
-  cameAt: takenAt,
-  startedAt: takenAt,
-  seenAt: takenAt,
-  leftAt: null,
-  leftSeenAt: null,
-  bytes: 1,
-  lockedUntil: null,
-  nextTryAt: null,
-  ...change,
-});
 const ids = (copies: readonly HeldCopy[]) => copies.map(({ id }) => id);
 
 const [old, newer, newest] = [copyOf(now - 3 * dayMs), copyOf(now - 2 * hourMs), copyOf(now - hourMs)];

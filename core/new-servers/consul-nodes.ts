@@ -10,8 +10,8 @@ export type Member = LiveNode & { isAlive: boolean; segment: string };
 export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
-async function read<Schema extends z.ZodType>(where: Where, path: string, schema: Schema, query = "") {
-  const json = await where.client.getJson(`${path}?${inDatacenter(where)}&consistent${query}`, {
+async function read<Schema extends z.ZodType>(where: Where, path: string, schema: Schema) {
+  const json = await where.client.getJson(`${path}?${inDatacenter(where)}&consistent`, {
     token: where.token,
   });
   return parseAs(schema, json, path);
@@ -57,15 +57,6 @@ export type CatalogNode = z.output<typeof catalogNode>;
 /** The nodes that the token can read. */
 export const readCatalog = (where: Where): Promise<CatalogNode[]> =>
   read(where, "/v1/catalog/nodes", z.array(catalogNode));
-
-/** The names of the nodes whose agent is alive according to the catalog. External nodes have no agent. */
-export async function readPassingAgents(where: Where): Promise<Set<string>> {
-  const schema = z.array(z.object({ Node: z.string(), CheckID: z.string() }));
-  const filter = `&filter=${encodeURIComponent('CheckID == "serfHealth"')}`;
-  const checks = await read(where, "/v1/health/state/passing", schema, filter);
-  // Consul before 1.5 ignores the filter.
-  return new Set(checks.flatMap(({ Node, CheckID }) => (CheckID === "serfHealth" ? [Node] : [])));
-}
 
 const servicesSchema = z.object({
   Services: z.record(z.string(), z.object({ Address: z.string() })).nullish(),

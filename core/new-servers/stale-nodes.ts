@@ -1,10 +1,10 @@
+import { readChecks } from "#core/consul/index.ts";
 import {
   type CatalogNode,
   type LiveNode,
   type Member,
   readCatalog,
   readMembers,
-  readPassingAgents,
   readServiceAddresses,
   type Where,
 } from "./consul-nodes.ts";
@@ -62,7 +62,12 @@ async function findAbsent(
     .map(({ Node }) => Node)
     .filter((name) => !names.has(name.toLowerCase()));
   if (absent.length === 0) return [];
-  const passing = await readPassingAgents(where);
+  // External nodes have no agent, and therefore no such check.
+  const passing = new Set(
+    (await readChecks(where.client, where.datacenter, where.token))
+      .filter(({ checkId, status }) => checkId === "serfHealth" && status === "passing")
+      .map(({ node }) => node),
+  );
   return absent.filter((name) => passing.has(name));
 }
 

@@ -15,6 +15,7 @@ import {
   staleText,
   type Where,
 } from "#core/new-servers/index.ts";
+import { unsyncedText } from "#core/new-servers/names.ts";
 import type { NextStep } from "#core/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
@@ -83,7 +84,7 @@ function stepsOf({ stale, unsynced, sessions, members }: RepairPlan): NextStep[]
   const locks = sessions.flatMap((session) => session.locks);
   const waiting: NextStep = {
     title: `Wait for the agents of ${someOf(unsynced)}`,
-    text: "Consul returns an old address for each of them until its agent runs and has a valid token, and for up to two minutes afterwards. It removes a node whose agent doesn't join within a minute.",
+    text: unsyncedText,
     command: null,
   };
   const ending: NextStep = {

@@ -6,7 +6,7 @@ import { isMap, records, text } from "./snapshot-facts.ts";
 /** How many records of a kind are searched. The rest is assumed to be similar. */
 const recordsMax = 20_000;
 
-/** Without this field, a route matches exactly the requests that it should leave alone. */
+/** Without this field, a route matches exactly the requests that it was meant to exclude. */
 const invertedMatch = "http-route.Rules.Matches.Headers.Invert";
 
 type Row = readonly [since: ConsulVersion, path: string];

@@ -172,9 +172,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
       const { name: clusterName } = await clusters.get(clusterId);
       const isSameCluster =
         snapshot.clusterId === clusterId || (snapshot.clusterId === null && snapshot.source === "upload");
-      lines.push(await sameClusterLine({ client, datacenter, clusterName, isSameCluster, facts, snapshot }));
-      lines.push(await nodesLine(client, datacenter, facts, token));
       const from = snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null;
+      lines.push(
+        await sameClusterLine({ client, datacenter, clusterName, isSameCluster, facts, snapshot, from }),
+      );
+      lines.push(await nodesLine(client, datacenter, facts, token));
       lines.push(...(await newServersLines({ client, datacenter, token }, index, from)));
     }
     lines.push(...drillLines(snapshot));

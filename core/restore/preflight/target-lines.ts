@@ -67,13 +67,14 @@ export async function sameClusterLine(about: {
   clusterName: string;
   isSameCluster: boolean;
   facts: SnapshotFacts;
-  snapshot: { datacenter: string | null; clusterName: string };
+  snapshot: { clusterName: string };
+  /** The datacenter of the snapshot. */
+  from: string | null;
 }): Promise<LookedLine> {
-  const { client, datacenter, facts, snapshot, isSameCluster } = about;
+  const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
   const liveId = await readClusterId(client, datacenter).catch(() => null);
   const { clusterId } = facts.inspection;
   const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
-  const from = snapshot.datacenter ?? facts.inspection.datacenters.names[0] ?? null;
   if (from === datacenter && isSameCluster && !otherId)
     return pass(
       "same_cluster",

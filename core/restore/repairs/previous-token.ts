@@ -1,4 +1,4 @@
-import type { ClusterService } from "#core/clusters/index.ts";
+import { type ClusterService, hasNewAddress } from "#core/clusters/index.ts";
 import type { ContentsService } from "#core/contents/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -16,9 +16,7 @@ export async function previousAccessorOf(
 ): Promise<string | null> {
   if (row.allSentAt === null && row.consulStatus !== 200) return null;
   const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
-  const before: unknown = JSON.parse(row.addressesJson ?? "[]");
-  if (cluster === null || !Array.isArray(before) || !cluster.addresses.every((one) => before.includes(one)))
-    return null;
+  if (cluster === null || hasNewAddress(row.addressesJson, cluster.addresses)) return null;
   return (await snapshots.openArchive(row.snapshotId).catch(() => null))?.tokenAccessorId ?? null;
 }
 

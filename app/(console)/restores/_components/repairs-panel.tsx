@@ -12,6 +12,7 @@ import { Note } from "#app/_ui/note.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { useDialog } from "#app/_ui/use-dialog.ts";
+import { unsyncedText } from "#core/new-servers/names.ts";
 import type { RestoreDetail } from "#core/restore/contract.ts";
 import { restorePreviousToken } from "../actions.ts";
 
@@ -92,8 +93,7 @@ function Nodes({ row }: { row: RestoreDetail }) {
       )}
       {unsyncedNodes > 0 && (
         <Note tone="warn" title={`Waiting for the agents of ${formatCount(unsyncedNodes, "node")}.`}>
-          Consul returns an old address for each of them until its agent runs and has a valid token, and for
-          up to two minutes afterwards. It removes a node whose agent doesn't join within a minute.
+          {unsyncedText}
         </Note>
       )}
       {row.nodeSource === "preflight" && (

@@ -1,0 +1,25 @@
+import type { HeldCopy } from "#core/copies/held-sql.ts";
+
+/** A good copy of a snapshot of dc1, as the rules for copies see it. */
+export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCopy => ({
+  id: new Date(takenAt).toISOString(),
+  snapshotId: "s",
+  clusterId: "c",
+  datacenter: "dc1",
+  state: "good",
+  hasFailed: false,
+  hasSource: true,
+  isStale: false,
+  isProven: false,
+  isNeeded: false,
+  takenAt,
+  cameAt: takenAt,
+  startedAt: takenAt,
+  seenAt: takenAt,
+  leftAt: null,
+  leftSeenAt: null,
+  bytes: 1,
+  lockedUntil: null,
+  nextTryAt: null,
+  ...change,
+});
