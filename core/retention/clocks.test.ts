@@ -27,6 +27,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
     const rest = {
       state: "verified",
       isFile: false,
+      isScripted: false,
       pinned: false,
       isProven: false,
       archiveBytes: 1,

@@ -15,6 +15,7 @@ const at = (text: string, change: Partial<Candidate> = {}): Given => ({
 const ago = (ms: number, change: Partial<Candidate> = {}): Given => ({ takenAt: now - ms, ...change });
 const days = (count: number, change: Partial<Candidate> = {}) => ago(count * dayMs, change);
 const stale = { state: "stale" } as const;
+const scripted = { isScripted: true } as const;
 const corrupt = { state: "corrupt" } as const;
 
 function reasonsOf(given: Given[], rules: Partial<Rules>) {
@@ -108,6 +109,36 @@ describe("a rule", () => {
       { last: 2 },
       [days(1), days(2, stale), days(3), days(4)],
       "newest+last - last -",
+    ],
+    [
+      "counts the saves of scripts in one hour as one of the last",
+      { last: 2 },
+      [ago(0, scripted), ago(1, scripted), ago(2, scripted), days(1), days(2)],
+      "newest+last last - last -",
+    ],
+    [
+      "counts other snapshots of one hour one by one",
+      { last: 2 },
+      [ago(0), ago(1), ago(2), days(1)],
+      "newest+last last - -",
+    ],
+    [
+      "counts each hour of a script, and keeps its latest",
+      { last: 2 },
+      [0, 1, hourMs, hourMs + 1, 2 * hourMs].map((ms) => ago(ms, scripted)),
+      "newest+last last last - -",
+    ],
+    [
+      "doesn't let a script's save replace another snapshot of its hour",
+      { last: 2 },
+      [ago(0, scripted), ago(1, scripted), ago(2), days(1)],
+      "newest+last last last -",
+    ],
+    [
+      "counts the same hour of a script twice if the clock was set back",
+      { last: 2 },
+      [ago(0, scripted), ago(1, scripted), ago(2, { ...scripted, era: 1 }), days(1, { era: 1 })],
+      "newest+last last last -",
     ],
     [
       "counts only periods with a snapshot",

@@ -13,6 +13,8 @@ export type Candidate = {
   cameAt: number;
   pinned: boolean;
   isProven: boolean;
+  /** Whether it was taken with an API token, as by a backup script. */
+  isScripted?: boolean;
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
   /** Whether it is needed because records were removed since. */
@@ -103,7 +105,7 @@ export function plan(
   keepNewest(counted, keep);
 
   const verified = counted.filter(({ state }) => state === "verified");
-  for (const one of verified.slice(0, rules.last)) keep(one, "last");
+  keepLast(verified, rules.last, keep);
   const zone = createZone(rules.timeZone);
   for (const rule of ruleNames) {
     if (rule !== "last" && rules[rule] > 0)
@@ -130,6 +132,22 @@ function keepNewest(counted: readonly Candidate[], keep: Keep): void {
   if (proven !== undefined) keep(proven, "proven");
   const full = counted.find(({ isFull }) => isFull);
   for (const one of counted) if (one === full || one.wasFull) keep(one, "full");
+}
+
+/**
+ * Keeps the latest snapshots. Those of scripts in one hour count as one, the latest of them, so that a script in a loop
+ * can't displace the history. The others of that hour stay while they are among the very latest.
+ */
+function keepLast(verified: readonly Candidate[], most: number, keep: Keep): void {
+  const counted = new Set<string>();
+  for (const [at, one] of verified.entries()) {
+    const key = one.isScripted ? `${eraOf(one)} ${Math.floor(one.takenAt / hourMs)}` : one.id;
+    if (at < most || !counted.has(key)) {
+      if (counted.size >= most) return;
+      keep(one, "last");
+    }
+    counted.add(key);
+  }
 }
 
 /**

@@ -29,6 +29,8 @@ export type KeptSnapshot = {
   seenAt: number;
   /** Uploaded or found, and not taken here. */
   isFile: boolean;
+  /** Taken with an API token, as by a backup script. */
+  isScripted: boolean;
   pinned: boolean;
   isProven: boolean;
   archiveBytes: number;
@@ -43,6 +45,7 @@ type KeptColumns = [
   0 | 1,
   0 | 1 | null,
   number | null,
+  string,
 ];
 
 export type SnapshotRecord = Snapshot;
@@ -186,20 +189,22 @@ export function createSnapshotStore(db: Database) {
           (flag) => `CAST(${flag} AS INTEGER)`,
         ),
         'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
+        '"source"',
       );
       const text = `SELECT ${words.jsonText(columns)} AS "json" FROM "Snapshot"
         WHERE "clusterId" = ? AND "datacenter" = ? AND "foundIn" IS NULL AND ${isKeptSql}`;
       const found = await askJson<KeptColumns>({ text, params: [clusterId, datacenter] });
-      return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, archiveBytes]) => ({
+      return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
         id,
         state,
         takenAt: Date.parse(takenAt),
         cameAt: Date.parse(startedAt),
         seenAt: Date.parse(seenAt ?? startedAt),
         isFile: isFile === 1,
+        isScripted: source === "api",
         pinned: pinned === 1,
         isProven: proven === 1,
-        archiveBytes: archiveBytes ?? 0,
+        archiveBytes: bytes ?? 0,
       }));
     },
     /** The number and size of snapshots subject to retention, by datacenter. */

@@ -37,6 +37,11 @@ export function RetentionPanel({ value, onChange, inheritedFrom, error }: Props)
             error={error}
           />
         )}
+        {value.enabled && value.last > 0 && (
+          <p className="t2">
+            For Last, snapshots that scripts take with API tokens in one hour count as one.
+          </p>
+        )}
       </PanelBody>
     </Panel>
   );
