@@ -6,6 +6,7 @@ export { inspectArchive } from "./inspect/inspect-archive.ts";
 export { inspectState } from "./inspect/inspect-state.ts";
 export { toPlainFields, toPlainJson } from "./records/plain-json.ts";
 export { decodeRecord, isKvRecord } from "./records/record-decoder.ts";
-export { foreignStart } from "./verify/recognize.ts";
+export { type FileKind, kindOfFile, startBytes } from "./verify/file-kind.ts";
+export { mayWrap, unwrap } from "./verify/unwrap.ts";
 export { createArchiveVerifier } from "./verify/verifier.ts";
 export { verifyArchive } from "./verify/verify-archive.ts";

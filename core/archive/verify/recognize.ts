@@ -1,4 +1,3 @@
-import { constants, gunzipSync } from "node:zlib";
 import { archiveMemberNames } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
 
@@ -8,12 +7,27 @@ const rewritten = (text: string) => new ArchiveFormatError("REWRITTEN", text, { 
 const takeAnew =
   "The file can't be repaired. Take a new snapshot with curl.exe -o FILE or Invoke-WebRequest -OutFile FILE.";
 
-const tarMagic = { at: 257, text: "ustar" };
+export const isTar = (start: Buffer): boolean => start.toString("latin1", 257, 262) === "ustar";
 const packed = (name: string) =>
   other(`This is ${name}, not a Consul snapshot. If it contains a snapshot, extract it first.`);
 
 /** By the first bytes of a file, in hex. */
-const beginnings: readonly (readonly [RegExp, ArchiveFormatError])[] = [
+type Beginnings = readonly (readonly [RegExp, ArchiveFormatError])[];
+
+const closed: Beginnings = [
+  [/^504b(0304|0506)/, packed("a zip file")],
+  [/^425a68/, packed("a bzip2 file")],
+  [/^fd377a585a00/, packed("an xz file")],
+  [/^28b52ffd/, packed("a zstd file")],
+  [/^377abcaf271c/, packed("a 7z file")],
+  [/^53616c7465645f5f/, other("This file is encrypted with openssl enc. Decrypt it first.")],
+];
+
+/** Whether a file has a format that can hold a snapshot, but that Snapkeep doesn't open. */
+export const isClosed = (start: Buffer): boolean =>
+  closed.some(([pattern]) => pattern.test(start.toString("hex", 0, 16)));
+
+const beginnings: Beginnings = [
   // The first three bytes of a gzip file, taken for text of some code page and written as UTF-16 or UTF-8.
   [
     /^(fffe1f00....0800|feff001f....0008|(efbbbf)?1f(efbfbd|c28b|c3af|e280b9)08)/,
@@ -26,24 +40,25 @@ const beginnings: readonly (readonly [RegExp, ArchiveFormatError])[] = [
       "This is only the state.bin from Consul's raft folder. An archive also contains meta.json and checksums.",
     ),
   ],
-  [/^504b(0304|0506)/, packed("a zip file")],
-  [/^425a68/, packed("a bzip2 file")],
-  [/^fd377a585a00/, packed("an xz file")],
-  [/^28b52ffd/, packed("a zstd file")],
-  [/^377abcaf271c/, packed("a 7z file")],
-  [/^53616c7465645f5f/, other("This file is encrypted with openssl enc. Decrypt it first.")],
+  ...closed,
   [/^53514c69746520666f726d61742033/, other("This is an SQLite database, not a Consul snapshot.")],
 ];
 
+const kvExport = /^\s*\[\s*\{\s*"key"\s*:/;
+
 /** Recognizes a file that isn't gzip by its first 512 bytes. Returns null if it is unknown. */
 export function recognizeStart(start: Buffer): ArchiveFormatError | null {
-  if (start.toString("latin1", tarMagic.at, tarMagic.at + tarMagic.text.length) === tarMagic.text) {
+  if (isTar(start)) {
     const name = start.toString("latin1", 0, start.indexOf(0));
     return archiveMemberNames.some((member) => name === member)
       ? rewritten("This snapshot was decompressed by a browser or another tool. Run gzip FILE to fix it.")
       : other("This tar file isn't a Consul snapshot.");
   }
   const hex = start.toString("hex", 0, 16);
+  if (kvExport.test(start.toString("utf8", 0, 512)))
+    return other(
+      "This is the output of consul kv export, not a snapshot. Load it with consul kv import @FILE.",
+    );
   return beginnings.find(([pattern]) => pattern.test(hex))?.[1] ?? null;
 }
 
@@ -92,22 +107,4 @@ export function createLineEndWatch() {
             `This archive was saved as text and its line endings were changed to CR LF, as PowerShell does. ${takeAnew}`,
           ),
   };
-}
-
-/**
- * Whether a file is or was a snapshot of Consul or a similar program, by its first 64 KiB and whatever its name.
- * @returns null if it is worth verifying, otherwise what it is.
- */
-export function foreignStart(start: Buffer): string | null {
-  const found = recognizeStart(start);
-  if (found !== null) return found.code === "REWRITTEN" ? null : found.message;
-  if (start[0] !== 0x1f || start[1] !== 0x8b) return "This isn't a Consul snapshot.";
-  try {
-    const tar = gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString("latin1", 0, 100);
-    const isOurs = tar.startsWith("\x1f\x8b") || archiveMemberNames.some((name) => tar.includes(name));
-    return isOurs ? null : "This gzip file isn't a Consul snapshot.";
-  } catch {
-    // Damaged in its first bytes: the verification explains how.
-    return null;
-  }
 }

@@ -1,6 +1,6 @@
 import { open, readdir, stat } from "node:fs/promises";
 import path from "node:path";
-import { foreignStart } from "#core/archive/index.ts";
+import { kindOfFile, startBytes } from "#core/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
@@ -92,8 +92,6 @@ async function archivesIn(folder: string): Promise<ArchiveInFolder[]> {
   return files.sort((a, b) => a.changedMs - b.changedMs || (a.name < b.name ? -1 : 1));
 }
 
-const startBytes = 64 * 1024;
-
 /**
  * Recognizes files that need no verification. Archives can be named .tgz, .snapshot or .bak; a .snap file always counts
  * as an archive.
@@ -104,7 +102,8 @@ async function foreignTo(name: string, file: string): Promise<string | null> {
   const handle = await open(file, "r");
   try {
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(startBytes), 0, startBytes, 0);
-    return bytesRead === 0 ? "The file is empty." : foreignStart(buffer.subarray(0, bytesRead));
+    const found = kindOfFile(buffer.subarray(0, bytesRead));
+    return found.kind === "other" ? found.text : null;
   } finally {
     await handle.close();
   }

@@ -1,0 +1,71 @@
+import { randomBytes } from "node:crypto";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
+import { expect, it } from "vitest";
+import { writeArchive, writeTar } from "#testing/archive-writer.ts";
+import { kindOfFile } from "./file-kind.ts";
+import { unwrap } from "./unwrap.ts";
+import { verifyArchive } from "./verify-archive.ts";
+
+const archive = writeArchive();
+const text = Buffer.from("GET /healthz 200\n");
+const tar = (files: Record<string, Buffer>) =>
+  writeTar({ members: () => Object.entries(files).map(([name, content]) => ({ name, content })) });
+const late = tar({ "noise.bin": Buffer.concat([text, randomBytes(20_000)]), "day/a": archive, b: archive });
+const zip = Buffer.from("504b0304", "hex");
+const nested = (count: number): Buffer => (count === 0 ? archive : gzipSync(nested(count - 1)));
+
+it.each<[string, Buffer, object]>([
+  ["a snapshot", archive, { kind: "archive" }],
+  ["a snapshot that was compressed again", gzipSync(archive), { kind: "wrapped" }],
+  ["a snapshot that was decompressed", writeTar(), { kind: "wrapped" }],
+  ["a tar file around a snapshot", tar({ README: text, a: archive }), { kind: "wrapped" }],
+  ["a .tar.gz around a snapshot", gzipSync(tar({ a: archive })), { kind: "wrapped" }],
+  ["a tar file with a snapshot far behind", gzipSync(late), { kind: "other", inside: "tar" }],
+  ["a broken gzip file", Buffer.from("1f8b08000000000000ffffff", "hex"), { kind: "damaged" }],
+  ["a compressed log", gzipSync(text), { kind: "other", inside: "nothing" }],
+  ["a zip file", zip, { kind: "other", inside: "closed" }],
+  ["a snapshot in too many layers", nested(5), { kind: "other", inside: "closed" }],
+  ["an empty file", Buffer.alloc(0), { text: "The file is empty." }],
+  [
+    "exported keys",
+    gzipSync('[\n\t{\n\t\t"key": "a",\n\t\t"flags": 0'),
+    { text: expect.stringContaining("consul kv export") },
+  ],
+])("the first bytes identify %s", (_, file, found) => {
+  expect(kindOfFile(file)).toMatchObject(found);
+});
+
+/** The names of the good snapshots in a file that arrives in small pieces. */
+async function snapshotsIn(file: Buffer): Promise<string[]> {
+  const pieces = Array.from({ length: file.length / 700 + 1 }, (_, at) =>
+    file.subarray(at * 700, at * 700 + 700),
+  );
+  const names: string[] = [];
+  for await (const { name, found, content } of unwrap(Readable.from(pieces)))
+    if (found.kind === "archive" && (await verifyArchive(Readable.from([await buffer(content)]))).ok)
+      names.push(name);
+  return names;
+}
+
+it.each<[string, Buffer, string[]]>([
+  ["gzip", nested(4), [""]],
+  ["no compression", writeTar(), [""]],
+  ["tar", late, ["day/a", "b"]],
+  ["tar.gz", gzipSync(late), ["day/a", "b"]],
+  [
+    "tar around tar.gz",
+    tar({ logs: gzipSync(tar({ text })), all: gzipSync(tar({ a: gzipSync(archive) })), b: archive }),
+    ["all/a", "b"],
+  ],
+])("finds every snapshot in a file with %s", async (_, file, names) => {
+  expect(await snapshotsIn(file)).toEqual(names);
+});
+
+it.each([
+  ["tar", late.subarray(0, 10_000)],
+  ["tar.gz", gzipSync(late).subarray(0, -4)],
+])("an incomplete %s file is an error, because more snapshots may have followed", async (_, file) => {
+  await expect(snapshotsIn(file)).rejects.toThrow();
+});
