@@ -42,7 +42,7 @@ export function prepareDeletionRooms(): () => Promise<DeletionRoom> {
   afterAll(() => db.close());
   return async () => {
     await db.transaction(async (tx) => {
-      for (const table of ["Copy", "Destination", "Snapshot", "Retention", "RetentionRun", "Cluster"])
+      for (const table of ["Copy", "Deletion", "Destination", "Snapshot", "Retention", "RetentionRun", "Cluster"])
         await tx.$executeRawUnsafe(`DELETE FROM "${table}"`);
     });
     const files = path.join(folder, "files");

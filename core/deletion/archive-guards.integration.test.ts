@@ -101,6 +101,7 @@ describe("the deletion of a snapshot", () => {
     expect(await room.archives()).toEqual(["t", "u"]);
     expect(await rowsOf(room)).toEqual(["t", "u"]);
     expect(existsSync(room.archiveFile("s", "contents"))).toBe(false);
+    expect(await room.db.prisma.deletion.findMany()).toEqual([{ id: "s", at: ago(0) }]);
   });
 
   it.each<SnapshotChange | null>([
@@ -127,6 +128,7 @@ describe("the deletion of a snapshot", () => {
     room.disk.remove = async () => void (await room.setSnapshot("s", { state: "verified" }));
     await room.deletion.removeSnapshot("s");
     expect(await rowsOf(room)).toContain("s");
+    expect(await room.db.prisma.deletion.count()).toBe(0);
   });
 
   it.each<[SnapshotChange | null, boolean]>([

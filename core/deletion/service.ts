@@ -79,7 +79,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       if ((await store.snapshot(id))?.state !== "deleting")
         throw conflict("The snapshot isn't being deleted.");
       await removeArchive(id);
-      await store.removeSnapshot(id);
+      await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
     /** Removes an archive without a row, such as one that could not be stored completely. */
     async removeStray(id: string): Promise<void> {

@@ -14,7 +14,7 @@ const listed = ["verified", "stale", "corrupt"] as const;
  * Each statement contains the conditions for its change, because a separate check could be outdated by the time of the
  * deletion.
  */
-export function createDeletionStore({ prisma }: Database) {
+export function createDeletionStore({ prisma, transaction }: Database) {
   const isDone = async (text: string, ...values: unknown[]): Promise<boolean> =>
     (await prisma.$executeRawUnsafe(text, ...values)) === 1;
 
@@ -24,7 +24,12 @@ export function createDeletionStore({ prisma }: Database) {
         where: { id },
         select: { id: true, state: true, awayAt: true, archiveSha256: true },
       }),
-    removeSnapshot: (id: string) => prisma.snapshot.deleteMany({ where: { id, state: "deleting" } }),
+    /** Replaces the snapshot's row by the record of its deletion. */
+    removeSnapshot: (id: string, at: Date): Promise<void> =>
+      transaction(async (tx) => {
+        const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
+        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at }, update: { at } });
+      }),
     /** Whether the history contains an archive with this ID. */
     isListed: async (id: string): Promise<boolean> =>
       (await prisma.snapshot.count({ where: { id, state: { in: listed } } })) > 0,

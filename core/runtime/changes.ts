@@ -42,6 +42,7 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Alarm: ["alerts"],
   Copy: ["copies"],
   FormerCluster: [],
+  Deletion: [],
   Destination: ["copies"],
   Approval: ["approvals"],
   Channel: ["alerts"],

@@ -1,0 +1,5 @@
+-- CreateTable
+CREATE TABLE "Deletion" (
+    "id" TEXT NOT NULL PRIMARY KEY,
+    "at" DATETIME NOT NULL
+);
