@@ -44,6 +44,7 @@ const integrationTests = {
 
 export default defineConfig({
   test: {
+    globalSetup: ["testing/generated-client.mjs"],
     projects: [
       {
         test: {
