@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { AgentAnswer } from "#core/clusters/contract.ts";
 import { type AppError, type ErrorCode, toPublicError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
@@ -10,10 +11,8 @@ export type ConsulExchange = {
   context: RequestContext;
 };
 
-type AgentFacts = Awaited<ReturnType<Runtime["consulApi"]["agent"]>>;
-
-export const unknownPath =
-  "Invalid URL path: not a recognized HTTP API endpoint. Snapkeep only takes snapshots here.";
+export const notServed = (request: string): string =>
+  `Snapkeep doesn't serve ${request}. It only takes snapshots and tells who Consul's servers are. Send this request to Consul itself.`;
 
 export const restoreElsewhere = (url: string): string =>
   `Snapkeep doesn't restore through this address. Upload the archive and restore it at ${url}`;
@@ -32,12 +31,15 @@ export function sendText(
   res.end(text);
 }
 
-/** Consul responds with 500 to all errors that aren't caused by the request itself. */
+/**
+ * Consul responds with 500 to all errors that aren't caused by the request itself. Nothing gets 404, because Consul's
+ * clients read that as an empty result.
+ */
 const statuses: Partial<Record<ErrorCode, number>> = {
   invalid_input: 400,
   unauthenticated: 403,
   forbidden: 403,
-  not_found: 404,
+  not_found: 400,
   rate_limited: 429,
   stopping: 503,
 };
@@ -57,25 +59,14 @@ export function sendFailure(res: ServerResponse, failure: AppError, requestId: s
   sendText(res, statuses[failure.code] ?? 500, text, headers);
 }
 
-/**
- * The parts of `/v1/agent/self` that `consul snapshot save -append-filename` reads. Snapkeep reads them from the
- * leader.
- */
-export const toAgentSelf = ({ datacenter, nodeName, version }: AgentFacts) => ({
-  Config: { Datacenter: datacenter, NodeName: nodeName, Version: version, Server: true },
-  Stats: { consul: { leader: "true" } },
-});
-
-/** `/v1/operator/autopilot/health`. */
-export const toAutopilotHealth = ({ isHealthy, servers }: AgentFacts) => ({
-  Healthy: isHealthy,
-  Servers: servers.map((server) => ({
-    ID: server.id,
-    Name: server.name,
-    Address: server.address,
-    Version: server.version,
-    Leader: server.isLeader,
-    Healthy: server.isHealthy,
-    Voter: server.isVoter,
-  })),
-});
+/** Passes Consul's JSON on, with the status and headers that its clients read. */
+export function sendAnswer(res: ServerResponse, answer: AgentAnswer, isPretty: boolean): void {
+  const { json, index, knownLeader, lastContactMs } = answer;
+  const headers = { Index: index, KnownLeader: knownLeader, LastContact: lastContactMs };
+  for (const [name, value] of Object.entries(headers))
+    if (value !== null) res.setHeader(`X-Consul-${name}`, String(value));
+  const isUnhealthy =
+    typeof json === "object" && json !== null && "Healthy" in json && json.Healthy === false;
+  res.writeHead(isUnhealthy ? 429 : 200, { "Content-Type": "application/json", "Cache-Control": "no-store" });
+  res.end(isPretty ? `${JSON.stringify(json, null, 4)}\n` : JSON.stringify(json));
+}

@@ -155,6 +155,15 @@ it("a cluster without a leader answers as Consul does, and still gives a stale s
   expect(refused.said).toContain("Unexpected response code: 500 (No cluster leader)");
   expect(await newest(other)).toMatchObject({ state: "failed", failureCode: "consul_no_leader" });
   expect(await save(["-stale"])).toMatchObject({ code: 0 });
+  const ask = async (path: string) =>
+    (await fetch(`${otherDoor.origin}/v1/${path}`, { headers: { "X-Consul-Token": ofOther } })).json();
+  // `-append-filename dc` reads the first.
+  expect(await ask("agent/self")).toEqual({
+    Config: { Datacenter: "dc1" },
+    Stats: { consul: { leader: "false", leader_addr: "" } },
+  });
+  expect(await ask("status/leader")).toBe("");
+  expect(await ask("operator/raft/configuration?stale")).toHaveProperty("Servers.length", 3);
   await otherDoor.close();
   await other.remove();
   await cluster.stop();

@@ -121,7 +121,7 @@ describe("a request that is refused", () => {
   it("hides other clusters from a token, and names the addresses to a token of several", async () => {
     const { id } = await snapkeep.execute("clusters.create", { name: "other", addresses: [proxy.address] });
     const own = await ask("/consul/other/v1/snapshot", withToken(token));
-    expect(own).toEqual({ status: 404, text: "This cluster doesn't exist." });
+    expect(own).toEqual({ status: 400, text: "This cluster doesn't exist." });
     expect(await ask("/consul/nothing/v1/snapshot", withToken(token))).toEqual(own);
     const both = await makeToken("both", "backup", null);
     const { status, text } = await ask("/v1/snapshot", withToken(both));
@@ -150,15 +150,41 @@ describe("a request that is refused", () => {
     expect(proxy.requests.filter(({ method }) => method !== "GET")).toEqual([]);
   });
 
-  it("gets 404 for the rest of Consul's API, and 405 for unsupported methods", async () => {
-    for (const url of [
-      "/v1/kv/?recurse",
-      "/consul/prod/v1/acl/tokens",
-      "/v1/agent",
-      "/v1/__proto__",
-      "/consul/prod",
-    ])
-      expect((await ask(url, withToken(token))).status, url).toBe(404);
+  it("makes `consul kv export` fail instead of writing no keys, and the token and the log say so", async () => {
+    const exported = runConsul(["kv", "export", "secret-name"], { httpAddress: door.origin, token });
+    await expect(exported).rejects.toThrow(/Unexpected response code: 501/);
+    const { tokens } = await snapkeep.execute("tokens.list", {}, door.person);
+    expect(tokens.flatMap(({ name, unserved }) => (unserved ? [name, unserved.request] : []))).toEqual([
+      "cron",
+      "GET /v1/kv/…",
+    ]);
+    expect(snapkeep.logLines.join("")).toMatch(/"by":"api:cron","asked":"GET \/v1\/kv\/…"/);
+    expect(snapkeep.logLines.join("")).not.toContain("secret-name");
+  });
+
+  it.each([
+    ["datacenter=dc2", 500],
+    ["datacenter=dc2&dc=dc1", 500],
+    ["datacenter=&dc=dc2", 500],
+    ["stale;dc=dc2", 400],
+    ["dc%=dc2", 400],
+  ])("never gets the archive of another datacenter for ?%s", async (query, status) => {
+    expect((await ask(`/v1/snapshot?${query}`, withToken(token))).status).toBe(status);
+  });
+
+  it("gets 501 with the reason for the rest of Consul's API, and 405 for unsupported methods", async () => {
+    for (const [url, asked] of [
+      ["/v1/kv/?recurse", "GET /v1/kv/…"],
+      ["/consul/prod/v1/acl/tokens", "GET /v1/acl/tokens"],
+      ["/v1/acl/info/b1gs33cr3t", "GET /v1/acl/info/…"],
+      ["/v1/agent/members?wan=1", "GET /v1/agent/members with these parameters"],
+      ["/v1/__proto__", "GET /v1/…"],
+      ["/consul/prod", "GET without /v1/"],
+    ] as const)
+      expect(await ask(url)).toEqual({
+        status: 501,
+        text: expect.stringContaining(`Snapkeep doesn't serve ${asked}. `),
+      });
     expect(await ask("/v1/snapshot", { ...withToken(token), method: "DELETE" })).toEqual({
       status: 405,
       text: "method DELETE not allowed",
@@ -181,21 +207,54 @@ describe("a request that is refused", () => {
   });
 });
 
-it("implements only the requests of `consul snapshot save -append-filename`", async () => {
-  const ask = (path: string) =>
-    fetch(`${door.origin}/consul/prod/v1/${path}`, { headers: { "X-Consul-Token": token } });
-  const { member, version } = await callConsul<{
-    Config: { NodeName: string; Version: string };
-  }>(consul.target(), "GET", "/v1/agent/self").then(({ Config }) => ({
-    member: Config.NodeName,
-    version: Config.Version,
-  }));
-  expect(await (await ask("agent/self")).json()).toEqual({
-    Config: { Datacenter: "dc1", NodeName: member, Version: version, Server: true },
-    Stats: { consul: { leader: "true" } },
+describe("a script that first asks about the servers", () => {
+  const ask = (path: string, as = token) =>
+    fetch(`${door.origin}/consul/prod/v1/${path}`, { headers: { "X-Consul-Token": as } });
+  const direct = <T>(path: string) => callConsul<T>(consul.target(), "GET", `/v1/${path}`);
+
+  it.each([
+    "status/leader",
+    "status/peers",
+    "operator/raft/configuration?stale",
+    "catalog/datacenters",
+    "catalog/service/consul",
+    "catalog/service/consul?tag=none",
+    "health/service/consul?passing",
+    "agent/members",
+  ])("gets Consul's own response to %s, but not without a token", async (path) => {
+    expect(await (await ask(path)).json()).toEqual(await direct(path));
+    expect((await ask(path, "")).status).toBe(403);
   });
-  expect(await (await ask("operator/autopilot/health")).json()).toMatchObject({
-    Healthy: true,
-    Servers: [{ Name: member, Version: version, Leader: true, Healthy: true }],
+
+  it("can use Consul's commands for it", async () => {
+    const { Member } = await direct<{ Member: { Name: string } }>("agent/self");
+    const said = async (...args: string[]) =>
+      JSON.stringify(await runConsul(args, { httpAddress: door.origin, token }));
+    expect(await said("operator", "raft", "list-peers")).toContain(Member.Name);
+    expect(await said("catalog", "nodes", "-service", "consul")).toContain(Member.Name);
+    expect(await said("members")).toContain(Member.Name);
+    expect(await said("info")).toContain(`leader_addr = ${await direct("status/leader")}`);
+  });
+
+  it("finds the leader described as the agent", async () => {
+    type Self = { Config: { NodeName: string; Version: string } };
+    const own = await direct<Self>("agent/self");
+    const { NodeName, Version } = own.Config;
+    const described = (await (await ask("agent/self")).json()) as object;
+    expect(described).toMatchObject({ Config: { Datacenter: "dc1", NodeName, Version } });
+    expect(own).toMatchObject(described);
+    expect(await (await ask("operator/autopilot/health")).json()).toMatchObject({
+      Healthy: true,
+      Servers: [{ Name: NodeName, Version, Leader: true, SerfStatus: "alive" }],
+    });
+  });
+
+  it("learns nothing about a datacenter that its token isn't for", async () => {
+    const grants = [{ role: "backup", clusterId, datacenter: "dc2" } as const];
+    const created = await snapkeep.execute("tokens.create", { name: "dc2", grants }, door.person);
+    const other = noteSecret(created.text);
+    expect(await (await ask("catalog/datacenters", other)).json()).toEqual([]);
+    expect((await ask("status/leader?dc=dc1", other)).status).toBe(400);
+    expect((await ask("agent/members", other)).status).toBe(400);
   });
 });

@@ -1,25 +1,18 @@
 import type { IncomingMessage } from "node:http";
+import { agentPaths, agentQuestion } from "#core/clusters/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
-import { bearerIn } from "#core/runtime/index.ts";
 import {
   type ConsulExchange,
+  notServed,
   restoreElsewhere,
+  sendAnswer,
   sendFailure,
   sendText,
-  toAgentSelf,
-  toAutopilotHealth,
-  unknownPath,
 } from "./consul-answers.ts";
+import { type ConsulRequest, malformedQuery, parseConsulRequest, requestWords } from "./consul-request.ts";
 import { sendSnapshot } from "./consul-snapshot.ts";
 
-/** An optional cluster in the path, followed by the path of Consul's own API. */
-const consulPath = /^(?:\/consul\/([^/]+))?\/+v1\/(.*)$/;
-const methods: Readonly<Record<string, readonly string[]>> = {
-  snapshot: ["GET", "PUT"],
-  "agent/self": ["GET"],
-  "operator/autopilot/health": ["GET"],
-};
 /** How long a client can send a body that is ignored. */
 const discardMsMax = 30 * 60_000;
 
@@ -34,10 +27,13 @@ export async function answerConsulClient(
   exchange: ConsulExchange,
   count: () => Promise<void>,
 ): Promise<void> {
-  const { runtime, res, context } = exchange;
+  const { runtime, req, res, context } = exchange;
   try {
+    const request = parseConsulRequest(req);
+    // Removes the token from the URL, so that it can't be logged.
+    req.url = request.pathname;
     await count();
-    await answer(exchange);
+    await answer(exchange, request);
   } catch (error) {
     const { requestId } = context;
     const failure = runtime.logFailure(error, { requestId }, "request for Consul rejected or failed");
@@ -46,15 +42,14 @@ export async function answerConsulClient(
   }
 }
 
-async function answer(exchange: ConsulExchange): Promise<void> {
+async function answer(exchange: ConsulExchange, request: ConsulRequest): Promise<void> {
   const { runtime, req, res, context } = exchange;
-  const { pathname, searchParams: query } = new URL(req.url ?? "/", "http://any");
-  // Removes the token from the URL, so that it can't be logged.
-  req.url = pathname;
-  const [, cluster = null, path = ""] = consulPath.exec(pathname) ?? [];
-  const known = Object.hasOwn(methods, path) ? (methods[path] ?? []) : [];
-  if (known.length === 0) return sendText(res, 404, unknownPath);
   const { method = "" } = req;
+  const { cluster, datacenter, isStale, isPretty } = request;
+  const path = agentPaths.find((known) => known === request.path);
+  if (path === undefined && request.path !== "snapshot")
+    return refuseUnserved(exchange, request, requestWords(method, request.path));
+  const known = path === undefined ? ["GET", "PUT"] : ["GET"];
   const allow = { Allow: ["OPTIONS", ...known].join(",") };
   if (method === "OPTIONS") return void res.writeHead(200, allow).end();
   if (!known.includes(method)) return sendText(res, 405, `method ${method} not allowed`, allow);
@@ -62,20 +57,28 @@ async function answer(exchange: ConsulExchange): Promise<void> {
     await discardBody(req);
     return sendText(res, 403, restoreElsewhere(runtime.consulApi.restoreUrl));
   }
-  const caller = await callerOf(exchange, tokenIn(req, query));
-  const where = { cluster: cluster === null ? null : decoded(cluster), datacenter: query.get("dc") || null };
-  if (path === "snapshot") return sendSnapshot(exchange, caller, { ...where, isStale: query.has("stale") });
-  const facts = await runtime.consulApi.agent(caller, where, context);
-  const isSelf = path === "agent/self";
-  // Consul's own status where a server is unhealthy.
-  res.writeHead(isSelf || facts.isHealthy ? 200 : 429, { "Content-Type": "application/json" });
-  res.end(JSON.stringify(isSelf ? toAgentSelf(facts) : toAutopilotHealth(facts)));
+  if (request.isMalformed) throw malformedQuery();
+  if (path === undefined)
+    return sendSnapshot(exchange, await callerOf(exchange, request.token), { cluster, datacenter, isStale });
+  const query = agentQuestion.shape.query.safeParse(request.parameters).data;
+  // Without a parameter, the response would answer another question.
+  if (query === undefined) return refuseUnserved(exchange, request, `GET /v1/${path} with these parameters`);
+  const caller = await callerOf(exchange, request.token);
+  sendAnswer(
+    res,
+    await runtime.consulApi.agent(caller, { cluster, datacenter, path, query }, context),
+    isPretty,
+  );
 }
 
-/** In the same order as Consul. */
-function tokenIn(req: IncomingMessage, query: URLSearchParams): string {
-  const header = [req.headers["x-consul-token"] ?? []].flat()[0];
-  return query.get("token") || header || bearerIn(req.headers.authorization)?.text || "";
+/** Every client treats 501 as an error, and none repeats the request. Scripts can ignore it, so the token shows it. */
+async function refuseUnserved(exchange: ConsulExchange, { token }: ConsulRequest, asked: string) {
+  const { runtime, res, context } = exchange;
+  const caller = await callerOf(exchange, token).catch(() => null);
+  const { requestId, address } = context;
+  runtime.log.warn({ requestId, address, by: caller?.name, asked }, "request for Consul isn't served");
+  if (caller?.kind === "token") await runtime.consulApi.noteUnserved(caller.tokenId, asked);
+  sendText(res, 501, notServed(asked));
 }
 
 /** @throws AppError `unauthenticated`. */
@@ -101,13 +104,5 @@ async function discardBody(req: IncomingMessage): Promise<void> {
     for await (const _ of req);
   } finally {
     clearTimeout(timer);
-  }
-}
-
-function decoded(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
   }
 }

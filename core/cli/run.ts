@@ -28,6 +28,7 @@ export async function runCommandLine(
   try {
     const code = await dispatch(args, io, commands);
     await io.out.flush();
+    await io.errors.flush();
     return code;
   } catch (error) {
     return await explain(error, args[0] ?? "", io).catch(() => exitCodes.pipeClosed);

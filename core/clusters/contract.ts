@@ -166,29 +166,47 @@ export const serverAnswers = z.object({ servers: z.array(serverAnswer), askedAt:
 export type ServerAnswer = z.infer<typeof serverAnswer>;
 export type ServerAnswers = z.infer<typeof serverAnswers>;
 
-/** Consul's data about its servers, as far as backup scripts read it. */
-export const agentFacts = z.object({
-  datacenter: z.string(),
-  /** The leader's. */
-  nodeName: z.string(),
-  version: z.string(),
-  isHealthy: z.boolean(),
-  servers: z.array(
-    z.object({
-      id: z.string(),
-      name: z.string(),
-      address: z.string(),
-      version: z.string(),
-      isLeader: z.boolean(),
-      isHealthy: z.boolean(),
-      isVoter: z.boolean(),
-    }),
-  ),
-});
-export type AgentFacts = z.infer<typeof agentFacts>;
-
 export const clusterRef = z.object({ id: z.string() });
 export const datacenterRef = z.object({ clusterId: z.string(), datacenter: z.string().min(1).max(200) });
+/** What backup scripts can ask about Consul's servers, as paths of its API. */
+export const agentPaths = [
+  "agent/self",
+  "agent/members",
+  "status/leader",
+  "status/peers",
+  "operator/raft/configuration",
+  "operator/autopilot/health",
+  "catalog/datacenters",
+  "catalog/service/consul",
+  "health/service/consul",
+] as const;
+export type AgentPath = (typeof agentPaths)[number];
+/** Others, such as `wan` and `peer`, would leave the datacenter. */
+export const agentParameters = [
+  "stale",
+  "consistent",
+  "leader",
+  "max_stale",
+  "filter",
+  "tag",
+  "node-meta",
+  "passing",
+  "segment",
+] as const;
+export const agentQuestion = datacenterRef.extend({
+  path: z.enum(agentPaths).default("agent/self"),
+  query: z.array(z.tuple([z.enum(agentParameters), z.string()])).default([]),
+});
+export type AgentQuestion = z.output<typeof agentQuestion>;
+/** Consul's JSON, and the headers about its freshness. */
+export const agentAnswer = z.object({
+  json: z.unknown(),
+  index: z.number().nullable(),
+  knownLeader: z.boolean().nullable(),
+  lastContactMs: z.number().nullable(),
+});
+export type AgentAnswer = z.infer<typeof agentAnswer>;
+
 export const clusterList = z.object({ clusters: z.array(clusterView) });
 /** A cluster that has never responded, so that its datacenters are unknown. Often its address is wrong. */
 export const unreachedCluster = z.object({

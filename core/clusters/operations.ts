@@ -6,7 +6,8 @@ import { conflict } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { askAgent } from "./agent-facts.ts";
 import {
-  agentFacts,
+  agentAnswer,
+  agentQuestion,
   type ClusterView,
   clusterInput,
   clusterList,
@@ -158,8 +159,8 @@ export function createClusterOperations(deps: {
     }),
     "clusters.agent": operation({
       uses: "answer",
-      input: datacenterRef,
-      output: agentFacts,
+      input: agentQuestion,
+      output: agentAnswer,
       permission: "snapshot.save",
       audit: "none",
       startsWork: true,
@@ -169,7 +170,7 @@ export function createClusterOperations(deps: {
         ...(await targetOf(input.clusterId)),
         places: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
-      run: async (_, input) => askAgent(await clusters.client(input.clusterId), input.datacenter),
+      run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
     }),
     "clusters.create": operation({
       api: ["POST /clusters", "Add a cluster"],

@@ -1,5 +1,6 @@
 import { evaluate, reachOf, touches } from "#core/access/contract.ts";
 import type { AuditService } from "#core/audit/index.ts";
+import type { AgentQuestion } from "#core/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/consul/index.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
@@ -9,16 +10,19 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { snapshotLabel } from "#core/snapshots/index.ts";
+import type { TokenService } from "#core/tokens/index.ts";
 import type { ExecuteByName } from "./operations.ts";
 
 /** The values in the address of a request; null: not given. */
 export type Addressed = { cluster: string | null; datacenter: string | null };
+type Asked = Pick<AgentQuestion, "path" | "query">;
 
 /** The functions that `server/` needs to respond to clients of Consul's own API. */
 export function createConsulApi(deps: {
   clusters: ClusterService;
   health: Pick<HealthMonitor, "seen">;
   snapshots: SnapshotService;
+  tokens: Pick<TokenService, "noteUnserved">;
   audit: AuditService;
   baseUrl: string;
   execute: ExecuteByName;
@@ -61,9 +65,14 @@ export function createConsulApi(deps: {
     return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
   }
 
-  async function placeOf(caller: TicketOwner, { cluster, datacenter }: Addressed): Promise<Datacenter> {
-    const clusterId = cluster === null ? await onlyCluster(caller) : await clusters.addressed(cluster);
+  async function clusterOf(caller: TicketOwner, named: string | null): Promise<string> {
+    const clusterId = named === null ? await onlyCluster(caller) : await clusters.addressed(named);
     if (clusterId === null) throw noSuch("cluster");
+    return clusterId;
+  }
+
+  async function placeOf(caller: TicketOwner, { cluster, datacenter }: Addressed): Promise<Datacenter> {
+    const clusterId = await clusterOf(caller, cluster);
     return { clusterId, datacenter: await datacenterOf(caller, clusterId, datacenter) };
   }
 
@@ -81,9 +90,22 @@ export function createConsulApi(deps: {
     /** The address for restores, which clients of Consul's API can't start here. */
     restoreUrl: `${baseUrl}/restores/new`,
 
-    async agent(caller: TicketOwner, where: Addressed, request: RequestContext) {
+    /** Records at a token that its script has asked for something that Snapkeep doesn't serve. */
+    noteUnserved: deps.tokens.noteUnserved,
+
+    /** Asks Consul about its servers, or for the datacenters that the caller can save. */
+    async agent(caller: TicketOwner, { path, query, ...where }: Addressed & Asked, request: RequestContext) {
       await assertRole("clusters.agent", caller, request);
-      return execute("clusters.agent", caller, await placeOf(caller, where), request);
+      if (path !== "catalog/datacenters")
+        return execute("clusters.agent", caller, { ...(await placeOf(caller, where)), path, query }, request);
+      const reach = reachOf(caller, "snapshot.save");
+      const clusterId = await clusterOf(caller, where.cluster);
+      // The list is the same in every datacenter, so any that the caller has will do.
+      const own = reach?.find((place) => place.clusterId === clusterId)?.datacenter;
+      const datacenter = own ?? (await datacenterOf(caller, clusterId, null));
+      const answer = await execute("clusters.agent", caller, { clusterId, datacenter, path, query }, request);
+      const all = Array.isArray(answer.json) ? answer.json.map(String) : [];
+      return { ...answer, json: all.filter((name) => touches(reach, { clusterId, datacenter: name })) };
     },
 
     /** Takes a snapshot. @returns the archive, readable while it is being stored */

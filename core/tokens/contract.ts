@@ -28,6 +28,8 @@ export const tokenView = z.object({
   /** The client's address at the last use. */
   lastUsedBy: z.string().nullable(),
   revokedAt: z.string().nullable(),
+  /** The last request for Consul's API that Snapkeep doesn't serve, if there was one in the last 14 days. */
+  unserved: z.object({ at: z.string(), request: z.string() }).nullable(),
   state: z.enum(["active", "expired", "revoked", "maker gone"]),
 });
 export type TokenView = z.infer<typeof tokenView>;

@@ -20,6 +20,8 @@ const row: TokenRow = {
   lastUsedAt: null,
   lastUsedBy: null,
   revokedAt: null,
+  unservedAt: null,
+  unservedRequest: null,
 };
 
 /** @param answers the creator's roles for each request */

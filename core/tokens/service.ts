@@ -15,6 +15,8 @@ import type { TokenRow, TokenStore } from "./store.ts";
 const tokenBytes = 32;
 /** The last use is only saved once per minute, because a write would take longer than the request itself. */
 const usedEveryMs = 60_000;
+/** Longer than the pause of a weekly script. */
+const unservedShownMs = 14 * dayMs;
 
 export type TokenService = ReturnType<typeof createTokenService>;
 
@@ -37,9 +39,11 @@ export function createTokenService(deps: {
   }
 
   async function toView(row: TokenRow): Promise<TokenView> {
-    const { hash: _, grantsJson, ...shown } = row;
+    const { hash: _, grantsJson, unservedAt: at, unservedRequest: request, ...shown } = row;
+    const isRecent = at !== null && request !== null && clock.nowMs() - at.getTime() < unservedShownMs;
+    const unserved = isRecent ? { at: at.toISOString(), request } : null;
     const state = stateOf(row, await makersGrants(row));
-    return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), state });
+    return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), unserved, state });
   }
 
   return {
@@ -67,6 +71,11 @@ export function createTokenService(deps: {
         grants,
         ...(within === undefined ? {} : { within }),
       };
+    },
+
+    /** Records a request for Consul's API that Snapkeep doesn't serve. */
+    async noteUnserved(id: string, request: string): Promise<void> {
+      await store.unserved(id, new Date(clock.nowMs()), request);
     },
 
     /** For the log: which invalid token was used and why it is invalid. null for unknown texts. */
@@ -117,6 +126,8 @@ export function createTokenService(deps: {
         lastUsedAt: null,
         lastUsedBy: null,
         revokedAt: null,
+        unservedAt: null,
+        unservedRequest: null,
       };
       await store.create(row, tx);
       return { token: await toView(row), text };

@@ -19,6 +19,8 @@ export function createTokenStore(db: Database) {
       tx.apiToken.update({ where: { id }, data: { revokedAt } }),
     used: (id: string, lastUsedAt: Date, lastUsedBy: string) =>
       prisma.apiToken.update({ where: { id }, data: { lastUsedAt, lastUsedBy } }),
+    unserved: (id: string, unservedAt: Date, unservedRequest: string) =>
+      prisma.apiToken.update({ where: { id }, data: { unservedAt, unservedRequest } }),
   };
 }
 

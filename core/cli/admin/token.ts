@@ -80,6 +80,11 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
         ["ID", "Name", "Prefix", "Role", "State", "Expires", "Last used"],
         rows,
       );
+      for (const { name, unserved } of tokens)
+        if (unserved !== null)
+          await io.errors.write(
+            `${name}: refused ${unserved.request} at ${unserved.at.slice(0, 16)}. Its script has to send that to Consul itself.\n`,
+          );
     }
     return exitCodes.fine;
   });

@@ -58,6 +58,7 @@ function TokenRow({ token, onRevoke }: RowProps) {
       <td className="mono">{token.prefix}…</td>
       <td className={css.wraps}>
         <GrantList grants={token.grants} />
+        <Unserved token={token} />
       </td>
       <td className="t2">{token.makerName}</td>
       <td className="tn">
@@ -95,6 +96,7 @@ function TokenItem({ token, onRevoke }: RowProps) {
           </span>
           <span className="t3">by {token.makerName}</span>
         </div>
+        <Unserved token={token} />
       </div>
       <TokenMenu token={token} onRevoke={onRevoke} />
     </li>
@@ -119,6 +121,16 @@ function LastUsed({ token }: { token: TokenView }) {
       <Ago at={token.lastUsedAt} suffix=" ago" />
       {token.lastUsedBy !== null && <span className="mono t3"> {token.lastUsedBy}</span>}
     </>
+  );
+}
+
+function Unserved({ token: { unserved } }: { token: TokenView }) {
+  if (unserved === null) return null;
+  return (
+    <p className={`c-warn ${table.itemSmall}`}>
+      Refused <span className="mono">{unserved.request}</span> <Ago at={unserved.at} suffix=" ago" />. Its
+      script has to send that to Consul itself.
+    </p>
   );
 }
 

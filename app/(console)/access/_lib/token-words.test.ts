@@ -17,6 +17,7 @@ function token(given: Partial<TokenView>): TokenView {
     lastUsedAt: null,
     lastUsedBy: null,
     revokedAt: null,
+    unserved: null,
     state: "active",
     ...given,
   };

@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "ApiToken" ADD COLUMN "unservedAt" DATETIME;
+ALTER TABLE "ApiToken" ADD COLUMN "unservedRequest" TEXT;
