@@ -24,6 +24,9 @@ export const nameOf = ({ datacenter, clusterName }: { datacenter: string; cluste
 
 export const link = (label: string, href: string): ConditionAction => ({ kind: "link", label, href });
 
+export const importedText = (takenAt: string): string =>
+  `It only has imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
+
 /** Describes a missing leader or an unreachable datacenter, and the consequence for its data. */
 export function troubled(which: "no_leader" | "unreachable"): Judge {
   return (facts, name, nowMs) => {
@@ -34,9 +37,11 @@ export function troubled(which: "no_leader" | "unreachable"): Judge {
     const servers = serversTotal === null ? "" : `${serversHealthy ?? 0} of ${serversTotal} servers respond.`;
     const why = state === "no_leader" ? (isYoung ? "The servers may be electing one." : servers) : problem;
     const loss =
-      facts.lastGood === null
-        ? "There is no good snapshot to restore."
-        : `Restoring now would lose all writes since ${utc(facts.lastGood.takenAt)}.`;
+      facts.lastGood !== null
+        ? `Restoring now would lose all writes since ${utc(facts.lastGood.takenAt)}.`
+        : facts.importedAt === undefined
+          ? "There is no good snapshot to restore."
+          : importedText(facts.importedAt);
     return {
       severity: isYoung ? "notice" : "critical",
       title: state === "no_leader" ? `${name} has no leader.` : `${name} is unreachable.`,

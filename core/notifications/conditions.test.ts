@@ -150,6 +150,11 @@ describe("a datacenter", () => {
     ],
     ["without any", { lastGood: null }, ["critical no-snapshot: dc1 in prod has no good snapshot."]],
     [
+      "with only imported ones",
+      { lastGood: null, importedAt: ago(0) },
+      ["critical no-snapshot: Snapkeep has taken no good snapshot of dc1 in prod."],
+    ],
+    [
       "that was connected an hour ago",
       { lastGood: null, lastAttempt: null, health: health("ok", 1) },
       ["notice no-snapshot: dc1 in prod has no good snapshot."],

@@ -9,6 +9,7 @@ import type { ConditionKind, Found } from "./condition.ts";
 import {
   endings,
   hoursText,
+  importedText,
   inEach,
   link,
   nameOf,
@@ -38,17 +39,19 @@ export const conditions = {
     label: "No good snapshot",
     worst: "critical",
     find: inEach((facts, name, nowMs) => {
-      const { lastGood, lastAttempt, health, objectiveMinutes } = facts;
+      const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = facts;
       if (lastGood !== null) return null;
       // A new cluster's first snapshot is probably about to be taken.
       const isNew =
         lastAttempt === null && nowMs - Date.parse(health.since ?? "") < objectiveMinutes * minuteMs;
-      return {
-        severity: isNew ? "notice" : "critical",
-        title: `${name} has no good snapshot.`,
-        detail: "Until there is one, this datacenter can't be restored.",
-        action: wayOut(facts),
-      };
+      const words =
+        importedAt === undefined
+          ? {
+              title: `${name} has no good snapshot.`,
+              detail: "Until there is one, this datacenter can't be restored.",
+            }
+          : { title: `Snapkeep has taken no good snapshot of ${name}.`, detail: importedText(importedAt) };
+      return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };
     }),
   },
   overdue: {

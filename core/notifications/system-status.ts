@@ -18,6 +18,8 @@ export type DatacenterStatus = {
   removal: DatacenterHealth["removal"];
   objectiveMinutes: number;
   lastGood: { id: string; takenAt: string; archiveBytes: number | null; verifiedAt: string | null } | null;
+  /** Only without `lastGood`: the time of the latest good snapshot that was uploaded or imported. */
+  importedAt?: string | undefined;
   lastAttempt: {
     id: string;
     takenAt: string;
@@ -67,7 +69,7 @@ export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatu
 export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
-  snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "summary" | "unlisted">;
+  snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "newestFileAt" | "summary" | "unlisted">;
   copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "unlocked">;
   clock: Clock;
 }) {
@@ -152,6 +154,7 @@ export function createStatusReader(deps: {
                 archiveBytes: good.archiveBytes,
                 verifiedAt: good.verifiedAt,
               },
+        importedAt: good === null ? (await snapshots.newestFileAt(place))?.toISOString() : undefined,
         ahead: found?.ahead ?? null,
         lastAttempt: attempt === null ? null : { ...attempt, takenAt: attempt.takenAt.toISOString() },
         sizes: (found?.sizes ?? [])

@@ -209,6 +209,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     keptOf: store.keptOf,
     keptPlaces: store.keptPlaces,
     newestAttempt: (place: Datacenter) => store.newestAttempt(place, new Date(clock.nowMs())),
+    newestFileAt: store.newestFileAt,
     lastProven: store.lastProven,
     runningAnywhere: store.runningAnywhere,
     pinsThatEnded: () => store.pinsThatEnded(new Date(clock.nowMs()), new Date(clock.seenMs())),

@@ -236,6 +236,16 @@ export function createSnapshotStore(db: Database) {
         orderBy: newestFirst,
         select: { id: true, state: true, takenAt: true, failureCode: true, failureText: true },
       }),
+    /** When the latest good one of the uploaded and imported snapshots was taken. */
+    async newestFileAt({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
+      const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
+      const found = await prisma.snapshot.findFirst({
+        where,
+        orderBy: newestFirst,
+        select: { takenAt: true },
+      });
+      return found?.takenAt ?? null;
+    },
     /** The times of the latest snapshots taken with this API token, newest first. Failed ones don't count. */
     async savedSince(
       { clusterId, datacenter }: Datacenter,

@@ -81,7 +81,7 @@ describe("the verdict", () => {
   it("speaks of a single datacenter by its name, and of one without a snapshot plainly", () => {
     const title = (at: string | null) =>
       verdictTitle(toViews([health("dc1")], [summary("dc1", at)], now), []);
-    expect(title(null)).toBe("dc1 has no good snapshot");
+    expect(title(null)).toBe("Snapkeep has taken no good snapshot of dc1");
     expect(title("2026-07-22T03:14:00Z")).toBe("dc1 has no recent good snapshot");
     expect(title("2026-07-23T03:14:00Z")).toBe("dc1 has a recent good snapshot");
   });

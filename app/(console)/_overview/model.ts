@@ -79,8 +79,8 @@ export function verdictTitle(
   const recent = views.filter((view) => isRecent(view)).length;
   const [only] = views;
   if (views.length === 1 && only !== undefined) {
-    const has = recent === 1 ? "has a recent" : only.lastGood === null ? "has no" : "has no recent";
-    return `${only.name} ${has} good snapshot`;
+    if (only.lastGood === null) return `Snapkeep has taken no good snapshot of ${only.name}`;
+    return `${only.name} has ${recent === 1 ? "a" : "no"} recent good snapshot`;
   }
   if (recent === all) return `${all === 2 ? "Both" : `All ${all}`} datacenters have a recent good snapshot`;
   return recent === 0
@@ -122,7 +122,8 @@ const isCalm = ({ condition }: DatacenterView): boolean =>
   condition.kind === "recoverable" || condition.kind === "unknown";
 
 function badSentence(view: DatacenterView, now: number): string {
-  if (view.lastGood === null) return `${view.name} has no good snapshot to restore.`;
+  if (view.lastGood === null)
+    return `${view.name} has no good snapshot to restore, unless one was uploaded or imported.`;
   const { removal } = view.health;
   if (removal !== null)
     return removal.lastFull === null

@@ -185,7 +185,7 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
 }
 
 function worthTitle(lastGood: SnapshotRow | null, ahead: number | null): string {
-  if (lastGood === null) return "There is no good snapshot yet. This would be the only one.";
+  if (lastGood === null) return "Snapkeep has taken no good snapshot of this datacenter yet.";
   if (ahead === null) return "It is unknown whether this would be newer than your last good snapshot.";
   if (ahead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
   return "This server has no data that is newer than your last good snapshot.";
