@@ -1,3 +1,4 @@
+export { allowsAclWrite, globalManagementId } from "./acl-rules.ts";
 export { readStateRange } from "./container/state-range.ts";
 export * from "./contract.ts";
 export { ArchiveFormatError } from "./format-error.ts";
@@ -6,6 +7,7 @@ export { inspectArchive } from "./inspect/inspect-archive.ts";
 export { inspectState } from "./inspect/inspect-state.ts";
 export { toPlainFields, toPlainJson } from "./records/plain-json.ts";
 export { decodeRecord, isKvRecord } from "./records/record-decoder.ts";
+export { createVaultFinder, vaultMarks, vaultStorageOf } from "./vault-storage.ts";
 export { type FileKind, kindOfFile, startBytes } from "./verify/file-kind.ts";
 export { mayWrap, unwrap } from "./verify/unwrap.ts";
 export { createArchiveVerifier } from "./verify/verifier.ts";

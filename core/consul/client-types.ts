@@ -45,6 +45,8 @@ export type RestoreRequest = {
 export type ChangeRequest = {
   method: "PUT" | "POST" | "DELETE";
   token?: string | undefined;
+  /** Use only this address of the connection. */
+  address?: string | undefined;
   body?: string | Buffer;
   timeoutMs?: number;
   /** The maximum size of the response, if it can be larger than usual. */

@@ -175,7 +175,7 @@ export function createConsulClient(
     change: async (path: string, wanted: ChangeRequest): Promise<{ status: number; text: string }> => {
       const timeoutMs = wanted.timeoutMs ?? changeTimeoutMs;
       let last: AppError | null = null;
-      for (const address of rounds.inOrder()) {
+      for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
         const signal = AbortSignal.any([
           AbortSignal.timeout(timeoutMs),
           ...(wanted.signal === undefined ? [] : [wanted.signal]),

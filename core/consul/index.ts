@@ -1,6 +1,15 @@
 export { faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 export { parseConsulAddress } from "./address.ts";
 export { applyMayTakeMs, deniedAfterRestoreMs, replicatedAfterRestoreMs } from "./after-restore.ts";
+export {
+  type AuthMethod,
+  authMethod,
+  authMethodName,
+  listAuthMethods,
+  readAuthMethod,
+  sendAuthMethod,
+  writeAuthMethod,
+} from "./auth-methods.ts";
 export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { SnapshotAnswer } from "./client-types.ts";
 export { assertTarget, type ConsulConnection } from "./connection.ts";
@@ -25,7 +34,8 @@ export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary } from "./primary.ts";
 export { type Proxies, readProxies } from "./proxies.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
-export { readRights } from "./rights.ts";
+export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
 export { decodeText } from "./text-file.ts";
+export { isVaultActive, vaultWarning } from "./vault.ts";

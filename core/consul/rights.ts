@@ -1,7 +1,11 @@
 import { z } from "zod";
 import type { ConsulClient } from "./client.ts";
 
-export type Right = { Resource: "acl" | "node" | "session"; Access: "read" | "write"; Segment?: string };
+export type Right = {
+  Resource: "acl" | "intention" | "key" | "node" | "operator" | "query" | "service" | "session";
+  Access: "read" | "write";
+  Segment?: string;
+};
 
 /** Consul refuses more questions at once. */
 const questionsMax = 64;

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import type { VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
 import { type KvRecord, type OtherRecord, type RecordVisitor, zeroTime } from "../records/visitor.ts";
+import { createVaultFinder } from "../vault-storage.ts";
 
 /** A key to read back from a restored Consul. */
 export type SampledKey = {
@@ -20,6 +21,8 @@ export type RestoreFacts = {
   readonly versions: readonly string[];
   readonly edition: "community" | "enterprise";
   readonly hasAclTokens: boolean;
+  /** The paths under which Vault stores its data. */
+  readonly vaults: readonly string[];
   /** Records that Consul removes automatically, with names from `idOfRecord`. */
   readonly endsByItself: readonly string[];
   /**
@@ -61,10 +64,12 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
   const sampler = createSampler(options.sampleKeys);
   const ends: string[] = [];
   const nodes = createExternalNodes();
+  const vaults = createVaultFinder();
   const visitor: RecordVisitor = {
     kv: (record) => {
       inspector.kv?.(record);
       sampler.take(record);
+      vaults.take(record.key);
     },
     other: (record) => {
       inspector.other?.(record);
@@ -84,6 +89,7 @@ export function createRestoreFacts(options: RestoreFactsOptions) {
         versions: versions.names,
         edition,
         hasAclTokens: counts.aclTokens + counts.legacyAcls > 0,
+        vaults: vaults.result(),
         endsByItself: ends,
         externalNodes: nodes.result(),
         sample: sampler.result(),

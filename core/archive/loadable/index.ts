@@ -8,6 +8,7 @@ export {
   isEnterpriseType,
   keepsOneAuthMethod,
   newestOf,
+  oneAuthMethodText,
   tokenRulesGone,
 } from "./versions.ts";
 export { describeLoadFaults, describeOwnLoad } from "./words.ts";

@@ -108,6 +108,9 @@ const authMethodsWhole: readonly ConsulVersion[] = [
   [1, 9, 5],
 ];
 
+export const oneAuthMethodText =
+  "Consul versions before 1.7.14, 1.8.10 and 1.9.5 save only the first auth method in a snapshot";
+
 /** Whether snapshots of this version contain at most one auth method. An unknown version may be one of them. */
 export function keepsOneAuthMethod(version: ConsulVersion | null): boolean {
   if (version === null) return true;

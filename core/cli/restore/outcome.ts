@@ -91,7 +91,7 @@ export function nextSteps(
       leader: isSecondary,
       oldTokens: hasAclTokens,
       agentTokens: hasAclTokens,
-      // The file doesn't tell whether Vault uses this Consul.
+      // The target can have a Vault's storage that the file lacks.
       vault: true,
       mesh: hasOtherCa,
       sessions: hasSessions,

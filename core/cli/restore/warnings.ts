@@ -1,14 +1,15 @@
 import type { RestoreFacts } from "#core/archive/identity/index.ts";
 import type { LoadFault } from "#core/archive/index.ts";
 import { describeLoadFaults, downgradeMode, judgeLoad } from "#core/archive/loadable/index.ts";
+import { vaultWarning } from "#core/consul/index.ts";
 import { enterpriseFault } from "./crashes.ts";
 import type { RestoreTarget } from "./target.ts";
 
-type Known = Pick<RestoreFacts, "datacenter" | "versions" | "edition" | "hasAclTokens">;
+type Known = Pick<RestoreFacts, "datacenter" | "versions" | "edition" | "hasAclTokens" | "vaults">;
 
 /** The known problems of this restore, according to the file and one response of the target. They don't stop it. */
 export function warningsOf(
-  { datacenter, versions, edition, hasAclTokens }: Known,
+  { datacenter, versions, edition, hasAclTokens, vaults }: Known,
   target: Pick<RestoreTarget, "datacenter" | "version" | "primary">,
   loadFaults: readonly LoadFault[],
 ): string[] {
@@ -36,6 +37,9 @@ export function warningsOf(
       : [
           `ACLs and config entries belong to ${target.primary.datacenter}, and the file may have outdated ones. Restart the leader of ${target.datacenter} after the restore.`,
         ]),
+    ...vaults
+      .map((path) => vaultWarning(path, null))
+      .map(({ title, detail, todo }) => `${title}. ${detail} ${todo}`),
     ...(hasAclTokens
       ? ["ACL tokens that aren't in the file stop working. This may include the one you are using."]
       : []),

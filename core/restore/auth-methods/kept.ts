@@ -1,5 +1,13 @@
 import { keepsOneAuthMethod } from "#core/archive/loadable/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
+import {
+  type AuthMethod,
+  authMethod,
+  authMethodName,
+  listAuthMethods,
+  readAuthMethod,
+  writeAuthMethod,
+} from "#core/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
@@ -8,14 +16,6 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
-import {
-  type AuthMethod,
-  authMethod,
-  authMethodName,
-  listAuthMethods,
-  readAuthMethod,
-  writeAuthMethod,
-} from "./consul-methods.ts";
 
 const contextOf = (restoreId: string) => `restore:${restoreId}:authMethods`;
 

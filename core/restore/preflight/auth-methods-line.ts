@@ -1,14 +1,11 @@
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
-import { keepsOneAuthMethod } from "#core/archive/loadable/index.ts";
-import type { ConsulClient } from "#core/consul/index.ts";
+import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/archive/loadable/index.ts";
+import { type ConsulClient, listAuthMethods } from "#core/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
-import { listAuthMethods } from "../auth-methods/consul-methods.ts";
 import { type LookedLine, pass, warning } from "./line.ts";
 import { records, text } from "./snapshot-facts.ts";
-
-const fault = "Consul versions before 1.7.14, 1.8.10 and 1.9.5 save only the first auth method in a snapshot";
 
 /**
  * Finds auth methods of the target that the snapshot lacks, if a bug in Consul may be the reason, which no comparison

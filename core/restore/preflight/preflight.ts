@@ -5,7 +5,7 @@ import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import type { Comparison } from "#core/comparisons/contract.ts";
 import type { ComparisonService } from "#core/comparisons/index.ts";
-import { type Primary, readPrimary } from "#core/consul/index.ts";
+import { isVaultActive, type Primary, readPrimary } from "#core/consul/index.ts";
 import type { ContentsService } from "#core/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
@@ -25,7 +25,7 @@ import { roomLine } from "./room-line.ts";
 import { findTokenBySecret, hasToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { healthLines, nodesLine, othersLine, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
-import { findVault, isVaultActive, vaultLines } from "./vault.ts";
+import { findVault, vaultLines } from "./vault.ts";
 import { versionLines } from "./version-lines.ts";
 
 /** At a million keys a second this is long enough for the largest state, and short beside its comparison. */

@@ -6,10 +6,10 @@ import {
   type RecordKind,
   zeroTime,
 } from "#core/archive/contract.ts";
+import { allowsAclWrite, globalManagementId } from "#core/archive/index.ts";
 import { isRedactedValue } from "#core/archive/redaction/index.ts";
 
 const pageRecords = 500;
-const globalManagementId = "00000000-0000-0000-0000-000000000001";
 
 /** A token in a snapshot with full access to Consul. */
 export type AdministratorToken = {
@@ -66,8 +66,7 @@ async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<
   const policies = new Set([globalManagementId]);
   for await (const { fields } of records(index, "acl-policy")) {
     // Consul requires acl = "write" for snapshots and restores.
-    const rules = text(fields.Rules).replace(/#.*$|\/\/.*$/gm, "");
-    if (/(^|[\s{;])acl\s*=\s*"write"/.test(rules)) policies.add(text(fields.ID));
+    if (allowsAclWrite(text(fields.Rules))) policies.add(text(fields.ID));
   }
   const roles = new Set<string>();
   for await (const { fields } of records(index, "acl-role")) {

@@ -1,10 +1,11 @@
 import { z } from "zod";
-import { type ConsulClient, fromAnswer } from "#core/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { withoutSecrets } from "#core/kernel/foreign-text.ts";
+import type { ConsulClient } from "./client.ts";
+import { fromAnswer } from "./errors.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
-export type AuthMethodName = z.output<typeof authMethodName>;
+type AuthMethodName = z.output<typeof authMethodName>;
 /** An auth method in the format of Consul's API. Its Config can contain secrets. */
 export const authMethod = z.looseObject({ Name: z.string(), Type: z.string() });
 export type AuthMethod = z.output<typeof authMethod>;
@@ -34,13 +35,23 @@ export async function readAuthMethod(client: ConsulClient, where: Where, name: s
   return authMethod.parse(await client.getJson(path, { token: where.token }));
 }
 
-/** @throws AppError with Consul's words, without the secrets in the method's Config. */
-export async function writeAuthMethod(client: ConsulClient, where: Where, method: AuthMethod): Promise<void> {
+/** Creates an auth method, or replaces the one with its name. Consul's response has no secrets of its Config. */
+export async function sendAuthMethod(
+  client: ConsulClient,
+  where: Where,
+  method: Readonly<Record<string, unknown>>,
+): Promise<{ status: number; text: string }> {
   const { CreateIndex: _, ModifyIndex: __, ...wanted } = method;
   const path = `/v1/acl/auth-method?${inDatacenter(where)}`;
   const body = JSON.stringify(wanted);
   const { status, text } = await client.change(path, { method: "PUT", body, token: where.token });
-  if (status !== 200) throw fromAnswer({ status, text: withoutSecrets(text, textsIn(method.Config)) });
+  return { status, text: status === 200 ? "" : withoutSecrets(text, textsIn(method.Config)) };
+}
+
+/** @throws AppError with Consul's words, without the secrets in the method's Config. */
+export async function writeAuthMethod(client: ConsulClient, where: Where, method: AuthMethod): Promise<void> {
+  const answer = await sendAuthMethod(client, where, method);
+  if (answer.status !== 200) throw fromAnswer(answer);
 }
 
 /** Consul's errors repeat invalid values, which can be secrets. */
