@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import type { Recovery } from "#core/recoveries/contract.ts";
+import { aclWords } from "#testing/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
@@ -129,9 +130,34 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   await expect(tray.getByRole("listitem")).toHaveCount(2);
   await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);
-  await expect(page.getByText(/keys and records selected$/)).toBeVisible();
+  await expect(page.getByText(/^\d+ keys and records$/)).toBeVisible();
   const { selections } = await recoveryOf(page);
   expect(selections.map((one) => Object.keys(one).sort())).toEqual([["identity", "kind"], ["prefix"]]);
+});
+
+test("a deleted token comes back from a comparison, once its warning is accepted", async ({
+  page,
+  world,
+}) => {
+  const acl = aclWords(world.dc1);
+  const token = await acl.token([policy], [], { Description: "checkout" });
+  const before = await take(page, { datacenter: "dc1", note: "with the token" });
+  await acl.remove(`token/${token.AccessorID}`);
+  const after = await take(page, { datacenter: "dc1", note: "without the token" });
+  await page.goto(`/comparisons?a=${before}&b=${after}&kind=acl-token`);
+  await page.getByRole("button", { name: "Restore the missing ones…" }).click();
+  await page.getByRole("button", { name: "Review changes" }).click();
+  await expect(page.getByRole("list", { name: "Planned changes" })).toContainText(`Policies: ${policy}.`);
+  await expect(page.getByRole("list", { name: "Warnings" })).toContainText(
+    "1 deleted token becomes valid again",
+  );
+  await page.getByLabel("Reason").fill("the cleanup was wrong");
+  const restore = page.getByRole("button", { name: "Restore 1 record in dc1" });
+  await expect(restore).toHaveAttribute("aria-disabled", "true");
+  await page.getByRole("checkbox", { name: "None of these tokens was revoked on purpose" }).click();
+  await restore.click();
+  await expect(page.getByRole("heading", { name: "1 record restored in dc1" })).toBeVisible();
+  expect(await acl.reads("shop/name", token)).toEqual([200]);
 });
 
 test("recoveries are accessible and fit", async ({ page }) => {

@@ -91,6 +91,7 @@ export function createRestoreServices(db: Database, clock: SeenClock, folder: st
       store: stores.recoveries,
       restores: stores.restores,
       folder: path.join(folder, "recoveries"),
+      timeouts: { firstByteMs: minuteMs, idleMs: minuteMs },
     }),
   };
 }

@@ -87,6 +87,22 @@ export const evidence = z.object({
       ),
       drills: z.array(proof),
       restores: z.array(proof.extend({ reason: z.string(), approvedBy: z.string().nullable() })),
+      /** Each time a partial restore was applied or undone. */
+      partialRestores: z.array(
+        z.object({
+          id: z.string(),
+          at,
+          action: z.enum(["apply", "undo"]),
+          snapshotId: z.string().nullable(),
+          selected: z.array(z.string()),
+          /** As in the audit log. null: it is still running. */
+          outcome: z.string().nullable(),
+          text: z.string().nullable(),
+          byName: z.string(),
+          approvedBy: z.string().nullable(),
+          reason: z.string(),
+        }),
+      ),
     }),
   ),
   /** Deleted uploads and imports that belonged to no datacenter. */

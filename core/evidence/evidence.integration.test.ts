@@ -5,6 +5,7 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { recoveryWords } from "#testing/recovery-room.ts";
 import { endedPreflight, quickRestores } from "#testing/restore-room.ts";
 import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -226,4 +227,40 @@ describe("a report over a quarter", () => {
     const other = JSON.parse((await report({ format: "json", datacenter: "dc2" })).content);
     expect(other.datacenters).toEqual([]);
   });
+});
+
+it("lists a partial restore and its undoing, each with its reason and who approved it", async () => {
+  await writeKey(consul.target(), "payments/route", "old");
+  const words = recoveryWords(() => snapkeep, "");
+  const { id: snapshotId } = await snapkeep.take(place);
+  await writeKey(consul.target(), "payments/route", "new");
+  const selections = [{ prefix: "payments/" }];
+  const { id } = await snapkeep.execute("recoveries.plan", { ...place, snapshotId, selections }, ada);
+  await words.settled(id);
+  const request = await snapkeep.execute("recoveries.request", { id, reason: "INC-4711" }, ada);
+  await snapkeep.execute("approvals.agree", { id: request.id }, bob);
+  await words.settled(id);
+  await snapkeep.execute("recoveries.undo", { id, reason: `wrong ${markup}` }, bob);
+  await words.settled(id);
+  const common = { id, snapshotId, selected: ["payments/*"], outcome: "ok" };
+  expect((await jsonReport()).datacenters.flatMap(({ partialRestores }) => partialRestores)).toMatchObject([
+    {
+      ...common,
+      action: "apply",
+      byName: "ada",
+      approvedBy: "bob",
+      reason: "INC-4711",
+      text: "1 of 1 restored.",
+    },
+    {
+      ...common,
+      action: "undo",
+      byName: "bob",
+      approvedBy: null,
+      reason: `wrong ${markup}`,
+      text: "1 undone.",
+    },
+  ]);
+  const { content } = await report();
+  expect([content.includes("INC-4711"), content.includes(markup)]).toEqual([true, false]);
 });

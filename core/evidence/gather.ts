@@ -9,6 +9,7 @@ import { coverageOf } from "./coverage.ts";
 import { countDeleted, countRuns } from "./figures.ts";
 import { assumedNames, heldRoles } from "./held-roles.ts";
 import type { Holders } from "./holders.ts";
+import { listPartialRestores } from "./partial-restores.ts";
 import type { EvidenceStore } from "./store.ts";
 
 export type EvidenceSources = {
@@ -53,6 +54,7 @@ export async function gatherEvidence(
     store.drills(span, place),
     store.restores(span, place),
   ]);
+  const partials = listPartialRestores(await store.partialRestores(span, place), span);
   const nameOf = (id: string): string =>
     clusters.find((cluster) => cluster.id === id)?.name ??
     [...runs, ...stored, ...drills, ...restores].find((row) => row.clusterId === id)?.clusterName ??
@@ -65,7 +67,16 @@ export async function gatherEvidence(
       clusterId === (input.clusterId ?? clusterId) &&
       datacenter === (input.datacenter ?? datacenter),
   );
-  const places = placesOf([...runs, ...good, ...stored, ...deletions, ...drills, ...restores, ...expected]);
+  const places = placesOf([
+    ...runs,
+    ...good,
+    ...stored,
+    ...deletions,
+    ...drills,
+    ...restores,
+    ...partials,
+    ...expected,
+  ]);
   const end = until < now ? until : now;
   const isChecked = ({ checkedAt }: { checkedAt: Date | null }): boolean =>
     checkedAt !== null && checkedAt >= from && checkedAt < until;
@@ -141,6 +152,7 @@ export async function gatherEvidence(
         reason: row.reason,
         approvedBy: row.approvedByName,
       })),
+      partialRestores: partials.filter(here).map(({ listed }) => listed),
     };
   });
 
@@ -222,7 +234,7 @@ async function gapsOf(store: EvidenceStore, from: Date, until: Date, now: Date):
   return [
     ...(entry !== null && entry > from
       ? [
-          `Audit entries from before ${day(entry)} are archived. Changes and deletions until then are not listed, and the roles are those of that day.`,
+          `Audit entries from before ${day(entry)} are archived. Changes, deletions and partial restores until then are not listed, and the roles are those of that day.`,
         ]
       : []),
     ...(run === null

@@ -180,6 +180,19 @@ ${table(
     restore.approvedBy ?? "not required",
     restore.reason,
   ]),
+)}
+<h3>Partial restores</h3>
+${table(
+  ["Time", "Action", "Selected", "Result", "By", "Approved by", "Reason"],
+  one.partialRestores.map(({ at, action, selected, outcome, text, byName, approvedBy, reason }) => [
+    time(at),
+    action === "undo" ? "undo" : "restore",
+    selected.join(", "),
+    outcome === "ok" ? (text ?? "") : html`<span class="bad">${outcome ?? "running"}</span><br>${text ?? ""}`,
+    byName,
+    approvedBy ?? "not required",
+    reason,
+  ]),
 )}`;
 }
 

@@ -1,9 +1,12 @@
 import type { Database } from "#core/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 
 export type Span = { from: Date; until: Date };
 export type Place = { clusterId?: string | undefined; datacenter?: string | undefined };
 type GoodTime = { clusterId: string | null; datacenter: string | null; takenAt: Date };
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
+
+const aroundMs = 8 * dayMs;
 
 /** Stale snapshots and uploads aren't good snapshots. */
 const goodSnapshot = { state: "verified", NOT: { mode: "file" } } as const;
@@ -136,6 +139,25 @@ export function createEvidenceStore({ prisma }: Database) {
         where: { ...place, startedAt: within(span) },
         orderBy: { startedAt: "asc" },
       }),
+    /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
+    async partialRestores({ from, until }: Span, place: Place) {
+      const entries = await prisma.auditEntry.findMany({
+        where: {
+          ...place,
+          action: { in: ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"] },
+          at: within({
+            from: new Date(from.getTime() - aroundMs),
+            until: new Date(until.getTime() + aroundMs),
+          }),
+        },
+        orderBy: { entry: "asc" },
+      });
+      const plans = await prisma.recovery.findMany({
+        where: { ...place, appliedAt: { lt: until } },
+        select: { id: true, selectionJson: true },
+      });
+      return { entries, plans };
+    },
     changes: (span: Span) =>
       prisma.auditEntry.findMany({
         where: { at: within(span), action: { in: rulesActions }, outcome: "ok" },

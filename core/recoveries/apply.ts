@@ -26,9 +26,10 @@ export async function applyPlan(
       const item = parsePlanItem(text);
       if (item.want === null) continue;
       if (item.kind !== "kv") {
-        const left = await writing.keys(chunks.rest());
+        const left =
+          (await writing.keys(chunks.rest())) ??
+          (await writing.record(item.n, () => putRecord(reading, item, values)));
         if (left !== null) return { stoppedBy: left };
-        await writing.record(item.n, () => putRecord(reading, item, values));
         continue;
       }
       const change = await toApplyChange(item, values);

@@ -38,7 +38,11 @@ function run(
   cause?: RequestContext["cause"],
 ): Promise<unknown> {
   const operation = createRecoveryOperations({ ...room.services, approvals: approvals() })[name];
-  return room.act(caller, async (context) => operation.run(context, input), cause);
+  return room.act(
+    caller,
+    async (context) => operation.run(context, { ...input, accepted: [], strict: false }),
+    cause,
+  );
 }
 const plan = (more: Row, id = input.id) => room.prisma.recovery.create({ data: recoveryRow(id, more) });
 const selecting = (...kinds: string[]) => ({
@@ -57,8 +61,11 @@ describe("a partial restore without approval", () => {
     ["can write a fifth of the keys", writes(20), null],
     ["can't write more", writes(21), "more than 20% of the keys in dc1, so"],
     ["can write other records", selecting("config-entry"), null],
-    ["can't write an ACL policy", { ...selecting("acl-policy"), ...writes(0) }, "ACL policies or roles"],
-    ["can't write an ACL role", selecting("intention", "acl-role"), "ACL policies or roles"],
+    ["can't write an ACL policy", { ...selecting("acl-policy"), ...writes(0) }, "ACL records"],
+    ["can't write an ACL token", selecting("acl-token"), "ACL records"],
+    ["can't write an auth method", selecting("acl-auth-method"), "ACL records"],
+    ["can't write a binding rule", selecting("acl-binding-rule"), "ACL records"],
+    ["can't write an ACL role", selecting("intention", "acl-role"), "ACL records"],
     ["can't use a plan whose keys weren't counted", { countsJson: "{}" }, "older version"],
   ])("%s", async (_, more, refused) => {
     await plan(more);

@@ -3,8 +3,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type Selection, shareWithoutApproval } from "./contract.ts";
-import { parseFacts } from "./rows.ts";
+import { shareWithoutApproval } from "./contract.ts";
+import { parseFacts, parseSelections } from "./rows.ts";
+import { selectsAcls } from "./selection.ts";
 import type { RecoveryRecord, RecoveryStore } from "./store.ts";
 
 /** Whether a partial restore needs approval like a full one: if it changes permissions or many keys. */
@@ -32,9 +33,8 @@ export function createApprovalCheck(deps: {
     const { clusterId, datacenter } = found;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
-    const selections = JSON.parse(found.selectionJson) as Selection[];
-    if (selections.some((one) => "kind" in one && (one.kind === "acl-policy" || one.kind === "acl-role")))
-      return "This plan can change ACL policies or roles, so someone else must approve it.";
+    if (selectsAcls(parseSelections(found)))
+      return "This plan can change ACL records, so someone else must approve it.";
     const { keys } = parseFacts(found);
     if (keys === null) return "This plan was made by an older version, so someone else must approve it.";
     if (keys.written === 0) return null;

@@ -19,14 +19,16 @@ export function isConsulsOwn(kind: string, identity: string): boolean {
   return kind === "acl-policy" && consulsOwn.policies.some((own) => own === identity);
 }
 
-/** Existing keys stay unchanged, whatever their values. */
+/** Existing keys and records stay unchanged, whatever their values. */
 const onlyMissing = z.boolean().optional();
 export const selection = z.union([
   /** A key's bytes in base64url, as the contents pages name keys. */
   z.object({ keyId: z.string().min(1).max(200_000), onlyMissing }),
   /** All keys with this prefix. An empty prefix means every key. */
   z.object({ prefix: z.string().max(2_000), onlyMissing }),
-  z.object({ kind: z.enum(recoverableKinds), identity: z.string().min(1).max(20_000) }),
+  z.object({ kind: z.enum(recoverableKinds), identity: z.string().min(1).max(20_000), onlyMissing }),
+  /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
+  z.strictObject({ kind: z.enum(recoverableKinds), onlyMissing: z.literal(true) }),
 ]);
 export type Selection = z.infer<typeof selection>;
 
@@ -56,12 +58,34 @@ export const recoveryItem = z.object({
   closed: z.string().nullable(),
   /** The differences: value, flags, or field names for other kinds. */
   parts: z.array(z.string()),
+  /** The permissions of an ACL token. Otherwise empty. */
+  detail: z.string(),
   /** null until the plan was applied. */
   result: z.enum(recoveryResults).nullable(),
   /** Consul's own words, or a note about another change. Otherwise empty. */
   resultText: z.string(),
 });
 export type RecoveryItem = z.infer<typeof recoveryItem>;
+
+/** Checks that the preflight of a full restore has, too, have its names. Never rename one: programs accept them by name. */
+const planWarning = z.object({
+  name: z.enum([
+    "vault",
+    "sessions",
+    "same_cluster",
+    "datacenter_name",
+    "auth_methods",
+    "token",
+    "deleted_tokens",
+    "links",
+  ]),
+  title: z.string(),
+  detail: z.string(),
+  todo: z.string(),
+  /** The text of its checkbox. */
+  accept: z.string(),
+});
+export type PlanWarning = z.infer<typeof planWarning>;
 
 const counts = z.object({
   create: z.number(),
@@ -97,6 +121,8 @@ export const recovery = z.object({
   counts,
   /** What the plan leaves out, and why: locks, sessions, kinds that this Consul doesn't support. */
   notes: z.array(z.string()),
+  /** As they were when the plan was created. */
+  warnings: z.array(planWarning),
   outcomeText: z.string().nullable(),
   canApply: z.boolean(),
   canUndo: z.boolean(),
@@ -132,7 +158,13 @@ export const recoveryItemsPage = z.object({ rows: z.array(recoveryItem), nextCur
 export type RecoveryItemsPage = z.infer<typeof recoveryItemsPage>;
 
 const reason = z.string().trim().min(3, "Enter a reason").max(500);
-export const applyInput = recoveryRef.extend({ reason, token });
 /** Without a token, because waiting requests are stored. */
-export const requestInput = recoveryRef.extend({ reason });
+export const requestInput = recoveryRef.extend({
+  reason,
+  /** The names of the plan's warnings. */
+  accepted: z.array(z.string().max(40)).max(100).default([]),
+  /** Whether `accepted` must contain all of them. Otherwise, the audit log only records the others. */
+  strict: z.boolean().default(false),
+});
+export const applyInput = requestInput.extend({ token });
 export const undoInput = recoveryRef.extend({ reason, token });

@@ -2,15 +2,16 @@ import { constants, createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
+import type { Place, StoredRecord } from "./plan-item.ts";
 
-/** A range in a file: its first byte and its length. */
-export type Place = readonly [offset: number, bytes: number];
 export type Line = { text: string; at: number; next: number };
 
 /**
  * - `items`: one line per item of the plan in the order of applying, without values.
- * - `plan`: the new and the previous values. The items contain their positions. As secret as an archive.
+ * - `plan`: the new and the previous values. The items contain their positions. As secret as an archive. Records
+ * other than keys are encrypted, because they can contain tokens.
  * - `results`: one line per sent request and result.
  */
 export type RecoveryFile = "items" | "plan" | "results";
@@ -22,7 +23,8 @@ export type Appender = Awaited<ReturnType<RecoveryFiles["append"]>>;
 export type ValueReader = Awaited<ReturnType<RecoveryFiles["openValues"]>>;
 
 /** The files of partial restores, in a folder that only Snapkeep can read. */
-export function createRecoveryFiles(folder: string) {
+export function createRecoveryFiles(folder: string, box: SecretBox) {
+  const contextOf = (id: string) => `recovery:${id}:record`;
   const fileOf = (id: string, which: RecoveryFile) => path.join(folder, `${id}.${which}`);
   const has = (id: string, which: RecoveryFile) =>
     stat(fileOf(id, which)).then(
@@ -38,7 +40,10 @@ export function createRecoveryFiles(folder: string) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const handle = await open(fileOf(id, which), "a", 0o600);
       await syncFolder(folder);
-      return createAppender(handle, (await handle.stat()).size);
+      const appender = createAppender(handle, (await handle.stat()).size);
+      const addRecord = (record: StoredRecord): Place =>
+        appender.add(Buffer.from(box.seal(JSON.stringify(record), contextOf(id))));
+      return { ...appender, addRecord };
     },
 
     /** Yields the lines from a position on. An incomplete last line comes from a crash. */
@@ -68,12 +73,18 @@ export function createRecoveryFiles(folder: string) {
           code: "not_found",
           userMessage: "The saved values of this partial restore have expired.",
         });
+      const read = async ([offset, bytes]: Place): Promise<Buffer> => {
+        const found = Buffer.alloc(bytes);
+        const { bytesRead } = await handle.read(found, 0, bytes, offset);
+        if (bytesRead !== bytes) throw new Error(`The plan of ${id} ends early.`);
+        return found;
+      };
       return {
-        async read([offset, bytes]: Place): Promise<Buffer> {
-          const found = Buffer.alloc(bytes);
-          const { bytesRead } = await handle.read(found, 0, bytes, offset);
-          if (bytesRead !== bytes) throw new Error(`The plan of ${id} ends early.`);
-          return found;
+        read,
+        async readRecord(place: Place): Promise<StoredRecord> {
+          const text = (await read(place)).toString("utf8");
+          // Older versions didn't encrypt them.
+          return JSON.parse(text.startsWith("{") ? text : box.open(text, contextOf(id))) as StoredRecord;
         },
         close: () => handle.close(),
       };

@@ -2,15 +2,15 @@ import { type AuditSubject, systemSubject } from "#core/audit/index.ts";
 import type { JobEnd } from "#core/jobs/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { endOf } from "./end.ts";
-import type { RecoveryFiles } from "./files.ts";
+import { type EndDeps, endOf } from "./end.ts";
 import type { RecoveryState } from "./names.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import type { Reading } from "./read-keys.ts";
-import { parseFacts, type RecoveryProgress } from "./rows.ts";
+import { parseFacts, parseSelections, type RecoveryProgress } from "./rows.ts";
+import { labelOf } from "./selection-names.ts";
 import { settleOpen } from "./settle-open.ts";
-import type { RecoveryRecord, RecoveryStore } from "./store.ts";
+import type { RecoveryRecord } from "./store.ts";
 
 /** How long reading continues, and where it reports its waiting time. */
 type ReadingOptions = Pick<Reading, "token" | "signal"> & {
@@ -25,9 +25,7 @@ const askForMs = 5_000;
 
 export const activeStates: readonly RecoveryState[] = ["planning", "applying", "undoing"];
 
-type Deps = {
-  store: RecoveryStore;
-  files: RecoveryFiles;
+type Deps = EndDeps & {
   planCleanup: PlanCleanup;
   readingFor: ReadingFor;
   log: Logger;
@@ -43,19 +41,19 @@ export async function outcomeOfInterrupted(
   { row, token, subject }: Left,
   { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
 ): Promise<JobEnd> {
-  const { files, store } = deps;
+  const { files } = deps;
   const facts = parseFacts(row);
   if (row.state === "planning") {
     await files.remove(row.id);
     const why = isStop ? "Snapkeep stopped" : brokeOffText;
     const text = `${why} before the plan was ready. Nothing was written.`;
-    return endOf(store, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+    return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
   }
   await readTransactionResult(deps, { row, token }, stopping);
   const counts = await deps.planCleanup.count(row.id, facts.counts);
   const how = { stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.", stopped: isStop };
   const outcome = row.state === "undoing" ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how);
-  return endOf(store, { row, outcome, facts: { ...facts, counts }, subject });
+  return endOf(deps, { row, outcome, facts: { ...facts, counts }, subject });
 }
 
 const brokeOffText = "Snapkeep had an internal error";
@@ -81,8 +79,8 @@ const actions: Partial<Record<RecoveryState, string>> = {
 };
 
 export function subjectOfInterrupted(row: RecoveryRecord): AuditSubject {
-  const { id, snapshotId, clusterId, clusterName, datacenter, correlationId } = row;
-  const label = `part of ${snapshotId} into ${datacenter} in ${clusterName}`;
+  const { id, snapshotId, clusterId, datacenter, correlationId } = row;
+  const label = labelOf({ ...row, selections: parseSelections(row) });
   const target = { id, label, snapshotId, places: [{ clusterId, datacenter }] };
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;

@@ -44,6 +44,7 @@ function toRow(item: PlanItem, result: ItemResult | undefined): RecoveryItem {
     snapshotBytes,
     closed,
     parts,
+    detail: item.detail ?? "",
     result: result?.result ?? null,
     resultText: result?.text ?? "",
   };

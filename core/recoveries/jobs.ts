@@ -3,10 +3,13 @@ import type { AuditService, AuditSubject } from "#core/audit/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { Database } from "#core/db/index.ts";
 import { createJobs, type Job, type JobEnd } from "#core/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import { readEarlierPlans } from "./acl/earlier-plans.ts";
+import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { applyPlan } from "./apply.ts";
 import type { planInput } from "./contract.ts";
 import { endOf } from "./end.ts";
@@ -37,6 +40,8 @@ type Deps = {
   log: Logger;
   files: RecoveryFiles;
   planCleanup: PlanCleanup;
+  clock: Clock;
+  timeouts: SnapshotTimeouts;
 };
 type RecoveryJob = Job<RecoveryProgress>;
 /** A running operation with its typed token, which stays in memory. */
@@ -56,7 +61,7 @@ export function createRecoveryJobs(deps: Deps) {
     });
     return { client, datacenter: row.datacenter, token, signal };
   };
-  const interruptedDeps = { store, files, planCleanup, readingFor, log };
+  const interruptedDeps = { ...deps, readingFor };
 
   /** If the run fails, its results show how far it came. */
   function begin(act: Act, run: (job: RecoveryJob) => Promise<void>): Promise<void> {
@@ -87,19 +92,25 @@ export function createRecoveryJobs(deps: Deps) {
     const planned = async (): Promise<JobEnd> => {
       const reading = await readingFor(row, { token, signal, stopping, progress });
       const archive = await snapshots.stored(row.snapshotId);
-      const made = await makePlan({ files, id: row.id, archive, reading }, selections);
-      const { notes, keys, create, update, unchanged } = made;
-      const counts = { ...noCounts, create, update, unchanged };
+      const origin = await snapshots.get(row.snapshotId);
+      const sources = {
+        nowMs: deps.clock.nowMs(),
+        readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
+      };
+      const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row } };
+      const made = await makePlan({ ...about, ...sources }, selections);
+      const { create, update, unchanged } = made.counts;
+      const counts = { ...noCounts, ...made.counts };
       const text = `${create} to create, ${update} to update, ${unchanged} unchanged`;
       const outcome = { state: "planned", text, audit: "ok" } as const;
-      return endOf(store, { row, outcome, facts: { ...facts, counts, notes, keys }, subject });
+      return endOf(deps, { row, outcome, facts: { ...facts, ...made, counts }, subject });
     };
     const end = await planned().catch(async (error: unknown) => {
       const { code, message, userMessage } = toAppError(error);
       const text = `${sentence(code === "internal" ? message : userMessage)} No data was changed.`;
       if (code === "internal") log.error({ err: error, recoveryId: row.id }, "a plan failed");
       await files.remove(row.id);
-      return endOf(store, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+      return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
     });
     await job.end(end);
   }
@@ -137,7 +148,7 @@ export function createRecoveryJobs(deps: Deps) {
     const counts = await planCleanup.count(row.id, facts.counts);
     const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how);
     log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
-    await job.end(endOf(store, { row, outcome, facts: { ...facts, counts }, subject }));
+    await job.end(await endOf(deps, { row, outcome, facts: { ...facts, counts }, subject }));
   }
 
   return {

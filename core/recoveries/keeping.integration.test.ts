@@ -3,6 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
 import { encodeMsgpack, writeArchive } from "#testing/archive-writer.ts";
 import { callConsul } from "#testing/consul-http.ts";
@@ -253,7 +254,7 @@ it("refuses a plan of more keys than it may have", async () => {
   const writer = await store.create("s-many");
   await writer.write(writeArchive({ state: Buffer.concat([encodeMsgpack({ LastIndex: 9 }), ...records]) }));
   await writer.commit();
-  const plan = await createRecoveryFiles(folder).append("v-many", "plan");
+  const plan = await createRecoveryFiles(folder, createSecretBox("a key")).append("v-many", "plan");
   const archive = { id: "s-many", store, stateSha256: "" };
   const signal = new AbortController().signal;
   await expect(readWanted(archive, toChoice([{ prefix: "many/" }]), plan, signal)).rejects.toMatchObject({

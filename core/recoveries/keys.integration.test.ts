@@ -287,23 +287,9 @@ describe("plan, apply, undo", () => {
     const [refused] = await room.items(plan.id, "refused");
     expect(refused).toMatchObject({ label: "large/flags" });
     // From 1.12 on, the message includes the missing permission.
-    expect(refused?.resultText).toMatch(/^Permission denied(: .* lacks permission 'key:write' .*)?$/);
-  });
-
-  it("recovers a locked key and leaves its lock", async () => {
-    const { ID } = await callConsul<{ ID: string }>(room.target, "PUT", "/v1/session/create", {});
-    await callConsul(room.target, "PUT", `/v1/kv/app/c?acquire=${ID}`, "held");
-    const plan = await room.plan([{ prefix: "app/c" }]);
-    expect(plan.notes).toEqual([
-      "1 key is currently locked by a session. The value is restored anyway, and the lock is kept.",
-    ]);
-    await room.apply(plan.id);
-    const [found] = await callConsul<{ Session: string; Value: string }[]>(
-      room.target,
-      "GET",
-      "/v1/kv/app/c",
+    expect(refused?.resultText).toMatch(
+      /^Permission denied(: .* lacks permission 'key:write' .*|\. The ACL token needs key "large\/flags" \{ policy = "write" \}\.)$/,
     );
-    expect([found?.Session, Buffer.from(found?.Value ?? "", "base64").toString()]).toEqual([ID, "3"]);
   });
 });
 

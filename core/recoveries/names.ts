@@ -7,8 +7,13 @@ export const recoverableKinds = [
   "acl-role",
   "config-entry",
   "intention",
+  "acl-token",
+  "acl-auth-method",
+  "acl-binding-rule",
 ] as const;
 export type RecoverableKind = (typeof recoverableKinds)[number];
+
+export const isAclKind = (kind: string): boolean => kind.startsWith("acl-");
 
 /** Config entries and policies that Consul creates itself and protects from changes. */
 export const consulsOwn = {
@@ -38,14 +43,6 @@ export const recoveryStates = [
   "undone-partial",
 ] as const;
 export type RecoveryState = (typeof recoveryStates)[number];
-
-/** Written through endpoints that know no check-and-set. */
-export const kindsWithoutCas: readonly RecoverableKind[] = [
-  "prepared-query",
-  "acl-policy",
-  "acl-role",
-  "intention",
-];
 
 /**
  * If a cluster's restores require approval, a partial restore of more than this share of its keys requires it, too. The

@@ -5,6 +5,7 @@ import { type ActContext, operation } from "#core/db/index.ts";
 import { beginAfterCommit, startedBy } from "#core/jobs/index.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { createRestoreTarget, type SnapshotService } from "#core/snapshots/index.ts";
+import { checkAccepted } from "./accepted.ts";
 import {
   applyInput,
   oneRecovery,
@@ -17,11 +18,10 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
+import { labelOf } from "./selection-names.ts";
 import type { RecoveryService } from "./service.ts";
 
 const all = { kind: "recovery", id: null, label: "recoveries" };
-const labelOf = (aim: { snapshotId: string; datacenter: string; clusterName: string }): string =>
-  `part of ${aim.snapshotId} into ${aim.datacenter} in ${aim.clusterName}`;
 
 export function createRecoveryOperations(deps: {
   recoveries: RecoveryService;
@@ -44,7 +44,6 @@ export function createRecoveryOperations(deps: {
     });
     return from === null ? target : { ...target, places: [...target.places, from] };
   };
-  const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
   const seen = {
     permission: "restore.read" as const,
     seenWith: "restore.read" as const,
@@ -88,7 +87,8 @@ export function createRecoveryOperations(deps: {
       audit: "long-act",
       auditAction: "recovery.plan",
       seenWith: "cluster.read",
-      target: newTarget,
+      target: (context, input) =>
+        createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) =>
         beginAfterCommit(context, await recoveries.preparePlan(input, startedBy(context), context.tx)),
@@ -126,6 +126,7 @@ export function createRecoveryOperations(deps: {
         const { clusterId, datacenter, counts, snapshotId } = found;
         if (clusterId === null || !found.canApply)
           throw conflict("This plan can no longer be applied. Create a new one.");
+        checkAccepted(found.warnings, input);
         const written = counts.create + counts.update;
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
         const waiting = await approvals.hold(context, {

@@ -23,7 +23,11 @@ export function toApplyOutcome(counts: RecoveryCounts, how: How): Outcome {
   ];
   const text = words.filter((word) => word !== "").join(" ");
   if (total === 0 && stoppedBy === null)
-    return { state: "applied", text: "Everything already matched.", audit: "ok" };
+    return {
+      state: "applied",
+      text: counts.unchanged > 0 ? "Everything already matched." : "There was nothing to restore.",
+      audit: "ok",
+    };
   if (counts.applied === total) return { state: "applied", text, audit: "ok" };
   if (counts.unknown > 0) return { state: "interrupted", text, audit: "unknown" };
   if (counts.applied === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };

@@ -1,29 +1,37 @@
 import { createHash } from "node:crypto";
 import {
   createArchiveVerifier,
+  createVaultFinder,
   type KvRecord,
   type OtherRecord,
   toPlainFields,
 } from "#core/archive/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
-import { plannedBytesMax, plannedKeysMax, type RecoverableKind, recoverableKinds } from "./contract.ts";
+import {
+  isAclKind,
+  plannedBytesMax,
+  plannedKeysMax,
+  type RecoverableKind,
+  recoverableKinds,
+} from "./contract.ts";
 import type { Appender } from "./files.ts";
+import { isLock } from "./locks.ts";
 import type { StoredValue } from "./plan-item.ts";
 import type { PlainFields } from "./records/kind.ts";
 import { type Choice, nameOfKey } from "./selection.ts";
 
-export type WantedKey = { value: StoredValue; bytes: number; digest: string };
+export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
 export type WantedRecord = { kind: RecoverableKind; identity: string; fields: PlainFields };
 export type Wanted = {
   keys: Map<string, WantedKey>;
   /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
   allKeys: number;
   records: WantedRecord[];
-  /** The names of the snapshot's policies by ID, because its roles only contain the IDs. */
-  policyNames: Map<string, string>;
-  /** Keys that a session held when the snapshot was taken. */
-  locked: number;
+  /** All ACL records, selected or not. Empty if none was selected. */
+  acls: WantedRecord[];
+  /** The paths under which Vault stores its data. Empty if no key was selected. */
+  vaults: string[];
   /** Keys of Enterprise's namespaces and partitions, which are left out. */
   elsewhere: ReadonlySet<string>;
   /**
@@ -51,16 +59,18 @@ export async function readWanted(
     keys: new Map(),
     allKeys: 0,
     records: [],
-    policyNames: new Map(),
-    locked: 0,
+    acls: [],
+    vaults: [],
     elsewhere,
     ambiguous,
   };
+  const vaults = createVaultFinder();
   let plannedBytes = 0;
   const kv = (record: KvRecord): void => {
     const name = nameOfKey(record.key);
     const isHere = !isEnterpriseOnly(record);
     if (isHere) wanted.allKeys += 1;
+    vaults.take(record.key);
     if (!choice.wantsKey(name)) return;
     if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
     if (!isHere) {
@@ -68,24 +78,33 @@ export async function readWanted(
       elsewhere.add(name);
     }
     if (!isHere || ambiguous.has(name)) return;
-    if (record.session !== "") wanted.locked += 1;
     plannedBytes += record.valueBytes;
     if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax) throw tooMuch();
     // The record's bytes are only there during this call.
     const bytes = Buffer.from(record.value ?? new Uint8Array());
     const value = { at: plan.add(bytes), flags: String(record.flags) };
-    wanted.keys.set(name, { value, bytes: bytes.length, digest: digestOf(bytes) });
+    wanted.keys.set(name, {
+      value,
+      bytes: bytes.length,
+      digest: digestOf(bytes),
+      isLock: isLock({ session: record.session, flags: value.flags }),
+    });
   };
   const other = (record: OtherRecord): void => {
-    const { kind, identity } = record;
-    if (kind === "acl-policy")
-      wanted.policyNames.set(String(record.fields.ID ?? ""), String(record.fields.Name ?? ""));
-    const known = recoverableKinds.find((one) => one === kind);
-    if (known !== undefined && choice.wantsRecord(kind, identity))
-      wanted.records.push({ kind: known, identity, fields: toPlainFields(record.fields) });
+    const isWanted = choice.wantsRecord(record.kind, record.identity);
+    const isAcl = choice.hasAcls && isAclKind(record.kind);
+    const found = isWanted || isAcl ? toWantedRecord(record) : null;
+    if (found !== null && isWanted) wanted.records.push(found);
+    if (found !== null && isAcl) wanted.acls.push(found);
   };
   await pass(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
-  return wanted;
+  return { ...wanted, vaults: vaults.result() };
+}
+
+/** Returns null for the kinds that can't be restored. */
+export function toWantedRecord({ kind, identity, fields }: OtherRecord): WantedRecord | null {
+  const known = recoverableKinds.find((one) => one === kind);
+  return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
 }
 
 type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) => void };

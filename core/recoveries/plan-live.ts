@@ -3,6 +3,7 @@ import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { isClearInLists, isNameRefused, shorterPrefix, toListPath } from "./keys.ts";
 import { type LiveKey, parseKey } from "./kv-json.ts";
+import { isLock } from "./locks.ts";
 import { digestOf, tooMuch, type Wanted, type WantedKey } from "./plan-archive.ts";
 import type { StoredValue } from "./plan-item.ts";
 import { isHidden, type Reading, readKeys } from "./read-keys.ts";
@@ -13,6 +14,7 @@ export type LiveMatch = {
   index: number;
   bytes: number;
   parts: string[];
+  isLock: boolean;
   /** null if nothing differs. */
   before: StoredValue | null;
 };
@@ -26,7 +28,6 @@ export type LiveKeys = {
   left: Set<string>;
   /** Keys under the chosen prefixes that the snapshot hasn't. */
   liveOnly: number;
-  locked: number;
 };
 
 const listing = {
@@ -53,7 +54,6 @@ export async function readLive(
     refused: new Set(),
     left: new Set(),
     liveOnly: 0,
-    locked: 0,
   };
   let plannedBytes = 0;
   const take = (name: string, want: WantedKey, live: LiveKey): void => {
@@ -64,11 +64,16 @@ export async function readLive(
     const parts: string[] = [];
     if (live.value.length !== want.bytes || digestOf(live.value) !== want.digest) parts.push("value");
     if (live.flags !== want.value.flags) parts.push("flags");
-    if (live.session !== "" && parts.length > 0) found.locked += 1;
     plannedBytes += parts.length > 0 ? live.value.length : 0;
     if (plannedBytes > plannedBytesMax) throw tooMuch();
     const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };
-    found.matches.set(name, { index: live.index, bytes: live.value.length, parts, before });
+    found.matches.set(name, {
+      index: live.index,
+      bytes: live.value.length,
+      parts,
+      before,
+      isLock: isLock(live),
+    });
   };
 
   for (const prefix of choice.prefixes) {

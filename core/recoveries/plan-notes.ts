@@ -1,6 +1,6 @@
 export type PlanNotes = {
-  locked: number;
-  lockedLive: number;
+  /** Names of locks that are left out. */
+  locks: readonly string[];
   liveOnly: number;
   /** Existing keys that were only selected in case they are missing. */
   left: number;
@@ -28,7 +28,7 @@ const keys = (count: number, one: string, many: string): string =>
 const namesMax = 10;
 
 /** `"a", "b", 3 more` */
-function listed(names: readonly string[]): string {
+export function listed(names: readonly string[]): string {
   const more = names.length - namesMax;
   const named = names.slice(0, namesMax).map((name) => JSON.stringify(name));
   return [...named, ...(more > 0 ? [`${more.toLocaleString("en-US")} more`] : [])].join(", ");
@@ -40,16 +40,12 @@ const leftOut = (names: readonly string[], why: string): string =>
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
-  const { locked, lockedLive, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
+  const { locks, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
   const { ambiguous, hidden, refused, unreachable } = notes;
   const lines: [number, string][] = [
     [
-      locked,
-      `${keys(locked, "was", "were")} locked in the snapshot. Only values are restored, not locks or sessions.`,
-    ],
-    [
-      lockedLive,
-      `${keys(lockedLive, "is", "are")} currently locked by a session. The value is restored anyway, and the lock is kept.`,
+      locks.length,
+      `${leftOut(locks, "because locks aren't data")} These are held by a session now, were held in the snapshot, or are Consul's lock or semaphore keys. To restore one anyway, select it by its full name.`,
     ],
     [
       liveOnly,
@@ -69,7 +65,7 @@ export function toNotes(notes: PlanNotes): string[] {
     ],
     [
       withoutCas,
-      "Consul has no check-and-set for policies, roles, prepared queries and intentions. A change made at the same moment could be overwritten.",
+      "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
     ],
     [
       ambiguous.length,

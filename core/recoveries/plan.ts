@@ -2,25 +2,30 @@ import { toKeyName } from "#core/archive/contents-index/index.ts";
 import { credentialRule } from "#core/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
-import { kindsWithoutCas, type Selection } from "./contract.ts";
-import type { Appender, RecoveryFiles } from "./files.ts";
+import { isAclKind, type PlanWarning, type Selection } from "./contract.ts";
+import type { RecoveryFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
-import type { PlanItem } from "./plan-item.ts";
+import type { NewItem } from "./plan-item.ts";
 import { type LiveKeys, readLive } from "./plan-live.ts";
-import { type PlanNotes, toNotes } from "./plan-notes.ts";
-import { planRecords } from "./plan-records.ts";
+import { toNotes } from "./plan-notes.ts";
+import { planRecords, type RecordSources } from "./plan-records.ts";
+import { findWarnings, type Origin } from "./plan-warnings.ts";
 import type { Reading } from "./read-keys.ts";
+import type { Facts } from "./rows.ts";
 import { type Choice, keyOfName, toChoice } from "./selection.ts";
 
-export type Planned = {
-  create: number;
-  update: number;
-  unchanged: number;
-  notes: string[];
-  keys: { written: number; all: number };
+type Planned = Pick<Facts, "notes" | "keys" | "created"> & {
+  counts: Record<NewItem["action"], number>;
+  warnings: PlanWarning[];
 };
-type PlanDeps = { files: RecoveryFiles; id: string; archive: StoredArchive; reading: Reading };
+type PlanDeps = RecordSources & {
+  files: RecoveryFiles;
+  id: string;
+  archive: StoredArchive;
+  origin: Origin;
+  reading: Reading;
+};
 
 /**
  * Compares the selection with the datacenter and saves the plan: items in the order of applying, and values in a
@@ -32,13 +37,33 @@ export async function makePlan(deps: PlanDeps, selections: readonly Selection[])
   const choice = toChoice(selections);
   const plan = await files.append(id, "plan");
   const items = await files.append(id, "items");
+  const counts = { create: 0, update: 0, unchanged: 0 };
+  const add = async (item: NewItem): Promise<void> => {
+    items.addLine({ n: counts.create + counts.update + counts.unchanged, ...item });
+    counts[item.action] += 1;
+    if (items.isFull()) await items.flush();
+  };
   try {
     const wanted = await readWanted(archive, choice, plan, reading.signal);
-    const live = await readLive(reading, choice, wanted, plan);
-    const planned = await writeItems({ choice, wanted, live, reading, plan, items });
+    const keys = await planKeys(choice, wanted, await readLive(reading, choice, wanted, plan), add);
+    const records = await planRecords(deps, choice, wanted, plan);
+    for (const item of records.items) await add(item);
+    const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
     await plan.close();
     await items.close();
-    return planned;
+    const written = records.items.filter(({ want }) => want !== null);
+    const created = written.filter(({ action }) => action === "create").map(({ kind }) => kind);
+    const withoutCas = written.filter(({ kind }) => kind !== "config-entry").length;
+    return {
+      counts,
+      notes: toNotes({ ...keys.notes, withoutCas, records: records.notes }),
+      warnings,
+      keys: { written: keys.written.length, all: wanted.allKeys },
+      created: {
+        acl: created.filter(isAclKind).length,
+        config: created.filter((kind) => kind === "config-entry" || kind === "intention").length,
+      },
+    };
   } catch (error) {
     await plan.abandon();
     await items.abandon();
@@ -46,24 +71,35 @@ export async function makePlan(deps: PlanDeps, selections: readonly Selection[])
   }
 }
 
-type Found = {
-  choice: Choice;
-  wanted: Wanted;
-  live: LiveKeys;
-  reading: Reading;
-  plan: Appender;
-  items: Appender;
-};
-
-async function writeItems(found: Found): Promise<Planned> {
-  const { choice, wanted, live, reading, plan, items } = found;
-  const planned = { create: 0, update: 0, unchanged: 0 };
-  const keys = { written: 0, all: wanted.allKeys };
+/**
+ * Locks are only included if they were selected by their full name. Applying checks that again: taking a lock changes
+ * the key's index, so its check-and-set fails.
+ */
+async function planKeys(
+  choice: Choice,
+  wanted: Wanted,
+  live: LiveKeys,
+  add: (item: NewItem) => Promise<void>,
+) {
+  const written: string[] = [];
+  const writtenLocks: string[] = [];
+  const locks: string[] = [];
   const refused: string[] = [];
   const unreachable: string[] = [];
-  const notes: PlanNotes = {
-    locked: wanted.locked,
-    lockedLive: live.locked,
+  for (const name of [...wanted.keys.keys()].sort(byBytes)) {
+    if (live.hidden.has(name) || live.left.has(name)) continue;
+    const isLock = wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
+    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
+    if (isLock && !choice.named.has(name)) locks.push(labelOf(name));
+    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
+    else {
+      await add(item);
+      if (item.want !== null) written.push(item.label);
+      if (item.want !== null && isLock) writtenLocks.push(item.label);
+    }
+  }
+  const notes = {
+    locks,
     liveOnly: live.liveOnly,
     left: live.left.size,
     elsewhere: wanted.elsewhere.size - wanted.ambiguous.size,
@@ -73,37 +109,14 @@ async function writeItems(found: Found): Promise<Planned> {
     unreachable,
     missing: [...choice.keys].filter((name) => !wanted.keys.has(name) && !wanted.elsewhere.has(name)).length,
     emptyPrefixes: choice.prefixes.filter((prefix) => !hasKeyBelow(wanted, prefix)).map(labelOf),
-    withoutCas: 0,
-    records: [],
   };
-  let n = 0;
-  const add = (item: Omit<PlanItem, "n">) => {
-    items.addLine({ n, ...item });
-    planned[item.action] += 1;
-    if (item.kind === "kv" && item.want !== null) keys.written += 1;
-    n += 1;
-  };
-  for (const name of [...wanted.keys.keys()].sort(byBytes)) {
-    if (live.hidden.has(name) || live.left.has(name)) continue;
-    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
-    if (item !== null) add(item);
-    else if (isPathKey(keyOfName(name))) refused.push(labelOf(name));
-    else unreachable.push(labelOf(name));
-    if (items.isFull()) await items.flush();
-  }
-  const records = await planRecords(reading, choice, wanted, plan);
-  for (const item of records.items) {
-    add(item);
-    if (item.want !== null && kindsWithoutCas.some((kind) => kind === item.kind)) notes.withoutCas += 1;
-  }
-  notes.records = records.notes;
-  return { ...planned, notes: toNotes(notes), keys };
+  return { written, writtenLocks, notes };
 }
 
 const labelOf = (name: string): string => toKeyName(keyOfName(name)).text;
 
 /** Null for a key that neither of Consul's ways can carry. */
-function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): Omit<PlanItem, "n"> | null {
+function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
   const want = wanted.keys.get(name);
   const key = keyOfName(name);
   if (want === undefined) return null;

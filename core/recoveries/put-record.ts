@@ -1,8 +1,8 @@
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { ValueReader } from "./files.ts";
-import type { PlanItem } from "./plan-item.ts";
-import { parseStoredRecord, type StoredRecord } from "./plan-records.ts";
+import { withMissingRules } from "./missing-rules.ts";
+import type { PlanItem, StoredRecord } from "./plan-item.ts";
 import type { Reading } from "./read-keys.ts";
 import {
   differingFields,
@@ -12,24 +12,52 @@ import {
   standOf,
   standsAt,
 } from "./records/index.ts";
+import { accepted } from "./records/kind.ts";
 import type { ItemResult } from "./results.ts";
 import { movedSinceText, movedText, unknownIndexText } from "./run.ts";
+
+/** `stops`: Consul doesn't respond, so each further record would only wait for that, too. */
+export type RecordResult = ItemResult & { stops?: boolean };
+
+async function open(reading: Reading, item: PlanItem, values: ValueReader) {
+  if (item.kind === "kv" || item.want === null) throw new Error("Not a record to write.");
+  const endpoint = endpointOf(item.kind);
+  const wanted = await values.readRecord(item.want.at);
+  return {
+    endpoint,
+    wanted,
+    before: item.before === null ? null : await values.readRecord(item.before.at),
+    find: (ref = wanted.ref) => endpoint.find(reading, wanted.body, ref),
+
+    /** If Consul refuses to show the record or is unreachable, nothing was written. */
+    async guarded(work: () => Promise<ItemResult>): Promise<RecordResult> {
+      const found = await work().catch((error: unknown): RecordResult => {
+        const { code, userMessage: text } = toAppError(error);
+        return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
+      });
+      if (found.result !== "refused") return found;
+      return { ...found, text: await withMissingRules(reading, found.text, endpoint.rights(wanted.body)) };
+    },
+  };
+}
 
 /**
  * Writes a record through its endpoint if it hasn't changed since the plan was created. These endpoints have no
  * transactions, and only config entries have check-and-set. If someone else writes between the check and our write,
  * that write is lost.
  */
-export async function putRecord(reading: Reading, item: PlanItem, values: ValueReader): Promise<ItemResult> {
-  if (item.kind === "kv" || item.want === null) throw new Error("Not a record to write.");
-  const wanted = parseStoredRecord(await values.read(item.want.at));
-  const endpoint = endpointOf(item.kind);
+export async function putRecord(
+  reading: Reading,
+  item: PlanItem,
+  values: ValueReader,
+): Promise<RecordResult> {
+  const { endpoint, wanted, find, guarded } = await open(reading, item, values);
   return guarded(async () => {
-    const find = () => endpoint.find(reading, wanted.body, wanted.ref);
-    const found = await writeAt(item.index, find, (live) => endpoint.put(reading, wanted.body, live));
+    const body = { ...wanted.body, ...wanted.atCreation };
+    const found = await writeAt(item.index, find, (live) => endpoint.put(reading, body, live));
     if (found === null) return { result: "conflict", index: 0, text: movedText };
     const { live, said } = found;
-    const now = await endpoint.find(reading, wanted.body, idIn(said) ?? wanted.ref).catch(() => null);
+    const now = await find(idIn(said)).catch(() => null);
     const isThere = isInPlace(now, wanted, item.index);
     if (said.status !== 200 && !isThere) return refusedOr(said, "unknown");
     const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
@@ -54,43 +82,57 @@ export async function undoRecord(
   item: PlanItem,
   applied: ItemResult,
   values: ValueReader,
-): Promise<ItemResult> {
-  if (item.kind === "kv" || item.want === null) throw new Error("Only a record can be undone here.");
-  const endpoint = endpointOf(item.kind);
-  const wanted = parseStoredRecord(await values.read(item.want.at));
-  const before = item.before === null ? null : parseStoredRecord(await values.read(item.before.at));
+): Promise<RecordResult> {
+  const { endpoint, before, find, guarded } = await open(reading, item, values);
+  const findOurs = () => find(applied.ref);
   const found = await guarded(async () => {
-    const find = () => endpoint.find(reading, wanted.body, applied.ref ?? wanted.ref);
-    if (before === null && (await find()) === null) return { result: "undone", index: 0, text: "" };
-    const written = await writeAt(applied.index, find, (live) => {
+    if (before === null && (await findOurs()) === null) return undone(applied, null);
+    const written = await writeAt(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, before.body, live);
-      return live === null ? Promise.resolve(nothingLeft) : endpoint.remove(reading, live);
+      return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);
     });
     if (written === null) return { result: "undo_conflict", index: 0, text: movedSinceText };
-    const { said } = written;
-    if (said.status === 200) return { result: "undone", index: 0, text: "" };
-    return refusedOr(said, "unknown");
+    // With the index of the original write, so that an unknown result can be checked again.
+    if (written.said.status !== 200)
+      return { ...applied, ...refusedOr(written.said, "unknown"), index: applied.index };
+    const now = item.deadLinks === undefined ? null : await findOurs().catch(() => null);
+    return undone(applied, before !== null && isInPlace(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
-  return found.result === "refused" ? { ...applied, text: found.text } : found;
+  return found.result === "refused" ? { ...applied, text: found.text, stops: found.stops === true } : found;
 }
 
-/** Finds the result of a write without a response after a restart. null: nothing was written. */
+/** Its ID and its index tell later plans which links it had. */
+const undone = (applied: ItemResult, now: LiveRecord | null): ItemResult => ({
+  ...applied,
+  result: "undone",
+  index: now?.index ?? 0,
+  text: "",
+});
+
+/**
+ * Finds the result of a write without a response. null: nothing was written.
+ * @param applied the result of applying, if the write was to undo it.
+ */
 export async function settleRecord(
   reading: Reading,
   item: PlanItem,
   values: ValueReader,
+  applied: ItemResult | undefined,
 ): Promise<ItemResult | null> {
-  if (item.kind === "kv" || item.want === null) return null;
-  const wanted = parseStoredRecord(await values.read(item.want.at));
-  const now = await endpointOf(item.kind).find(reading, wanted.body, wanted.ref);
+  const { wanted, before, find } = await open(reading, item, values);
+  const now = await find(applied?.ref);
+  if (applied !== undefined) {
+    if (standsAt(now, applied.index)) return { ...applied, result: "applied", text: "" };
+    const isUndone = before === null ? now === null : isInPlace(now, before, applied.index);
+    return isUndone ? undone(applied, now) : { result: "undo_conflict", index: 0, text: movedSinceText };
+  }
   if (isInPlace(now, wanted, item.index))
     return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
   if (standsAt(now, item.index)) return null;
   return { result: "conflict", index: 0, text: movedText };
 }
 
-const nothingLeft: Said = { status: 200, text: "" };
 const attemptsMax = 5;
 
 /**
@@ -116,8 +158,8 @@ function isInPlace(now: LiveRecord | null, wanted: StoredRecord, indexBefore: nu
   return now !== null && !standsAt(now, indexBefore) && differingFields(now.body, wanted.body).length === 0;
 }
 
-function idIn(said: Said): string | null {
-  return said.status === 200 ? (/"ID":\s*"([^"]+)"/.exec(said.text)?.[1] ?? null) : null;
+function idIn(said: Said): string | undefined {
+  return said.status === 200 ? /"ID":\s*"([^"]+)"/.exec(said.text)?.[1] : undefined;
 }
 
 const toSaid = (error: unknown): Said => ({ status: 0, text: toAppError(error).userMessage });
@@ -126,13 +168,4 @@ const toSaid = (error: unknown): Said => ({ status: 0, text: toAppError(error).u
 function refusedOr(said: Said, otherwise: "unknown"): ItemResult {
   const text = cleanText(said.text) || `Consul responded with ${said.status} and no message`;
   return { result: said.status === 0 ? otherwise : "refused", index: 0, text };
-}
-
-/** If Consul refuses to show the record or is unreachable, nothing was written. */
-async function guarded(work: () => Promise<ItemResult>): Promise<ItemResult> {
-  try {
-    return await work();
-  } catch (error) {
-    return { result: "refused", index: 0, text: toAppError(error).userMessage };
-  }
 }

@@ -160,7 +160,7 @@ it("restores deleted records of every type exactly, and undoes it", async () => 
   expect(words["prepared-query"]).toMatch(
     /^Consul assigned a new ID, [0-9a-f-]{36}\. Update clients that run the query by its old ID/,
   );
-  expect(words["acl-policy"]).toMatch(/^Consul assigned a new ID, .*Link the policy again to the ACL tokens/);
+  expect(words["acl-policy"]).toMatch(/^Consul assigned a new ID, .*Update programs that store the old ID/);
   expect(words["config-entry"]).toBe("");
   // The order of applying: dependencies first.
   expect(items.map(({ label }) => label)).toEqual([

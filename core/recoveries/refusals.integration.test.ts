@@ -107,7 +107,7 @@ describe("a restore of the same place", () => {
 describe("a cluster", () => {
   it("with approvals lets one user restore a few keys, and needs two for ACLs and large parts of the KV store", async () => {
     const guarded = await addCluster("guarded", "second-person");
-    const rights = /^conflict: This plan can change ACL policies or roles, so someone else must approve it/;
+    const rights = /^conflict: This plan can change ACL records, so someone else must approve it/;
     for (const one of [
       { kind: "acl-policy" as const, identity: policyId },
       { kind: "acl-role" as const, identity: "any" },
@@ -160,7 +160,7 @@ describe("a cluster", () => {
     const id = await later.plan([{ kind: "acl-policy", identity: policyId }]);
     const change = { ...later.input, id: later.id, restoreApproval: "second-person" as const };
     await room.snapkeep().execute("clusters.update", change);
-    expect(await wordsOf(room.apply(id))).toMatch(/^conflict: This plan can change ACL policies/);
+    expect(await wordsOf(room.apply(id))).toMatch(/^conflict: This plan can change ACL records/);
   });
 
   it("that was changed since the plan was made may be another one: the plan is refused", async () => {
@@ -211,7 +211,7 @@ it("a plan warns about writes without check-and-set, but not for config entries 
   const body = { ID: policyId, Name: "held", Rules: "" };
   await callConsul(room.target, "PUT", `/v1/acl/policy/${policyId}`, body);
   expect((await room.plan([...wanted, ...selections])).notes).toEqual([
-    "Consul has no check-and-set for policies, roles, prepared queries and intentions. A change made at the same moment could be overwritten.",
+    "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
   ]);
   expect((await room.plan(selections)).notes).toEqual([]);
 });

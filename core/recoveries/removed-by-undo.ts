@@ -1,5 +1,4 @@
-import type { Selection } from "./contract.ts";
-import { parseFacts } from "./rows.ts";
+import { parseFacts, parseSelections } from "./rows.ts";
 import type { RecoveryRecord } from "./store.ts";
 
 /**
@@ -7,10 +6,14 @@ import type { RecoveryRecord } from "./store.ts";
  * created.
  */
 export function removedByUndo(row: Pick<RecoveryRecord, "countsJson" | "selectionJson">) {
-  const { create, undone } = parseFacts(row).counts;
-  const made = Math.min(create, undone);
-  const selections = JSON.parse(row.selectionJson) as Selection[];
-  const of = (...kinds: string[]) =>
-    Math.min(made, selections.filter((one) => "kind" in one && kinds.includes(one.kind)).length);
-  return { keys: made, acl: of("acl-policy", "acl-role"), config: of("config-entry", "intention") };
+  const { counts, created } = parseFacts(row);
+  const made = Math.min(counts.create, counts.undone);
+  // Plans of older versions have one record per selection.
+  const selected = (...kinds: string[]) =>
+    parseSelections(row).filter((one) => "kind" in one && kinds.includes(one.kind)).length;
+  return {
+    keys: made,
+    acl: Math.min(made, created?.acl ?? selected("acl-policy", "acl-role")),
+    config: Math.min(made, created?.config ?? selected("config-entry", "intention")),
+  };
 }

@@ -28,6 +28,7 @@ beforeAll(async () => {
   await writeKeys(target, keys);
   const make = async (path: string, body: unknown) =>
     (await callConsul<{ ID: string }>(target, "POST", path, body)).ID;
+  await callConsul(target, "PUT", "/v1/config", { Kind: "service-defaults", Name: "web", Protocol: "http" });
   queryId = await make("/v1/query", { Name: "closed-query", Service: { Service: "web" } });
   const intentionId = await make("/v1/connect/intentions", {
     SourceName: "web",
@@ -78,9 +79,18 @@ it("a query and an intention that the token can't read are skipped, and created 
     ),
     expect.stringMatching(/^Prepared query closed-query is not included: Permission denied/),
   ]);
+  expect(hidden.notes.join()).toMatch(/service "db" \{ intentions = "write" \}|'intention:read' on "db"/);
   // Only snapshots and full restores need one.
   expect(hidden.notes.join()).not.toMatch(/management token|acl = "write"/);
   expect((await words.plan(chosen)).counts).toMatchObject({ unchanged: 2 });
   await callConsul(target, "DELETE", `/v1/query/${queryId}`);
   expect((await words.plan(chosen)).counts).toMatchObject({ create: 1, unchanged: 1 });
+});
+
+it("a rejected config entry names the rule of its service, and no rule that the token has", async () => {
+  const token = await createToken(target, "no-services", 'acl = "write" service "web" { policy = "read" }');
+  await callConsul(target, "DELETE", "/v1/config/service-defaults/web");
+  const plan = await words.plan([{ kind: "config-entry", identity: "service-defaults/web" }], token);
+  const { outcomeText } = await words.apply(plan.id, token);
+  expect(outcomeText).toMatch(/needs service "web" \{ policy = "write" \}\.$|'service:write' on "web"/);
 });

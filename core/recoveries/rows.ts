@@ -1,6 +1,7 @@
 import { toJson } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
+  type PlanWarning,
   planKeptDays,
   type Recovery,
   type RecoveryCounts,
@@ -23,6 +24,11 @@ export const undoableStates: readonly RecoveryState[] = [
 export type Facts = {
   counts: RecoveryCounts;
   notes: string[];
+  warnings: PlanWarning[];
+  /** The warnings that the caller who applied it didn't have to accept, for the audit log. Empty if there are none. */
+  unacceptedText: string;
+  /** How many records the plan creates. null until it is ready, and for plans of older versions. */
+  created: { acl: number; config: number } | null;
   /**
    * How many keys the plan writes, and how many the snapshot has. null until the plan is ready, and for plans of older
    * versions.
@@ -34,12 +40,14 @@ export type Facts = {
 
 /** Written by Snapkeep alone. */
 export function parseFacts(row: Pick<RecoveryRecord, "countsJson">): Facts {
-  const { notes, keys, snapshotTakenAt, snapshotDatacenter, ...counts } = JSON.parse(
-    row.countsJson,
-  ) as Partial<RecoveryCounts & Omit<Facts, "counts">>;
+  const { notes, warnings, unacceptedText, created, keys, snapshotTakenAt, snapshotDatacenter, ...counts } =
+    JSON.parse(row.countsJson) as Partial<RecoveryCounts & Omit<Facts, "counts">>;
   return {
     counts: { ...noCounts, ...counts },
     notes: notes ?? [],
+    warnings: warnings ?? [],
+    unacceptedText: unacceptedText ?? "",
+    created: created ?? null,
     keys: keys ?? null,
     snapshotTakenAt: snapshotTakenAt ?? null,
     snapshotDatacenter: snapshotDatacenter ?? null,
@@ -66,7 +74,7 @@ export type RecoveryProgress = {
 };
 
 export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, nowMs: number): Recovery {
-  const { counts: stored, notes, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
+  const { counts: stored, notes, warnings, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;
   const isKept = valuesKeptUntilMs(row) > nowMs;
@@ -81,6 +89,7 @@ export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, n
     selections: parseSelections(row),
     counts,
     notes,
+    warnings,
     canApply: state === "planned" && isKept,
     canUndo: couldUndo && isKept,
     withoutUndoText:
@@ -90,6 +99,6 @@ export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, n
 }
 
 /** Written by Snapkeep alone. */
-function parseSelections(row: RecoveryRecord): Selection[] {
+export function parseSelections(row: Pick<RecoveryRecord, "selectionJson">): Selection[] {
   return JSON.parse(row.selectionJson) as Selection[];
 }

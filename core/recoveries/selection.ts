@@ -1,7 +1,7 @@
 import { keyBytesOfId } from "#core/archive/contents-index/index.ts";
 import { isOneOfSeveral } from "#core/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { RecoverableKind, Selection } from "./contract.ts";
+import { isAclKind, type Selection } from "./contract.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
@@ -12,34 +12,50 @@ export type Choice = {
   prefixes: readonly string[];
   /** Keys outside of the prefixes. */
   keys: ReadonlySet<string>;
+  /** All keys that were selected by their full name. */
+  named: ReadonlySet<string>;
   hasKeys: boolean;
+  hasAcls: boolean;
   wantsKey: (name: string) => boolean;
   /** False: the key is only restored if it is missing in the datacenter. */
   mayChange: (name: string) => boolean;
   wantsRecord: (kind: string, identity: string) => boolean;
-  records: readonly { kind: RecoverableKind; identity: string }[];
+  mayChangeRecord: (kind: string, identity: string) => boolean;
+  /** The records that were selected one by one, by `recordKey`. */
+  records: ReadonlySet<string>;
+  /** The kinds of which all missing records are selected. */
+  kinds: ReadonlySet<string>;
 };
+
+export const recordKey = (kind: string, identity: string): string => `${kind}:${identity}`;
+
+export const selectsAcls = (selections: readonly Selection[]): boolean =>
+  selections.some((one) => "kind" in one && isAclKind(one.kind));
 
 /** Combines the selections, with each key once. @throws AppError `invalid_input` for an invalid key ID. */
 export function toChoice(selections: readonly Selection[]): Choice {
-  const { prefixes, keys, wantsKey } = toKeys(selections);
-  const records = selections.flatMap((one) => ("kind" in one ? [one] : []));
-  const recordNames = new Set(records.map(({ kind, identity }) => `${kind}:${identity}`));
+  const all = toKeys(selections);
+  const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
+  const [records, changingRecords] = [toRecords(selections), toRecords(changing)];
+  const kinds = new Set<string>(
+    selections.flatMap((one) => ("kind" in one && !("identity" in one) ? [one.kind] : [])),
+  );
   return {
-    prefixes,
-    keys,
-    hasKeys: prefixes.length + keys.size > 0,
-    wantsKey,
-    mayChange: toKeys(selections.filter((one) => !("onlyMissing" in one && one.onlyMissing === true)))
-      .wantsKey,
-    wantsRecord: (kind, identity) => recordNames.has(`${kind}:${identity}`),
-    records: records.filter(
-      (one, at) => records.findIndex((o) => o.kind === one.kind && o.identity === one.identity) === at,
-    ),
+    ...all,
+    hasKeys: all.prefixes.length + all.keys.size > 0,
+    hasAcls: selectsAcls(selections),
+    mayChange: toKeys(changing).wantsKey,
+    wantsRecord: (kind, identity) => kinds.has(kind) || records.has(recordKey(kind, identity)),
+    mayChangeRecord: (kind, identity) => changingRecords.has(recordKey(kind, identity)),
+    records,
+    kinds,
   };
 }
 
-function toKeys(selections: readonly Selection[]): Pick<Choice, "prefixes" | "keys" | "wantsKey"> {
+const toRecords = (selections: readonly Selection[]): Set<string> =>
+  new Set(selections.flatMap((one) => ("identity" in one ? [recordKey(one.kind, one.identity)] : [])));
+
+function toKeys(selections: readonly Selection[]): Pick<Choice, "prefixes" | "keys" | "named" | "wantsKey"> {
   const wanted = selections.flatMap((one) => ("prefix" in one ? [nameOfKey(Buffer.from(one.prefix))] : []));
   const prefixes = [...new Set(wanted)].filter(
     (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
@@ -47,7 +63,7 @@ function toKeys(selections: readonly Selection[]): Pick<Choice, "prefixes" | "ke
   const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
   const named = selections.flatMap((one) => ("keyId" in one ? [nameOfKey(toKey(one.keyId))] : []));
   const keys = new Set(named.filter((name) => !isBelow(name)));
-  return { prefixes, keys, wantsKey: (name) => keys.has(name) || isBelow(name) };
+  return { prefixes, keys, named: new Set(named), wantsKey: (name) => keys.has(name) || isBelow(name) };
 }
 
 function toKey(keyId: string): Buffer {

@@ -8,8 +8,11 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newRecoveryId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
+import { checkAccepted } from "./accepted.ts";
+import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
 import type {
   applyInput,
@@ -28,7 +31,7 @@ import { createGuard, type RestoresThere } from "./guard.ts";
 import { readItems } from "./items.ts";
 import { createRecoveryJobs } from "./jobs.ts";
 import { createPlanCleanup } from "./plan-cleanup.ts";
-import { type Facts, toFactsJson, toRecovery, undoableStates } from "./rows.ts";
+import { type Facts, parseFacts, toFactsJson, toRecovery, undoableStates } from "./rows.ts";
 import { noCounts } from "./run.ts";
 import type { RecoveryRecord, RecoveryStore } from "./store.ts";
 
@@ -40,6 +43,8 @@ export type RecoveryServiceDeps = {
   audit: AuditService;
   clock: Clock;
   log: Logger;
+  box: SecretBox;
+  timeouts: SnapshotTimeouts;
   runner: string;
   /** The folder for plans. */
   folder: string;
@@ -49,7 +54,7 @@ export type RecoveryService = ReturnType<typeof createRecoveryService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
 export function createRecoveryService(deps: RecoveryServiceDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
-  const files = createRecoveryFiles(deps.folder);
+  const files = createRecoveryFiles(deps.folder, deps.box);
   const planCleanup = createPlanCleanup({ store, files, clock, log });
   const guard = createGuard(deps);
   const approval = createApprovalCheck(deps);
@@ -110,6 +115,9 @@ export function createRecoveryService(deps: RecoveryServiceDeps) {
       const facts: Facts = {
         counts: noCounts,
         notes: [],
+        warnings: [],
+        unacceptedText: "",
+        created: null,
         keys: null,
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
@@ -155,8 +163,10 @@ export function createRecoveryService(deps: RecoveryServiceDeps) {
       const sendsBefore = await deps.restores.sendsSoFar(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
       const claimed = await claim(id, ["planned"], to, tx);
-      await store.update(id, { sendsBefore }, tx);
-      return { id, start: (subject) => jobs.apply({ row: claimed, token, subject }) };
+      const facts = parseFacts(claimed);
+      const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
+      await store.update(id, { sendsBefore, countsJson }, tx);
+      return { id, start: (subject) => jobs.apply({ row: { ...claimed, countsJson }, token, subject }) };
     },
 
     /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */

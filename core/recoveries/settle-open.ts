@@ -60,7 +60,7 @@ async function settleItems(
     if (!all.has(item.n)) continue;
     const before = undone.has(item.n) ? journal.results.of.get(item.n) : undefined;
     if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);
-    else await tell([item], async () => [await tellRecord(reading, item, values, before)]);
+    else await tell([item], async () => [await settleRecord(reading, item, values, before)]);
   }
   await tell(keys.apply, () => tellApplied(reading, keys.apply, values));
   await tell(keys.undo, () => tellUndone(reading, keys.undo, values, journal));
@@ -80,17 +80,6 @@ async function settleItems(
     });
     if (known.length > 0) await journal.result(known);
   }
-}
-
-async function tellRecord(
-  reading: Reading,
-  item: PlanItem,
-  values: ValueReader,
-  applied: ItemResult | undefined,
-): Promise<KnownResult> {
-  if (applied === undefined) return settleRecord(reading, item, values);
-  const text = "Snapkeep stopped while undoing this. Check the current value in Consul.";
-  return { ...applied, result: "unknown", text };
 }
 
 const hiddenText = "The saved ACL token can't read this key.";

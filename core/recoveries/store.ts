@@ -43,6 +43,13 @@ export function createRecoveryStore(db: Database) {
         where: { clusterId, datacenter, undoneAt: { gte: since, lte: until } },
         select: { undoneAt: true, countsJson: true, selectionJson: true },
       }),
+    /** All that were applied in a datacenter since then, oldest first. */
+    appliedIn: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
+      prisma.recovery.findMany({
+        where: { clusterId, datacenter, appliedAt: { gte: since } },
+        orderBy: { appliedAt: "asc" },
+        select: { id: true, selectionJson: true },
+      }),
     /** The latest that was applied in a datacenter since then. */
     lastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
       prisma.recovery.findFirst({

@@ -43,7 +43,8 @@ export async function undoPlan(
       if (isStopping()) return { stoppedBy: null };
       const applied = journal.results.of.get(item.n);
       if (applied === undefined) continue;
-      await writing.record(item.n, () => undoRecord(reading, item, applied, values));
+      const stoppedBy = await writing.record(item.n, () => undoRecord(reading, item, applied, values));
+      if (stoppedBy !== null) return { stoppedBy };
     }
     return { stoppedBy: null };
   } finally {

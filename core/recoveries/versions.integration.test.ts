@@ -13,6 +13,9 @@ beforeAll(async () => {
 });
 afterAll(() => room?.close());
 
+/** Every Consul has this token. */
+const anonymousId = "00000000-0000-0000-0000-000000000002";
+
 async function snapshotOf(version: string) {
   const file = fileURLToPath(new URL(`../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
   const place = { clusterId, datacenter: "dc1" };
@@ -21,14 +24,16 @@ async function snapshotOf(version: string) {
   const chosen: Selection[] = [];
   for (const kind of recoverableKinds) {
     const { rows } = await room.snapkeep().execute("contents.records", { id, kind, limit: 500 });
-    chosen.push(...rows.map(({ identity }) => ({ kind, identity })));
+    chosen.push(
+      ...rows.filter(({ identity }) => identity !== anonymousId).map(({ identity }) => ({ kind, identity })),
+    );
   }
   return { chosen, ...recoveryWords(() => room.snapkeep(), id) };
 }
 
-/** Consul rejects these in every version: its own records, and a query of a deleted session. */
+/** Consul rejects these in every version: its own records, a query of a deleted session, and some tokens. */
 const neverBack =
-  /^(ACL policy (global-management|builtin\/global-read-only)|Config entry bound-api-gateway\/apigw|Prepared query sess-q) is not included/;
+  /^(ACL policy (global-management|builtin\/global-read-only)|Config entry bound-api-gateway\/apigw|Prepared query sess-q) is not included|because it (has expired|is from a login)/;
 
 it.each([
   ["1.8.7", 1, 8],

@@ -1,5 +1,7 @@
 import type { ChangeOutcome } from "./answers.ts";
 import type { KeyChange } from "./key-changes.ts";
+import { withRules } from "./missing-rules.ts";
+import type { RecordResult } from "./put-record.ts";
 import type { ItemResult, Journal } from "./results.ts";
 import type { RunDeps } from "./run.ts";
 import { type Sender, sendChunk } from "./send-keys.ts";
@@ -15,7 +17,7 @@ export function createWriting(
     reading,
     isStopping,
     sent: journal.sent,
-    onOutcomes: (all) => journal.result(all.map((one) => toResult(one, journal))),
+    onOutcomes: (all) => journal.result(all.map((one) => toResult(explained(one), journal))),
   };
   let done = 0;
   const count = async (items: number): Promise<void> => {
@@ -31,10 +33,19 @@ export function createWriting(
       await count(chunk.length);
       return stoppedBy;
     },
-    async record(n: number, write: () => Promise<ItemResult>): Promise<void> {
+    /** @returns null, or why there is no point in continuing. */
+    async record(n: number, write: () => Promise<RecordResult>): Promise<string | null> {
       await journal.sent([n]);
-      await journal.result([{ n, ...(await write()) }]);
+      const { stops = false, ...result } = await write();
+      await journal.result([{ n, ...result }]);
       await count(1);
+      return stops ? result.text : null;
     },
   };
+}
+
+function explained(outcome: ChangeOutcome): ChangeOutcome {
+  if (outcome.kind !== "refused") return outcome;
+  const Segment = outcome.change.key.toString("utf8");
+  return { ...outcome, text: withRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };
 }

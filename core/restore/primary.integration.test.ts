@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { aclWords } from "#testing/consul-acls.ts";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
 import { recoveryWords } from "#testing/recovery-room.ts";
@@ -104,6 +105,42 @@ describe("a datacenter that gets its ACLs from another one", () => {
       notes: [expect.stringMatching(/ is not included, because it belongs to dc1\. Restore it there\.$/)],
     });
     expect(await planIn("dc1")).toMatchObject({ counts: { unchanged: 1 }, notes: [] });
+  });
+
+  it("gets the links of its local tokens from a partial restore of its own", async () => {
+    const [first, second] = [aclWords(dc1()), aclWords(dc2())];
+    const identity = await first.policy("shared");
+    await writeKey(dc2(), "shared", "1");
+    const inDc2 = (isThere: boolean) =>
+      waitFor("dc1 to replicate its policies", async () => {
+        const policies = await callConsul<{ Name: string }[]>(dc2(), "GET", "/v1/acl/policies");
+        return policies.some(({ Name }) => Name === "shared") === isThere || null;
+      });
+    await inDc2(true);
+    const local = await second.token(["shared"], [], { Local: true });
+    const taken = await room.snapkeep().take({ datacenter: "dc1" });
+    const words = recoveryWords(() => room.snapkeep(), taken.id);
+    await first.remove(`policy/${identity}`);
+    await inDc2(false);
+    const selections = [{ kind: "acl-policy" as const, identity }];
+    const restoreIn = async (datacenter: string) =>
+      words.apply((await words.plan(selections, undefined, datacenter)).id);
+    expect((await restoreIn("dc1")).notes.join()).toContain(
+      "Local tokens of dc2 don't get their links back.",
+    );
+    await inDc2(true);
+    // The only address is one of dc1, which would write its own local tokens.
+    expect((await restoreIn("dc2")).notes.join()).toContain(
+      "only an agent of dc2 can write its local tokens",
+    );
+    expect(await second.reads("shared", local)).toEqual([403]);
+
+    const both = { name: "both", addresses: [dc1().httpAddress, dc2().httpAddress], token: dc1().token };
+    const { id: clusterId } = await room.snapkeep().execute("clusters.create", both);
+    const input = { snapshotId: taken.id, clusterId, datacenter: "dc2", selections };
+    const plan = await words.settled((await room.snapkeep().execute("recoveries.plan", input)).id);
+    expect(await words.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 1 } });
+    expect(await second.reads("shared", local)).toEqual([200]);
   });
 
   it("was restored well, although dc1 has replaced its ACLs before the comparison", async () => {

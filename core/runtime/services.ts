@@ -150,6 +150,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     store: stores.recoveries,
     restores: stores.restores,
     folder: path.join(dataFolder, "recoveries"),
+    timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
   const drills = createDrillService({
     ...shared,

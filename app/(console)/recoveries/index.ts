@@ -4,4 +4,5 @@ export type { InView } from "./_components/recovery-bar.tsx";
 export { Tray } from "./_components/tray.tsx";
 export { keyChoice, missingChoice, prefixChoice, prefixOfPattern, recordChoice } from "./_lib/choices.ts";
 export { chooseAll, clearChosen } from "./_lib/chosen-store.ts";
+export { missingRecords } from "./_lib/missing-records.ts";
 export { isRecoverable } from "./_lib/recoverable.ts";

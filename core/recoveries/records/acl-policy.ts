@@ -1,3 +1,4 @@
+import { aclRights } from "./acl.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
 
@@ -12,6 +13,7 @@ export const aclPolicy: KindEndpoint = {
   kind: "acl-policy",
   toBody,
   label: (body) => `ACL policy ${textIn(body, "Name")}`,
+  rights: aclRights,
   find: async (reading, body) => {
     const all = await getList(reading, "/v1/acl/policies");
     const id = textIn(all.find((one) => textIn(one, "Name") === textIn(body, "Name")) ?? {}, "ID");
@@ -28,5 +30,5 @@ export const aclPolicy: KindEndpoint = {
       ? send(reading, "PUT", "/v1/acl/policy", body)
       : send(reading, "PUT", `/v1/acl/policy/${encodeURIComponent(live.ref)}`, { ...body, ID: live.ref }),
   remove: (reading, live) => send(reading, "DELETE", `/v1/acl/policy/${encodeURIComponent(live.ref)}`),
-  newIdText: "Link the policy again to the ACL tokens that used it.",
+  newIdText: "Update programs that store the old ID.",
 };

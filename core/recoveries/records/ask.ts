@@ -9,15 +9,22 @@ const withDc = ({ datacenter }: Reading, path: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}dc=${encodeURIComponent(datacenter)}`;
 
 /** Reads from the leader, if the endpoint supports it. */
+function get(reading: Reading, path: string): Promise<unknown> {
+  const asked = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
+  return reading.client.getJson(withDc(reading, asked), { token: reading.token });
+}
+
 export async function getList(reading: Reading, path: string): Promise<PlainFields[]> {
-  const json = await reading.client.getJson(withDc(reading, `${path}?consistent=`), { token: reading.token });
-  return z.array(plain).nullable().parse(json) ?? [];
+  return (
+    z
+      .array(plain)
+      .nullable()
+      .parse(await get(reading, path)) ?? []
+  );
 }
 
 export async function getOne(reading: Reading, path: string): Promise<PlainFields> {
-  const asked = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
-  const json = await reading.client.getJson(withDc(reading, asked), { token: reading.token });
-  return plain.parse(json);
+  return plain.parse(await get(reading, path));
 }
 
 export function send(
@@ -25,10 +32,12 @@ export function send(
   method: "PUT" | "POST" | "DELETE",
   path: string,
   body?: PlainFields,
+  address?: string,
 ): Promise<Said> {
   const { client, token, signal } = reading;
   return client.change(withDc(reading, path), {
     method,
+    address,
     token,
     signal,
     ...(body === undefined ? {} : { body: JSON.stringify(body) }),

@@ -1,15 +1,18 @@
+import type { Right } from "#core/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
   isFields,
   isZero,
+  type Json,
   type KindEndpoint,
   listIn,
   markOf,
   type PlainFields,
   type Said,
   textIn,
+  without,
   withoutNulls,
 } from "./kind.ts";
 
@@ -24,9 +27,6 @@ const ofConsulInSources = new Set([
   "LegacyUpdateTime",
   "Precedence",
 ]);
-
-const without = (fields: PlainFields, names: ReadonlySet<string>): PlainFields =>
-  Object.fromEntries(Object.entries(fields).filter(([name]) => !names.has(name)));
 
 function toEntry(kind: string, fields: PlainFields): PlainFields {
   const entry = withoutNulls(without(fields, ofConsul), inside);
@@ -57,11 +57,29 @@ function put(reading: Reading, body: PlainFields, cas: string): Promise<Said> {
   return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
 }
 
+const servicesIn = (value: Json): string[] =>
+  typeof value === "object" && value !== null
+    ? Object.entries(value).flatMap(([name, inner]) =>
+        name === "Service" && typeof inner === "string" && inner !== "" ? [inner] : servicesIn(inner),
+      )
+    : [];
+
+/** As of Consul 1.11. Later versions name the missing permission themselves. */
+function rights(body: PlainFields): Right[] {
+  const [kind, Segment] = [textIn(body, "Kind"), textIn(body, "Name")];
+  if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
+  const toRead = (name: string): Right => ({ Resource: "service", Segment: name, Access: "read" });
+  if (kind.startsWith("service-"))
+    return [{ Resource: "service", Segment, Access: "write" }, ...servicesIn(body).map(toRead)];
+  return [{ Resource: "operator", Access: "write" }, ...(kind.endsWith("-gateway") ? [toRead(Segment)] : [])];
+}
+
 /** Config entries, identified by kind and name. They support check-and-set. */
 export const configEntry: KindEndpoint = {
   kind: "config-entry",
   toBody: (fields) => toEntry(textIn(fields, "Kind"), isFields(fields.Entry) ? fields.Entry : {}),
   label: (body) => `Config entry ${textIn(body, "Kind")}/${textIn(body, "Name")}`,
+  rights,
   find: async (reading, body) => {
     try {
       const found = await getOne(reading, pathOf(body));

@@ -1,13 +1,25 @@
 import type { RecoverableKind } from "../contract.ts";
+import { aclAuthMethod } from "./acl-auth-method.ts";
+import { aclBindingRule } from "./acl-binding-rule.ts";
 import { aclPolicy } from "./acl-policy.ts";
 import { aclRole } from "./acl-role.ts";
+import { aclToken } from "./acl-token.ts";
 import { configEntry } from "./config-entry.ts";
 import { intention } from "./intention.ts";
 import type { KindEndpoint } from "./kind.ts";
 import { preparedQuery } from "./prepared-query.ts";
 
-/** In the order of applying, because roles need their policies. */
-const endpoints: readonly KindEndpoint[] = [aclPolicy, aclRole, configEntry, preparedQuery, intention];
+/** In the order of applying, because ACL records need those of the kinds before them. */
+const endpoints: readonly KindEndpoint[] = [
+  aclPolicy,
+  aclRole,
+  aclAuthMethod,
+  aclBindingRule,
+  aclToken,
+  configEntry,
+  preparedQuery,
+  intention,
+];
 
 const kindsFirst = ["proxy-defaults", "service-defaults", "service-resolver"];
 

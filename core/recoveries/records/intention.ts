@@ -17,6 +17,7 @@ export const intention: KindEndpoint = {
   kind: "intention",
   toBody,
   label: (body) => `Intention ${textIn(body, "SourceName")} to ${textIn(body, "DestinationName")}`,
+  rights: (body) => [{ Resource: "intention", Segment: textIn(body, "DestinationName"), Access: "write" }],
   find: async (reading, body) => {
     const all = await getList(reading, "/v1/connect/intentions");
     const found = all.find((one) => toPlace(one) === toPlace(body));

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import type { Right } from "#core/consul/index.ts";
 import type { RecoverableKind } from "../contract.ts";
 import type { Reading } from "../read-keys.ts";
 
@@ -14,15 +15,25 @@ export type LiveRecord = {
   mark?: number;
   /** Its ID, or the kind and name of a config entry. */
   ref: string;
+  /** Its fields that Snapkeep doesn't know. A write replaces the whole record, so they are sent back. */
+  unknown?: PlainFields;
 };
 export type Said = { status: number; text: string };
+export const accepted: Said = { status: 200, text: "" };
 
 /** How to find and write one kind of record. These endpoints don't support transactions. */
 export type KindEndpoint = {
   kind: RecoverableKind;
-  /** Converts a snapshot's record for its endpoint. */
-  toBody: (fields: PlainFields, policyNames: ReadonlyMap<string, string>) => PlainFields;
+  /**
+   * Converts a snapshot's record for its endpoint.
+   * @param names of the policies and roles, by ID.
+   */
+  toBody: (fields: PlainFields, names: ReadonlyMap<string, string>) => PlainFields;
+  /** The fields that are only sent to create it. They can't change, and aren't compared. */
+  atCreation?: (fields: PlainFields) => PlainFields;
   label: (body: PlainFields) => string;
+  /** The permissions for writing it. */
+  rights: (body: PlainFields) => Right[];
   /**
    * Finds the current record with the same identity, or null.
    * @param ref its probable ID.
@@ -75,6 +86,9 @@ export function pick(fields: PlainFields, names: readonly string[]): PlainFields
     }),
   );
 }
+
+export const without = (fields: PlainFields, names: ReadonlySet<string>): PlainFields =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => !names.has(name)));
 
 /** In Go, null means that a field is unset, and some endpoints reject it. */
 export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set()): Json {

@@ -11,6 +11,7 @@ export const preparedQuery: KindEndpoint = {
   kind: "prepared-query",
   toBody,
   label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
+  rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
     const all = await getList(reading, "/v1/query");
     const name = textIn(body, "Name");

@@ -37,6 +37,8 @@ const acts: Readonly<Record<string, Verb>> = {
   "records.backup": ["back up the", "backed up the"],
   "records.restore": ["restore the database from", "restored the database from"],
   "recovery.apply": ["restore", "restored"],
+  "recovery.apply.names": ["list the records of", "listed what was restored as"],
+  "recovery.undo.names": ["list the records of", "listed what was undone of"],
   "recovery.plan": ["plan a restore of", "planned a restore of"],
   "recovery.undo": ["undo the restore of", "undid the restore of"],
   "restore.approve": ["approve the restore of", "approved the restore of"],

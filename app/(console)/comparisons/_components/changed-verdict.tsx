@@ -46,6 +46,7 @@ export function ChangedVerdict({ page: { missing, rows, waiting }, place, since,
   const words = lossWords(missing, { datacenter: place.datacenter, span, now });
   const isLoss = missing.keys > 0;
   const full = removal?.lastFull ?? null;
+  const hasLostAcls = removal?.lost.includes("ACL records") === true;
   const fullWords = full === null ? "" : `The snapshot of ${utcShort(full.takenAt, now)} has them all.`;
   return (
     <Panel className={classes.verdict} aria-label="Summary">
@@ -63,11 +64,22 @@ export function ChangedVerdict({ page: { missing, rows, waiting }, place, since,
         <GuardedButton
           permission="restore.run"
           places={[place]}
-          variant={isLoss ? "default" : "primary"}
+          variant={isLoss || hasLostAcls ? "default" : "primary"}
           leftSection={<IconRestore aria-hidden />}
           href={`/restores/new?snapshot=${encodeURIComponent(full.id)}`}
         >
           Restore everything…
+        </GuardedButton>
+      )}
+      {full !== null && hasLostAcls && (
+        <GuardedButton
+          permission="restore.run"
+          places={[place]}
+          variant={isLoss ? "default" : "primary"}
+          leftSection={<IconArrowBackUp aria-hidden />}
+          onClick={() => restore.restoreAcls(full.id)}
+        >
+          Restore ACL records…
         </GuardedButton>
       )}
       {isLoss && (

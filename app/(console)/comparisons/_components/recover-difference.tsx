@@ -9,11 +9,13 @@ import {
   chooseAll,
   isRecoverable,
   keyChoice,
+  missingRecords,
   RecoveryButton,
   recordChoice,
   selectionsMax,
 } from "#app/(console)/recoveries/index.ts";
 import type { Comparison, DifferenceRow, KindDifference } from "#core/comparisons/contract.ts";
+import { isAclKind } from "#core/recoveries/names.ts";
 import { removedQuery } from "../queries.ts";
 
 /**
@@ -56,17 +58,21 @@ export function RecoverRemoved({ comparison, kind }: { comparison: Comparison; k
       if (from !== null) chooseAll(from, choices);
     },
   });
-  if (from === null || kind.removed === 0 || kind.removed > selectionsMax) return null;
-  if (kind.kind !== "kv" && !isRecoverable(kind.kind, "")) return null;
+  const records = isRecoverable(kind.kind, "") ? kind.kind : null;
+  const isMany = kind.removed > selectionsMax;
+  if (from === null || kind.removed === 0) return null;
+  if (records === null && (kind.kind !== "kv" || isMany)) return null;
+  // One click must not select management tokens, which only come back individually.
+  const whole = records !== null && (isMany || isAclKind(records)) ? missingRecords(records) : null;
   return (
     <>
       <Button
         size="xs"
         leftSection={<IconArrowBackUp size={14} aria-hidden />}
         loading={choose.isPending}
-        onClick={() => choose.mutate()}
+        onClick={() => (whole === null ? choose.mutate() : chooseAll(from, [whole]))}
       >
-        Restore the {kind.removed} removed
+        {whole === null ? `Restore the ${kind.removed} removed` : "Restore the missing ones…"}
       </Button>
       {choose.isError && <ErrorNote title="Could not list them." error={choose.error} />}
     </>

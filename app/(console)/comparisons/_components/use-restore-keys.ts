@@ -1,8 +1,15 @@
 "use client";
 
 import { type RefObject, useRef, useState } from "react";
-import { chooseAll, clearChosen, missingChoice, selectionsMax } from "#app/(console)/recoveries/index.ts";
+import {
+  chooseAll,
+  clearChosen,
+  missingChoice,
+  missingRecords,
+  selectionsMax,
+} from "#app/(console)/recoveries/index.ts";
 import type { MissingPlace } from "#core/changes/contract.ts";
+import { isAclKind, recoverableKinds } from "#core/recoveries/names.ts";
 import { restoredTogether, sourceOf } from "../_lib/missing.ts";
 
 export type RestoreKeys = {
@@ -14,6 +21,8 @@ export type RestoreKeys = {
   reason: string | null;
   /** Adds them to the tray, where the user chooses the target and creates the plan. */
   restore: () => void;
+  /** The same for all ACL records of a snapshot that are missing. */
+  restoreAcls: (snapshotId: string) => void;
   /** The snapshot whose tray is shown. */
   trayOf: string | null;
   tray: RefObject<HTMLDivElement | null>;
@@ -33,6 +42,12 @@ export function useRestoreKeys(places: readonly MissingPlace[]): RestoreKeys {
   const source = sourceOf(wantedPlaces);
   const picked = wantedPlaces.map((place) => choices.get(placeKey(place)) ?? { reason: "" });
   const refused = picked.flatMap((choice) => ("reason" in choice ? [choice.reason] : []));
+  const openTray = (snapshotId: string, all: Parameters<typeof chooseAll>[1]): void => {
+    clearChosen(snapshotId);
+    chooseAll(snapshotId, all);
+    setTrayOf(snapshotId);
+    tray.current?.focus();
+  };
 
   return {
     isChosen: (place) => wanted.has(placeKey(place)),
@@ -48,14 +63,12 @@ export function useRestoreKeys(places: readonly MissingPlace[]): RestoreKeys {
         : (refused[0] ?? (source === null ? "No snapshot has all of them. Restore them one by one" : null)),
     restore: () => {
       if (source === null) return;
-      clearChosen(source.snapshotId);
-      chooseAll(
+      openTray(
         source.snapshotId,
         picked.flatMap((choice) => ("chosen" in choice ? [choice.chosen] : [])),
       );
-      setTrayOf(source.snapshotId);
-      tray.current?.focus();
     },
+    restoreAcls: (snapshotId) => openTray(snapshotId, recoverableKinds.filter(isAclKind).map(missingRecords)),
     trayOf,
     tray,
   };

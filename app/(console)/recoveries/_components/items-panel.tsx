@@ -36,7 +36,7 @@ export function ItemsPanel({ row }: { row: Recovery }) {
   const { create, update, unchanged } = row.counts;
   return (
     <Panel aria-label="Plan">
-      <PanelHeader title="Plan" sub={`${countOf(row, create + update + unchanged)} selected`} />
+      <PanelHeader title="Plan" sub={`${countOf(row, create + update + unchanged)}`} />
       <Filters filters={filtersOf(row.counts)} chosen={show} onChoose={(next) => setParams({ show: next })} />
       <Items id={row.id} show={show} />
     </Panel>
@@ -129,6 +129,7 @@ function Item({ item }: { item: RecoveryItem }) {
       <span data-result>
         {result !== null && <StateText small state={result.state} word={result.word} />}
       </span>
+      {item.detail !== "" && <span className={classes.said}>{item.detail}</span>}
       {item.resultText !== "" && <span className={classes.said}>{item.resultText}</span>}
     </li>
   );

@@ -11,6 +11,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { OwnToken } from "#app/_ui/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import type { OneRecovery } from "#core/recoveries/contract.ts";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/names.ts";
@@ -21,15 +22,18 @@ import { applyRecovery, requestRecovery } from "../actions.ts";
 export function RecoveryRail({ row }: { row: OneRecovery }) {
   const [reason, setReason] = useState("");
   const [token, setToken] = useState("");
+  const [accepted, setAccepted] = useState<string[]>([]);
+  const toggle = (name: string) =>
+    setAccepted(accepted.includes(name) ? accepted.filter((one) => one !== name) : [...accepted, name]);
   const needsApproval = row.approvalText !== null;
   const apply = useAction((): Promise<ActionResult<unknown>> => {
-    const input = { id: row.id, reason: reason.trim() };
+    const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
     return needsApproval
       ? requestRecovery(input)
       : applyRecovery({ ...input, ...(token === "" ? {} : { token }) });
   });
   const isRequested = needsApproval && apply.isSuccess;
-  const missing = isRequested ? "Waiting for approval" : missingFor(row, reason);
+  const missing = isRequested ? "Waiting for approval" : missingFor(row, reason, accepted);
   return (
     <Panel aria-label="Confirm">
       <PanelHeader title="Confirm" />
@@ -38,6 +42,11 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
           Keys and records that someone changed after this plan was made are skipped and reported. You can
           undo the restore afterwards.
         </p>
+        {row.warnings.map(({ name, accept }) => (
+          <PlainCheckbox key={name} checked={accepted.includes(name)} onToggle={() => toggle(name)}>
+            {accept}
+          </PlainCheckbox>
+        ))}
         <Textarea
           label="Reason"
           description="Saved in the audit log."
@@ -89,8 +98,9 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
   );
 }
 
-function missingFor(row: OneRecovery, reason: string): string | null {
+function missingFor(row: OneRecovery, reason: string, accepted: readonly string[]): string | null {
   if (row.counts.create + row.counts.update === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new one";
+  if (accepted.length < row.warnings.length) return "Accept the warnings";
   return reason.trim().length < reasonCharsMin ? "Enter a reason" : null;
 }

@@ -1,5 +1,6 @@
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { Glyph } from "#app/_ui/glyph.tsx";
+import { Note } from "#app/_ui/note.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { ProgressBar } from "#app/_ui/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -31,6 +32,17 @@ export function RecoveryVerdict({ row }: { row: Recovery }) {
           <pre className={`${layout.raw} grow`}>{row.outcomeText}</pre>
           <CopyButton text={row.outcomeText} label="Copy details" />
         </div>
+      )}
+      {row.warnings.length > 0 && (
+        <ul className={classes.warnings} aria-label="Warnings">
+          {row.warnings.map(({ name, title, detail, todo }) => (
+            <li key={name}>
+              <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
+                {detail} {todo}
+              </Note>
+            </li>
+          ))}
+        </ul>
       )}
       {row.notes.length > 0 && (
         <ul className={classes.notes} aria-label="Not included in the plan">

@@ -12,6 +12,7 @@ const item: RecoveryItem = {
   snapshotBytes: 846,
   closed: null,
   parts: ["value", "flags"],
+  detail: "",
   result: null,
   resultText: "",
 };

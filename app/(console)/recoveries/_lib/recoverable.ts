@@ -4,6 +4,9 @@ export const kindWords = {
   "prepared-query": "Prepared query",
   "acl-policy": "Policy",
   "acl-role": "Role",
+  "acl-token": "Token",
+  "acl-auth-method": "Auth method",
+  "acl-binding-rule": "Binding rule",
   "config-entry": "Config entry",
   intention: "Intention",
 } as const satisfies Record<RecoverableKind, string>;

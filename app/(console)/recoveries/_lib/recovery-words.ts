@@ -51,7 +51,7 @@ export function planWords({ counts, selections }: Chosen): string {
     { count: update, words: "to update" },
     { count: unchanged, words: "unchanged" },
   ].filter(({ count }) => count > 0);
-  if (parts.length === 0) return "The snapshot contains nothing that you selected";
+  if (parts.length === 0) return "Nothing to restore";
   return parts
     .map(({ count, words }, at) =>
       at === 0 ? `${countOf({ selections }, count)} ${words}` : `${formatNumber(count)} ${words}`,
@@ -82,7 +82,7 @@ export function recoveryVerdict(row: Row): string {
       return `Restoring to ${datacenter}`;
     case "applied":
       return counts.create + counts.update === 0
-        ? "Nothing to restore: everything already matched"
+        ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
         : `${countOf(row, counts.applied)} restored in ${datacenter}`;
     case "partial":
       return `Only ${countOf(row, counts.applied)} restored`;
@@ -107,9 +107,11 @@ export function recoveryMeaning({ state, counts, datacenter }: Row): string {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing is written yet.`;
     case "planned":
-      return counts.create + counts.update === 0
+      if (counts.create + counts.update > 0)
+        return "Nothing is written yet. Anything that changes before you confirm is skipped.";
+      return counts.unchanged > 0
         ? `${datacenter} already has this data.`
-        : "Nothing is written yet. Anything that changes before you confirm is skipped.";
+        : "What you selected isn't missing, isn't in the snapshot, or is left out.";
     case "applying":
       return "Anything that changed since the plan was made is skipped. You can close this page.";
     case "applied":
@@ -137,7 +139,7 @@ export function recoveryMeaning({ state, counts, datacenter }: Row): string {
 export function selectionWords(selection: Selection, keyText: (keyId: string) => string): string {
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return keyText(selection.keyId);
-  return `${kindWords[selection.kind]} ${selection.identity}`;
+  return `${kindWords[selection.kind]}${"identity" in selection ? ` ${selection.identity}` : ": all missing"}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */

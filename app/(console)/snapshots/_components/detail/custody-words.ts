@@ -46,9 +46,9 @@ const otherSide = ({ target }: CustodyEvent, id: string): string | null => {
 const placeOf = ({ target }: CustodyEvent): string => target.split(" from ", 1)[0] ?? target;
 const toPlace = (event: CustodyEvent): string => `to ${placeOf(event)}`;
 const forPlace = (event: CustodyEvent): string => `for ${placeOf(event)}`;
-/** The datacenter in `part of s-1 into dc1 in prod-us`. */
+/** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
 const intoOf = ({ target }: CustodyEvent): string | null => {
-  const [, place] = target.split(" into ", 2);
+  const [, place] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
   return place === undefined ? null : `into ${place}`;
 };
 

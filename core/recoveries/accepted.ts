@@ -1,0 +1,18 @@
+import { conflict } from "#core/kernel/errors.ts";
+import type { PlanWarning } from "./contract.ts";
+
+/**
+ * A warning only stops callers that set `strict`, because a script must not fail in an emergency.
+ * @returns a sentence about the warnings that weren't accepted. Empty if there are none.
+ * @throws AppError `conflict` if there are some for a strict caller.
+ */
+export function checkAccepted(
+  warnings: readonly PlanWarning[],
+  { accepted, strict }: { accepted: readonly string[]; strict: boolean },
+): string {
+  const open = warnings.filter(({ name }) => !accepted.includes(name));
+  if (open.length === 0) return "";
+  const names = open.map(({ name, title }) => `"${name}" (${title})`).join("; ");
+  if (strict) throw conflict(`Accept these warnings of the plan first: ${names}.`);
+  return `Warnings that weren't accepted: ${names}.`;
+}

@@ -1,0 +1,92 @@
+import { groupBy } from "#core/kernel/group-by.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { WantedRecord } from "../plan-archive.ts";
+import type { Compared } from "../plan-record.ts";
+import { linkFields, linkIds, linkNames, toLinks } from "../records/acl.ts";
+import { expiryMsOf } from "../records/acl-token.ts";
+import { indexOf } from "../records/ask.ts";
+import { endpointOf } from "../records/index.ts";
+import type { PlainFields } from "../records/kind.ts";
+import { type AclSet, nameOf } from "./acl-set.ts";
+import type { LiveAcls } from "./live-acls.ts";
+
+type Linking = {
+  live: LiveAcls;
+  /** The policies and roles of the plan that exist after it, by their ID in the snapshot. */
+  targets: ReadonlyMap<string, WantedRecord>;
+};
+export type Link = Compared & { holder: WantedRecord };
+
+const fieldOf = ({ kind }: WantedRecord) => (kind === "acl-role" ? "Roles" : "Policies");
+const bodyOf = ({ kind, fields }: WantedRecord, acls: AclSet) => endpointOf(kind).toBody(fields, acls.names);
+const labelOf = (holder: WantedRecord): string => endpointOf(holder.kind).label(holder.fields);
+const hasLink = (body: PlainFields, target: WantedRecord): boolean =>
+  linkNames(body, fieldOf(target)).includes(nameOf(target));
+
+/** The targets that a live token or role lost when they were deleted. */
+function lostBy(holder: WantedRecord, { live, targets }: Linking): WantedRecord[] {
+  return [...new Set(live.deadLinksOf(holder).flatMap((ids) => ids.flatMap((id) => targets.get(id) ?? [])))];
+}
+
+/**
+ * One change for each live token and role that still points to a deleted target, with all its links. The live links
+ * include tokens that are newer than the snapshot, and not those whose access was revoked.
+ */
+export function planLinks(holders: readonly WantedRecord[], linking: Linking, nowMs: number): Link[] {
+  return holders.flatMap((holder): Link[] => {
+    const { kind, identity, fields } = holder;
+    const lost = lostBy(holder, linking);
+    if (lost.length === 0 || (expiryMsOf(fields) ?? nowMs) < nowMs) return [];
+    const before = bodyOf(holder, linking.live);
+    const added = lost.filter((target) => !hasLink(before, target));
+    if (added.length === 0) return [];
+    const parts = linkFields.filter((field) => added.some((target) => fieldOf(target) === field));
+    const body = { ...before };
+    for (const field of parts)
+      body[field] = toLinks([
+        ...linkNames(before, field),
+        ...added.filter((one) => fieldOf(one) === field).map(nameOf),
+      ]);
+    const label = `Link ${added.map(nameOf).join(", ")} to ${labelOf(holder).replace(/^ACL /, "")}`;
+    const live = { body: before, index: indexOf(fields), ref: identity };
+    return [{ holder, kind, identity, label, parts, live, wanted: { body, ref: identity } }];
+  });
+}
+
+/** The names of the tokens and roles whose write erases links to deleted records that the plan doesn't restore. */
+export function losingLinks(written: readonly WantedRecord[], { live, targets }: Linking): string[] {
+  return written
+    .filter((holder) => live.deadLinksOf(holder).some((ids) => !ids.some((id) => targets.has(id))))
+    .map(labelOf);
+}
+
+/**
+ * A note for each target about the tokens and roles that only have their link in the snapshot.
+ * @param holders those that the plan doesn't reset to the snapshot.
+ */
+export function unlinkedNotes(
+  holders: readonly WantedRecord[],
+  snapshot: AclSet,
+  linking: Linking,
+): string[] {
+  const unlinked = holders.flatMap((holder) => {
+    const old =
+      holder.kind === "acl-role"
+        ? snapshot.named(holder.kind, nameOf(holder))
+        : snapshot.get(holder.kind, holder.identity);
+    return linkIds(old?.fields ?? {})
+      .flatMap((id) => linking.targets.get(id) ?? [])
+      .filter(
+        (target) =>
+          !hasLink(bodyOf(holder, linking.live), target) && !lostBy(holder, linking).includes(target),
+      )
+      .map((target) => ({ target, holder }));
+  });
+  return [...groupBy(unlinked, ({ target }) => target)].map(([target, all]) => {
+    const names = someOf(
+      all.map(({ holder }) => labelOf(holder)),
+      10,
+    );
+    return `${labelOf(target)} isn't linked to ${names}. Only the snapshot has this link, so it may have been removed on purpose. To restore it, select the token or role.`;
+  });
+}

@@ -1,0 +1,64 @@
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { WantedRecord } from "../plan-archive.ts";
+import { linkIds, linkNames, toPermissions } from "../records/acl.ts";
+import { expiryMsOf } from "../records/acl-token.ts";
+import { listIn, type PlainFields, textIn } from "../records/kind.ts";
+import { type AclSet, isManagementPolicy } from "./acl-set.ts";
+import type { LiveAcls } from "./live-acls.ts";
+
+const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
+
+/** Why a token of a snapshot can't be written, to follow "because". null: it can. */
+export function whyNotToken(
+  { identity, fields }: WantedRecord,
+  live: LiveAcls,
+  nowMs: number,
+): string | null {
+  // Until 1.11, Consul's first management token has both a Type and a policy.
+  const isByType = textIn(fields, "Type") !== "" && linkIds(fields).length === 0;
+  if (isByType || textIn(fields, "Rules") !== "" || identity === "")
+    return "it is a legacy token, as before Consul 1.4";
+  if ((expiryMsOf(fields) ?? Number.POSITIVE_INFINITY) < nowMs + minuteMs)
+    return "it has expired, or expires within a minute";
+  const secret = textIn(fields, "SecretID");
+  const owner = live.accessors.get(secret);
+  if (owner === identity) return null;
+  if (owner !== undefined) return "another token has its secret";
+  if (live.get("acl-token", identity) !== undefined) return "its AccessorID now has another secret";
+  if (textIn(fields, "AuthMethod") !== "")
+    return "it is from a login, and Consul can't create such tokens. The application has to log in again";
+  return uuid.test(secret) ? null : "its secret isn't a UUID, which Consul requires for a new token";
+}
+
+/**
+ * Whether a token would have acl = "write". Links are by name, so the policies and roles of both the snapshot and the
+ * datacenter count.
+ */
+export function isManagement(body: PlainFields, sets: readonly AclSet[]): boolean {
+  const ofRoles = linkNames(body, "Roles").flatMap((name) =>
+    sets.flatMap((set) =>
+      linkNames(toPermissions(set.named("acl-role", name)?.fields ?? {}, set.names), "Policies"),
+    ),
+  );
+  return [...linkNames(body, "Policies"), ...ofRoles].some((name) =>
+    sets.flatMap((set) => set.named("acl-policy", name) ?? []).some(isManagementPolicy),
+  );
+}
+
+const lists = [
+  ["Policies", "Policies", "Name"],
+  ["Roles", "Roles", "Name"],
+  ["Service identities", "ServiceIdentities", "ServiceName"],
+  ["Node identities", "NodeIdentities", "NodeName"],
+  ["Templated policies", "TemplatedPolicies", "TemplateName"],
+] as const;
+
+/** `Policies: app-config. Roles: apps.` */
+export function permissionWords(body: PlainFields, hasAclWrite: boolean): string {
+  const parts = lists.flatMap(([words, field, name]) => {
+    const names = listIn(body, field).map((one) => textIn(one, name));
+    return names.length === 0 ? [] : [`${words}: ${cleanText(names.join(", "))}.`];
+  });
+  return [...(hasAclWrite ? ["Management token."] : []), ...parts].join(" ") || "No permissions.";
+}

@@ -1,0 +1,70 @@
+import { isAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { RecoverableKind } from "./contract.ts";
+import type { Appender } from "./files.ts";
+import { withMissingRules } from "./missing-rules.ts";
+import type { WantedRecord } from "./plan-archive.ts";
+import type { NewItem, StoredRecord } from "./plan-item.ts";
+import type { Reading } from "./read-keys.ts";
+import { differingFields, endpointOf, fitted, type LiveRecord, standOf } from "./records/index.ts";
+import { type PlainFields, textIn, without } from "./records/kind.ts";
+
+/** A record as it should be and as it is. */
+export type Compared = {
+  kind: RecoverableKind;
+  identity: string;
+  label: string;
+  wanted: StoredRecord;
+  live: LiveRecord | null;
+  /** The fields that differ. */
+  parts: string[];
+};
+/** The rest of the sentence "… is not included". */
+export type LeftOut = { why: string };
+
+export const because = (reason: string): LeftOut => ({ why: `, because ${sentence(reason)}` });
+export const isWritten = ({ live, parts }: Compared): boolean => live === null || parts.length > 0;
+
+/**
+ * Compares a record of the snapshot with the current one. null: it exists, and was only wanted in case it is missing.
+ * @param how.isMissing whether that is known already.
+ */
+export async function compareRecord(
+  reading: Reading,
+  { kind, identity, fields }: WantedRecord,
+  full: PlainFields,
+  how: { mayChange: boolean; isMissing: boolean },
+): Promise<Compared | LeftOut | null> {
+  const endpoint = endpointOf(kind);
+  const ref = textIn(fields, "ID");
+  let live: LiveRecord | null;
+  try {
+    live = how.isMissing ? null : await endpoint.find(reading, full, ref);
+  } catch (error) {
+    if (!isAppError(error) || (error.code !== "consul_denied" && error.code !== "consul_error")) throw error;
+    return { why: `: ${await withMissingRules(reading, error.userMessage, endpoint.rights(full))}` };
+  }
+  if (live !== null && !how.mayChange) return null;
+  const atCreation = (live === null && endpoint.atCreation?.(fields)) || {};
+  const isSame = live !== null && differingFields(full, live.body).length === 0;
+  const fit = isSame ? { body: full } : await fitted(endpoint, reading, { ...full, ...atCreation });
+  if ("refusal" in fit) return because(fit.refusal);
+  const body = without(fit.body, new Set(Object.keys(atCreation)));
+  const parts = live === null ? [] : differingFields(body, live.body);
+  return { kind, identity, label: endpoint.label(full), wanted: { body, ref, atCreation }, live, parts };
+}
+
+const bytesOf = ({ body, ref }: StoredRecord): number => Buffer.byteLength(JSON.stringify({ body, ref }));
+
+/** Saves the values in the plan's file. */
+export function toRecordItem(compared: Compared, plan: Appender): NewItem {
+  const { kind, identity: id, label, wanted, live, parts } = compared;
+  const store = (record: StoredRecord) => ({ at: plan.addRecord(record), flags: "0" });
+  const common = { kind, id, label, parts, closed: null, snapshotBytes: bytesOf(wanted) };
+  if (live === null)
+    return { ...common, action: "create", index: 0, liveBytes: null, want: store(wanted), before: null };
+  const before = { body: live.body, ref: live.ref };
+  const found = { ...common, index: standOf(live), liveBytes: bytesOf(before) };
+  if (parts.length === 0) return { ...found, action: "unchanged", want: null, before: null };
+  return { ...found, action: "update", want: store(wanted), before: store(before) };
+}

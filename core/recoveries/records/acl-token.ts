@@ -1,0 +1,74 @@
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { withoutSecrets } from "#core/kernel/foreign-text.ts";
+import type { Reading } from "../read-keys.ts";
+import { aclRights, getIfExists, permissionFields, toPermissions, unknownFields } from "./acl.ts";
+import { indexOf, nobodysId, send } from "./ask.ts";
+import { accepted, type KindEndpoint, type PlainFields, pick, type Said, textIn } from "./kind.ts";
+import { localAgentOf, noLocalAgentText } from "./local-agent.ts";
+
+const own = ["AccessorID", "Name", "Description", "Local"];
+/** Consul keeps them if a change leaves them out. */
+const constant = ["SecretID", "ExpirationTime"];
+/** Every version and datacenter accepts a token with nothing but these. */
+const basic = new Set(["AccessorID", "SecretID", "Description", "Policies", "Roles", "ServiceIdentities"]);
+
+const toBody = (fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields => ({
+  ...pick(fields, own),
+  ...toPermissions(fields, names),
+});
+const pathOf = (body: PlainFields): string =>
+  `/v1/acl/token/${encodeURIComponent(textIn(body, "AccessorID"))}`;
+
+/** When a token expires, or null if it doesn't. Go's zero time is before 1970. */
+export function expiryMsOf(fields: PlainFields): number | null {
+  const ms = Date.parse(textIn(fields, "ExpirationTime"));
+  return ms > 0 ? ms : null;
+}
+
+async function sendToken(
+  reading: Reading,
+  method: "PUT" | "DELETE",
+  path: string,
+  token: PlainFields,
+): Promise<Said> {
+  const address = token.Local === true ? await localAgentOf(reading) : undefined;
+  if (address === null) return { status: 409, text: `Not sent, because ${noLocalAgentText(reading)}.` };
+  return send(reading, method, path, method === "PUT" ? token : undefined, address);
+}
+
+/** ACL tokens, by AccessorID. A recreated one has its old secret. */
+export const aclToken: KindEndpoint = {
+  kind: "acl-token",
+  toBody,
+  atCreation: (fields) => pick(fields, expiryMsOf(fields) === null ? ["SecretID"] : constant),
+  label: (body) => {
+    const description = cleanText(textIn(body, "Description"), 120);
+    return `ACL token ${textIn(body, "AccessorID")}${description === "" ? "" : ` (${description})`}`;
+  },
+  rights: aclRights,
+  find: async (reading, body) => {
+    const found = await getIfExists(reading, pathOf(body));
+    if (found === null) return null;
+    const unknown = unknownFields(found, [...own, ...constant, ...permissionFields]);
+    return { body: toBody(found), index: indexOf(found), ref: textIn(found, "AccessorID"), unknown };
+  },
+  // Consul checks the fields and the expiry before the links, and creates no token with a link to a missing policy.
+  tryOut: async (reading, body) => {
+    if (Object.keys(body).every((name) => basic.has(name))) return accepted;
+    const { AccessorID: _, SecretID: __, Roles: ___, ...rest } = body;
+    const said = await sendToken(reading, "PUT", "/v1/acl/token", {
+      ...rest,
+      Policies: [{ Name: nobodysId() }],
+    });
+    return /no such ACL policy/i.test(said.text)
+      ? accepted
+      : { ...said, text: said.text.replace(/ \(was [^)]*\)/, "") };
+  },
+  put: async (reading, body, live) => {
+    const path = live === null ? "/v1/acl/token" : pathOf(body);
+    const { status, text } = await sendToken(reading, "PUT", path, { ...live?.unknown, ...body });
+    return { status, text: status === 200 ? "" : withoutSecrets(text, [textIn(body, "SecretID")]) };
+  },
+  remove: (reading, live) => sendToken(reading, "DELETE", pathOf(live.body), live.body),
+  newIdText: "",
+};

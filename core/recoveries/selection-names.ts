@@ -1,0 +1,20 @@
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { someOf } from "#core/kernel/words.ts";
+import type { Selection } from "./contract.ts";
+
+/** What was selected, for the audit log and reports. */
+export function selectionNames(selections: readonly Selection[]): string[] {
+  return selections.map((one) => {
+    if ("keyId" in one) return cleanText(Buffer.from(one.keyId, "base64url").toString("utf8"));
+    if ("prefix" in one) return one.prefix === "" ? "all keys" : `${cleanText(one.prefix)}*`;
+    return "identity" in one ? `${one.kind} ${cleanText(one.identity)}` : `every missing ${one.kind}`;
+  });
+}
+
+type Aim = { snapshotId: string; datacenter: string; clusterName: string; selections: readonly Selection[] };
+
+/** The target of the audit entries of a partial restore. */
+export function labelOf({ snapshotId, datacenter, clusterName, selections }: Aim): string {
+  const names = selectionNames(selections).map((name) => cleanText(name, 120));
+  return `part of ${snapshotId} (${someOf(names)}) into ${datacenter} in ${clusterName}`;
+}

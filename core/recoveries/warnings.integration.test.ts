@@ -1,0 +1,131 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import {
+  deleteTree,
+  openRecoveryRoom,
+  type RecoveryRoom,
+  readTree,
+  writeKeys,
+} from "#testing/recovery-room.ts";
+import { clusterId } from "#testing/runtime.ts";
+
+async function lock(target: ConsulTarget, key: string, value: string): Promise<string> {
+  const session = { Behavior: "delete", LockDelay: "1ms" };
+  const { ID } = await callConsul<{ ID: string }>(target, "PUT", "/v1/session/create", session);
+  expect(await callConsul(target, "PUT", `/v1/kv/${key}?acquire=${ID}`, value)).toBe(true);
+  return ID;
+}
+const named = (key: string) => ({ keyId: Buffer.from(key).toString("base64url") });
+
+let room: RecoveryRoom;
+beforeAll(async () => {
+  room = await openRecoveryRoom(async (target) => {
+    await writeKeys(target, [
+      ...["db/config", "db/later", "late/key"].map((key) => ({ key, value: "old" })),
+      { key: "db/.lock", value: "old", flags: String(0x2ddccbc058a50c18n) },
+      { key: "db/.semaphore", value: "old", flags: String(0xe0f69a2baa414de0n) },
+      ...["core/keyring", "core/seal-config", "logical/a"].map((key) => ({
+        key: `safe/${key}`,
+        value: "old",
+      })),
+    ]);
+    for (const key of ["db/leader", "db/member"]) await lock(target, key, "old");
+  });
+});
+afterAll(() => room?.close());
+
+describe("locks", () => {
+  it("are left out of a folder: those of the snapshot, current ones, and Consul's own", async () => {
+    await deleteTree(room.target, "db/");
+    for (const key of ["db/leader", "db/later"]) await lock(room.target, key, "new");
+    const plan = await room.plan([{ prefix: "db/" }]);
+    expect(plan).toMatchObject({ counts: { create: 1, update: 0, unchanged: 0 }, warnings: [] });
+    expect(plan.notes).toEqual([
+      expect.stringContaining(
+        `5 keys are not included, because locks aren't data: "db/.lock", "db/.semaphore", "db/later", "db/leader", "db/member".`,
+      ),
+    ]);
+    await room.apply(plan.id);
+    const now = [...(await readTree(room.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
+    expect(now).toEqual(["db/config old", "db/later new", "db/leader new"]);
+    const missing = await room.plan([{ prefix: "db/", onlyMissing: true }]);
+    expect((await room.apply(missing.id)).outcomeText).toBe("There was nothing to restore.");
+  });
+
+  it("are skipped if they are taken after the plan, also with the same value", async () => {
+    await writeKey(room.target, "late/key", "new");
+    const plan = await room.plan([{ prefix: "late/" }]);
+    await lock(room.target, "late/key", "new");
+    expect((await room.apply(plan.id)).counts).toMatchObject({ applied: 0, conflict: 1 });
+    expect(await readKey(room.target, "late/key")).toBe("new");
+  });
+
+  it("are restored after a warning if they are selected by their full name", async () => {
+    const plan = await room.plan([{ prefix: "db/" }, named("db/leader")]);
+    expect(plan.warnings).toMatchObject([
+      { name: "sessions", detail: expect.stringMatching(/^"db\/leader"\./) },
+    ]);
+    expect((await room.apply(plan.id)).counts).toMatchObject({ applied: 1 });
+    expect(await readKey(room.target, "db/leader")).toBe("old");
+    expect(await readKey(room.target, "db/later")).toBe("new");
+  });
+});
+
+describe("Vault's storage", () => {
+  const planVault = async () => {
+    await writeKey(room.target, "safe/logical/a", "new");
+    return room.plan([{ prefix: "safe/logical/" }]);
+  };
+  const lastEntry = async () => (await room.snapkeep().auditRows()).at(-1);
+
+  it("is named if the plan writes into it, and only stops a strict caller", async () => {
+    await lock(room.target, "safe/core/lock", "active");
+    expect((await room.plan([{ prefix: "safe/" }])).warnings).toEqual([]);
+    const { id, warnings } = await planVault();
+    expect(warnings).toMatchObject([
+      {
+        name: "vault",
+        detail: expect.stringMatching(/^Under safe\/\. Vault is active/),
+        todo: expect.stringMatching(/^Seal or stop Vault/),
+      },
+    ]);
+    const strictly = { id, reason: "a test", strict: true };
+    await expect(room.snapkeep().execute("recoveries.apply", strictly)).rejects.toMatchObject({
+      code: "conflict",
+      userMessage: expect.stringContaining('"vault"'),
+    });
+    expect(await room.apply(id)).toMatchObject({ state: "applied" });
+    expect((await lastEntry())?.detail).toMatch(/^1 of 1 restored\. Warnings that weren't accepted: "vault"/);
+  });
+
+  it("is written for a strict caller who accepts the warning", async () => {
+    const { id } = await planVault();
+    await room
+      .snapkeep()
+      .execute("recoveries.apply", { id, reason: "a test", strict: true, accepted: ["vault"] });
+    expect(await room.settled(id)).toMatchObject({ state: "applied" });
+    expect((await lastEntry())?.detail).toBe("1 of 1 restored.");
+  });
+});
+
+it("the audit log finds each selected folder, also beyond those in the target of its entries", async () => {
+  await deleteTree(room.target, "db/config");
+  const prefixes = ["db/", "payments/", "c/", "d/", "billing/"];
+  await room.apply((await room.plan(prefixes.map((prefix) => ({ prefix })))).id);
+  const actions = async (q: string) =>
+    (await room.snapkeep().execute("audit.list", { q })).rows.map(({ action }) => action);
+  expect(await actions("payments")).toEqual(expect.arrayContaining(["recovery.plan", "recovery.apply"]));
+  expect(await actions("billing")).toEqual(["recovery.apply.names"]);
+});
+
+it("a snapshot of another cluster gets a warning", async () => {
+  const { httpAddress, token } = room.target;
+  const other = await room
+    .snapkeep()
+    .execute("clusters.create", { name: "other", addresses: [httpAddress], token });
+  const { id: snapshotId } = await room.snapkeep().take({ clusterId: other.id, datacenter: "dc1" });
+  await deleteTree(room.target, "db/config");
+  const input = { snapshotId, clusterId, datacenter: "dc1", selections: [{ prefix: "db/" }] };
+  const plan = await room.settled((await room.snapkeep().execute("recoveries.plan", input)).id);
+  expect(plan.warnings.map(({ name }) => name)).toEqual(["same_cluster"]);
+});
