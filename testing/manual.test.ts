@@ -7,6 +7,7 @@ import { helpTexts } from "#core/cli/help.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/notifications/conditions.ts";
+import { recovery } from "#core/recoveries/contract.ts";
 import { preflightNames } from "#core/restore/names.ts";
 import { readPage } from "./manual.ts";
 
@@ -117,9 +118,12 @@ it("lists every alert by its name on the pages", () => {
   );
 });
 
-it("lists every check of the preflight", () => {
-  const rows = [...readPage("restores.md").matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name);
-  expect(rows.toSorted()).toEqual(preflightNames.toSorted());
+it("lists every check of the preflight, and every warning of a partial restore", () => {
+  const [full, partial] = readPage("restores.md")
+    .split("\n## Partial restore\n")
+    .map((part) => [...part.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted());
+  expect(full).toEqual(preflightNames.toSorted());
+  expect(partial).toEqual(recovery.shape.warnings.element.shape.name.options.toSorted());
 });
 
 it("lists every command, every finding of a verification, and every error with its status", () => {

@@ -47,7 +47,7 @@ describe("a plan", () => {
       "1 key to create, 1 to update, 1 unchanged",
     );
     expect(planWords(plan({ update: 1 }))).toBe("1 key to update");
-    expect(planWords(plan({}))).toBe("The snapshot contains nothing that you selected");
+    expect(planWords(plan({}))).toBe("Nothing to restore");
   });
 
   it("uses the right nouns", () => {
