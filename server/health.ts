@@ -3,11 +3,12 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 export type Health = {
   version: string;
   /** Each gives what is wrong, in sentences. */
-  readiness: { alive(): Promise<string[]>; ready(): Promise<string[]> };
+  readiness: { alive(): Promise<string[]>; ready(): Promise<string[]>; serving(): Promise<string[]> };
 };
 
 /**
- * `/healthz`: whether this process works. `/readyz`: whether it can currently do its work. Both need no sign-in, so
+ * `/healthz`: whether this process works. `/readyz`: whether it can currently do its work. `/readyz?pages`: whether
+ * a load balancer should send requests here, which includes a full disk. They need no sign-in, so
  * they contain no names or paths. Plain text, or JSON on request.
  * @param readyWord the answer of `/readyz` if nothing is wrong.
  * @returns whether the request was one of these.
@@ -18,9 +19,10 @@ export function answerHealth(
   res: ServerResponse,
   readyWord = "ok",
 ): boolean {
-  const path = req.url?.split("?")[0];
+  const [path, query] = req.url?.split("?") ?? [];
   if (path !== "/healthz" && path !== "/readyz") return false;
-  const asked = path === "/healthz" ? readiness.alive() : readiness.ready();
+  const ready = new URLSearchParams(query).has("pages") ? readiness.serving : readiness.ready;
+  const asked = path === "/healthz" ? readiness.alive() : ready();
   const fine = path === "/healthz" ? "ok" : readyWord;
   void asked.then((faults) => {
     const isJson = req.headers.accept?.includes("application/json") === true;

@@ -19,6 +19,7 @@ import { canonicalTarget } from "./request-target.ts";
 import { setSecurityHeaders } from "./security-headers.ts";
 import { handleStream, isStream } from "./streams.ts";
 import { carryStyleAttributes } from "./style-attributes.ts";
+import { createHopsOf } from "./trusted-proxies.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
@@ -50,7 +51,8 @@ export function serverWith(listener: RequestListener): Server {
 
 /** Answers all requests, including streams. */
 export function createListener(runtime: Runtime, pages: PageHandler, options: Options): RequestListener {
-  const { ownOrigin, hsts, trustedHops, signForwarded, requestsPerMinute } = runtime.web;
+  const { ownOrigin, hsts, signForwarded, requestsPerMinute } = runtime.web;
+  const hopsOf = createHopsOf(runtime.web);
   const https = runtime.baseUrl.startsWith("https:");
   const rateLimit = createRateLimit(requestsPerMinute);
   // Not Next's own, which would run before the style attributes are renamed.
@@ -81,7 +83,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     const target = canonicalTarget(req.url ?? "/");
     req.url = target ?? "/";
     const isForwarded = req.headers["x-forwarded-for"] !== undefined;
-    const identified = identify(req, trustedHops, signForwarded);
+    const identified = identify(req, hopsOf(req), signForwarded);
     const { context, isFollowUp } = identified;
     if (isForwarded && !isFollowUp) runtime.web.noteProxy();
     countAnswer(res);

@@ -8,8 +8,8 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
-import { listenFault } from "./listen-fault.ts";
-import { createMetricsServer } from "./metrics.ts";
+import { listen } from "./listen.ts";
+import { listenForMetrics } from "./metrics.ts";
 import { setupTokenLines } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
 import { createStaticFiles } from "./static-files.ts";
@@ -80,6 +80,10 @@ async function main(): Promise<void> {
       { names },
       "ignored service variables from Kubernetes; set enableServiceLinks: false to remove them",
     );
+  let active: () => Runtime | null = () => null;
+  const openMetrics = () => listenForMetrics(env, () => active());
+  // The active instance can have this port, if it runs on the same host.
+  let metrics = await openMetrics().catch(() => null);
   const url = databaseUrl(env);
   const standby = url === null ? null : await startStandby({ env, log, url, migrationsFolder });
   if (standby !== null) stopOnSignal(standby.stop);
@@ -87,12 +91,7 @@ async function main(): Promise<void> {
   const early = standby === null ? null : preparePages(env, dev);
   early?.catch(() => undefined);
   const lease = await standby?.lease;
-  const runtime = await buildRuntime({
-    env,
-    log,
-    migrationsFolder,
-    ...(lease === undefined ? {} : { holder: lease.holder }),
-  }).catch(async (error: unknown) => {
+  const runtime = await buildRuntime({ env, log, migrationsFolder, lease }).catch(async (error: unknown) => {
     // Another instance may be able to start: this one's version or key can be the wrong one.
     await lease?.release();
     throw error;
@@ -102,30 +101,25 @@ async function main(): Promise<void> {
   const pages = await (early ?? preparePages(env, dev));
   const listener = createListener(runtime, pages.handler, { dev });
   const server = standby?.server ?? serverWith(listener);
-  const fail = (error: NodeJS.ErrnoException, port: number) => {
-    say(listenFault(error, { ...env, SNAPKEEP_PORT: port }));
-    void runtime.stop().finally(() => process.exit(1));
-  };
-  const greet = () => {
-    say(`Snapkeep is ready at ${runtime.baseUrl}`);
-    for (const line of setupTokenLines(runtime.setupToken, env)) say(line);
-    const { version, dataFolder } = runtime;
-    log.info({ version, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
-  };
-  if (standby === null) {
-    server.on("error", (error) => fail(error, env.SNAPKEEP_PORT));
-    server.listen(env.SNAPKEEP_PORT, env.SNAPKEEP_HOST, greet);
-  } else {
-    standby.serveWith(listener);
-    greet();
+  const databaseFault = () => lease?.fault() ?? null;
+  active = () => (databaseFault() === null ? runtime : null);
+  try {
+    metrics ??= await openMetrics();
+    if (standby === null) await listen(server, env);
+  } catch (error) {
+    await runtime.stop().catch(() => undefined);
+    throw error;
   }
-  const metricsPort = env.SNAPKEEP_METRICS_PORT;
-  const metrics = metricsPort === undefined ? null : createMetricsServer(runtime);
-  metrics?.on("error", (error) => fail(error, metricsPort ?? 0));
-  metrics?.listen(metricsPort, env.SNAPKEEP_HOST);
+  standby?.serveWith(listener, databaseFault);
+  say(`Snapkeep is ready at ${runtime.baseUrl}`);
+  for (const line of setupTokenLines(runtime.setupToken, env)) say(line);
+  const { version, dataFolder } = runtime;
+  log.info({ version, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {
     metrics?.close();
     const closed = new Promise((resolve) => server.close(resolve));
+    // Without the database, nothing can be saved. The next start ends the interrupted work, as after a crash.
+    void lease?.whenPaused().then(() => process.exit(0));
     await runtime.stop();
     await lease?.release();
     const grace = setTimeout(() => server.closeAllConnections(), stopGraceMs);

@@ -64,7 +64,7 @@ it("rules and dashboard use only existing metrics", async () => {
 });
 
 it("a separate port serves only the metrics, without a token", async () => {
-  const server = createMetricsServer(snapkeep.runtime);
+  const server = createMetricsServer(() => snapkeep.runtime);
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
   const get = (path: string) =>

@@ -1,7 +1,9 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import type { Runtime } from "#core/runtime/index.ts";
+import { type Runtime, renderInactiveMetrics } from "#core/runtime/index.ts";
+import { listen } from "./listen.ts";
 import { toWebHeaders } from "./request-context.ts";
 
 export const metricsPath = "/metrics";
@@ -30,19 +32,31 @@ export async function sendMetrics(
   res.writeHead(200, { "Content-Type": contentType, "Cache-Control": "no-store" }).end(text);
 }
 
-/** A separate port for metrics without a sign-in. */
-export function createMetricsServer(runtime: Runtime): Server {
+/**
+ * A separate port for metrics without a sign-in.
+ * @param active null while this instance stands by, or has no database
+ */
+export function createMetricsServer(active: () => Runtime | null): Server {
   return createServer((req, res) => {
     if (req.method !== "GET" || req.url?.split("?")[0] !== metricsPath) {
       res.writeHead(404).end();
       return;
     }
-    runtime.metrics(null, answers).then(
+    const runtime = active();
+    (runtime?.metrics(null, answers) ?? renderInactiveMetrics()).then(
       ({ text, contentType }) => res.writeHead(200, { "Content-Type": contentType }).end(text),
       (error: unknown) => {
-        runtime.log.warn({ err: error }, "metrics could not be collected");
+        runtime?.log.warn({ err: error }, "metrics could not be collected");
         res.writeHead(500).end();
       },
     );
   });
+}
+
+/** @returns null without SNAPKEEP_METRICS_PORT. @throws AppError if it can't listen. */
+export async function listenForMetrics(env: Env, active: () => Runtime | null): Promise<Server | null> {
+  if (env.SNAPKEEP_METRICS_PORT === undefined) return null;
+  const server = createMetricsServer(active);
+  await listen(server, env, "SNAPKEEP_METRICS_PORT");
+  return server;
 }

@@ -1,7 +1,9 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
-import { forwardedHeader } from "./forwarded.ts";
+import { tunnelMark } from "#core/runtime/index.ts";
+import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
+import { createTunnelAgent } from "./tunnel.ts";
 
 /** Timeout for the connection to another instance. Its response has no timeout, because a download can take hours. */
 const connectMs = 3_000;
@@ -15,8 +17,10 @@ const ofConnection = ["connection", "keep-alive", "proxy-connection", "upgrade",
 /** Another instance and the open connections to it. */
 export type Peer = { address: URL; agent: Agent };
 
-export function createPeer(address: string): Peer {
+/** @param address from the database, so that the network can't talk this instance out of a tunnel */
+export function createPeer(address: string, sign: Sign): Peer {
   const url = new URL(address);
+  if (url.hash === tunnelMark) return { address: url, agent: createTunnelAgent(sign, connectMs) };
   const { Agent } = url.protocol === "https:" ? https : http;
   return { address: url, agent: new Agent({ keepAlive: true }) };
 }
@@ -51,8 +55,8 @@ function open(peer: Peer, { method, url }: Line, headers: string[]): ClientReque
   return sent;
 }
 
-/** Whether the other instance responds and is active. */
-export function isActive(peer: Peer): Promise<boolean> {
+/** @returns null if the other instance responds and is active, else why not. */
+export function faultOfPeer(peer: Peer): Promise<string | null> {
   const sent = open(peer, { method: "GET", url: "/healthz" }, [
     "Host",
     peer.address.host,
@@ -61,12 +65,12 @@ export function isActive(peer: Peer): Promise<boolean> {
   ]);
   return new Promise((resolve) => {
     sent.setTimeout(connectMs, () => sent.destroy());
-    sent.once("close", () => resolve(false));
+    sent.once("close", () => resolve("no response"));
     sent.once("response", (answer) => {
       answer.resume();
-      resolve(answer.statusCode !== notActiveStatus);
+      resolve(answer.statusCode === notActiveStatus ? "it isn't active" : null);
     });
-    sent.on("error", () => resolve(false)).end();
+    sent.on("error", (error) => resolve(error.message)).end();
   });
 }
 

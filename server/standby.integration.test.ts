@@ -2,10 +2,11 @@ import { createHmac, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type IncomingMessage, request, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
+import { tunnelMark } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
@@ -18,9 +19,12 @@ import { forwardedHeader, writeForwarded } from "./forwarded.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { addressHeader } from "./request-context.ts";
 import { createStandby, type Standby } from "./standby.ts";
+import { acceptTunnels } from "./tunnel.ts";
 
 const key = randomBytes(32);
 const sign = (text: string) => createHmac("sha256", key).update(text).digest("hex");
+
+const proxies = { trustedHops: 1, proxyAddresses: ["127.0.0.64/26", "::1"] };
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -40,8 +44,9 @@ beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
   const { runtime } = snapkeep;
   door = await openHttpDoor(runtime);
-  const withOthers = { ...runtime, web: { ...runtime.web, signForwarded: sign } };
+  const withOthers = { ...runtime, web: { ...runtime.web, ...proxies, signForwarded: sign } };
   activeServer = serverWith(createListener(withOthers, pages, { dev: false }));
+  acceptTunnels(activeServer, () => sign);
   active = await listen(activeServer);
 });
 afterAll(async () => {
@@ -56,10 +61,10 @@ let standby: Standby;
 let server: Server;
 let origin: string;
 beforeEach(async () => {
-  standby = createStandby({ trustedHops: 0, signature: () => sign, log: createLogger("silent") });
+  standby = createStandby({ ...proxies, signature: () => sign, log: createLogger("silent") });
   server = serverWith(standby.listener);
   origin = await listen(server);
-  standby.follow({ active, fault: null });
+  standby.follow({ active: `${active}${tunnelMark}`, fault: null });
 });
 afterEach(() => {
   server.closeAllConnections();
@@ -118,9 +123,9 @@ it("explains a rejected upload to a client that is still sending", async () => {
 async function ask(
   url: string,
   more: Record<string, string> = {},
-  method = "GET",
+  localAddress = "127.0.0.9",
 ): Promise<[number, string]> {
-  const asked = request(url, { method, localAddress: "127.0.0.9", agent: false, headers: more }).end();
+  const asked = request(url, { localAddress, agent: false, headers: more }).end();
   const [answer] = (await once(asked, "response")) as [IncomingMessage];
   return [answer.statusCode ?? 0, await text(answer)];
 }
@@ -134,12 +139,79 @@ it("the active instance sees the client's own address, and trusts no other serve
   expect(await ask(`${active}/page`, { [forwardedHeader]: other })).toEqual([200, "/page for 127.0.0.9"]);
 });
 
+it.each([
+  ["one of the proxies", "127.0.0.65", "10.0.0.1"],
+  ["any other client", "127.0.0.9", "127.0.0.9"],
+])("X-Forwarded-For counts on both instances only from a proxy: %s", async (_, from, address) => {
+  for (const instance of [origin, active])
+    expect(await ask(`${instance}/page`, { "X-Forwarded-For": "10.0.0.1" }, from)).toEqual([
+      200,
+      `/page for ${address}`,
+    ]);
+});
+
+it.each([
+  ["is encrypted", tunnelMark, false],
+  ["is plain HTTP for an earlier version, which has no tunnel", "", true],
+])("what is passed on %s", async (_, mark, isReadable) => {
+  let seen = "";
+  const tap = createServer((from) => {
+    const to = connect(Number(new URL(active).port), "127.0.0.1");
+    for (const socket of [from, to])
+      socket.on("data", (bytes) => (seen += bytes)).on("error", () => undefined);
+    from.pipe(to).pipe(from);
+  });
+  await once(tap.listen(0, "127.0.0.1"), "listening");
+  standby.follow({ active: `http://127.0.0.1:${(tap.address() as AddressInfo).port}${mark}`, fault: null });
+  expect(await ask(`${origin}/page`, { Cookie: "a-secret" })).toEqual([200, "/page for 127.0.0.9"]);
+  expect([seen.includes("a-secret"), seen.includes("/page for")]).toEqual([isReadable, isReadable]);
+  standby.follow({ active: null, fault: null });
+  tap.close();
+});
+
+it.each([
+  ["has another key", (other: Server) => acceptTunnels(other, () => (text) => sign(`other ${text}`))],
+  ["has no key", (other: Server) => acceptTunnels(other, () => null)],
+  ["accepts no tunnel", () => undefined],
+])("a server at the active instance's address gets no request if it %s", async (_, prepare) => {
+  let requests = 0;
+  const other = serverWith((_req, res) => void res.end(String(++requests)));
+  prepare(other);
+  standby.follow({ active: `${await listen(other)}${tunnelMark}`, fault: null });
+  expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
+    503, 503, 0,
+  ]);
+  other.close();
+});
+
+it("names the database's fault while it waits, and while it is active without its database", async () => {
+  let fault: string | null = "Can't use the database: the server is read-only.";
+  async function expectFault(): Promise<void> {
+    for (const path of ["/readyz", "/readyz?pages", "/api/v1/snapshots"])
+      expect(await ask(`${origin}${path}`)).toEqual([
+        503,
+        expect.stringContaining("the server is read-only"),
+      ]);
+    expect(await ask(`${origin}/healthz`)).toEqual([200, "ok\n"]);
+  }
+  standby.follow({ active: null, fault });
+  await expectFault();
+  standby.follow({ active: null, fault: null });
+  standby.serveWith(
+    (_req, res) => res.end("served here"),
+    () => fault,
+  );
+  await expectFault();
+  fault = null;
+  expect(await ask(`${origin}/page`)).toEqual([200, "served here"]);
+});
+
 it("an address that is no longer the active one's ends with an error and doesn't go round", async () => {
   standby.follow({ active: origin, fault: null });
   const [status, said] = await ask(`${origin}/page`);
   expect([status, JSON.parse(said).detail]).toEqual([
     503,
-    expect.stringContaining("No Snapkeep instance is active"),
+    expect.stringContaining("The active Snapkeep instance can't be reached"),
   ]);
   expect(await ask(`${origin}/readyz`)).toEqual([503, "The active instance can't be reached.\n"]);
 });
@@ -159,7 +231,10 @@ it("a page requested without an active instance is served by the next one", asyn
   const asked = ask(`${origin}/page`, { Accept: "text/html,*/*" });
   const meanwhile = await ask(`${origin}/page`);
   expect(meanwhile[0]).toBe(503);
-  standby.serveWith((_req, res) => res.end("served here"));
+  standby.serveWith(
+    (_req, res) => res.end("served here"),
+    () => null,
+  );
   expect(await asked).toEqual([200, "served here"]);
 });
 

@@ -1,15 +1,16 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Seen } from "#core/runtime/index.ts";
 import { version } from "../package.json";
 import { forwardedHeader, type Sign, writeForwarded } from "./forwarded.ts";
 import { answerHealth } from "./health.ts";
-import { createPeer, isActive, notActiveStatus, type Outcome, type Peer, passOn } from "./pass-on.ts";
+import { createPeer, faultOfPeer, notActiveStatus, type Outcome, type Peer, passOn } from "./pass-on.ts";
 import { sendProblem } from "./problem.ts";
 import { clientAddress } from "./request-context.ts";
+import { createHopsOf, type ProxySettings } from "./trusted-proxies.ts";
 
 /** How long a browser that opens a page waits for the next active instance. */
 const patienceMs = 20_000;
@@ -20,13 +21,8 @@ const isPage = ({ method, headers }: IncomingMessage): boolean =>
   method === "GET" && headers.accept?.includes("text/html") === true;
 const isHarmless = ({ method }: IncomingMessage): boolean => method === "GET" || method === "HEAD";
 
-const nobodyActive = () =>
-  new AppError({
-    code: "stopping",
-    userMessage: "No Snapkeep instance is active at the moment. Another one takes over within seconds.",
-    retryable: true,
-    retryAfterS,
-  });
+const unavailable = (userMessage: string) =>
+  new AppError({ code: "stopping", userMessage, retryable: true, retryAfterS });
 const interrupted = () =>
   new AppError({
     code: "outcome_unknown",
@@ -34,35 +30,52 @@ const interrupted = () =>
       "The active Snapkeep instance stopped before it responded. Check whether the change was made.",
   });
 
-export type StandbyOptions = {
-  trustedHops: number;
+function sendWaitingPage(res: ServerResponse, reason: string): void {
+  res.writeHead(503, {
+    "Content-Type": "text/plain; charset=utf-8",
+    "Cache-Control": "no-store",
+    "Retry-After": retryAfterS,
+    Refresh: retryAfterS,
+  });
+  res.end(`Snapkeep is unavailable.\n\n${reason}\n\nThis page reloads automatically.\n`);
+}
+
+export type StandbyOptions = ProxySettings & {
   /** Null until the first instance has created the key. */
   signature: () => Sign | null;
   log: Logger;
 };
 
-/** Answers requests while this instance waits: it passes them on to the active one. */
-export function createStandby({ trustedHops, signature, log }: StandbyOptions) {
+/** Answers requests while this instance waits, by passing them on to the active one, and while it has no database. */
+export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
+  const hopsOf = createHopsOf(proxies);
   let seen: Seen = { active: null, fault: null };
   let peer: Peer | null = null;
-  let own: RequestListener | null = null;
+  let own: { listener: RequestListener; fault: () => string | null } | null = null;
+  const working = () => (own?.fault() === null ? own.listener : null);
+  const databaseFault = () => own?.fault() ?? seen.fault;
+
+  function activePeer(): Peer | null {
+    const sign = signature();
+    if (seen.active !== null && sign !== null) peer ??= createPeer(seen.active, sign);
+    return peer;
+  }
 
   let warnedOf: Peer | null = null;
-  function warnOnce(unreachable: Peer): void {
+  function warnOnce(unreachable: Peer, reason?: string): void {
     if (warnedOf === unreachable) return;
     warnedOf = unreachable;
-    const { origin: address } = unreachable.address;
     log.warn(
-      { address },
-      "can't reach the active instance; if it is running, check its SNAPKEEP_INSTANCE_URL",
+      { address: unreachable.address.origin, reason },
+      "can't reach the active instance; if it is running, check its SNAPKEEP_INSTANCE_URL. With a proxy or a service mesh between instances, set SNAPKEEP_INSTANCE_ENCRYPTION=false",
     );
   }
 
   async function ask(req: IncomingMessage, res: ServerResponse): Promise<Outcome> {
     const sign = signature();
-    const asked = peer;
+    const asked = activePeer();
     if (asked === null || sign === null) return "not-active";
-    const forwarded = writeForwarded(sign, req, clientAddress(req, trustedHops));
+    const forwarded = writeForwarded(sign, req, clientAddress(req, hopsOf(req)));
     const outcome = await passOn(asked, req, res, forwarded);
     if (outcome === "not-active") warnOnce(asked);
     // The active instance may have closed an idle connection in the moment in which this request used it.
@@ -76,18 +89,32 @@ export function createStandby({ trustedHops, signature, log }: StandbyOptions) {
       const outcome = await ask(req, res);
       if (outcome === "answered" || res.destroyed) return;
       if (outcome === "broken" && !isHarmless(req)) throw interrupted();
-      if (performance.now() >= giveUpMs) throw nobodyActive();
+      if (performance.now() >= giveUpMs) throw unavailable(whyUnavailable());
       await sleep(retryMs);
-      if (own !== null) return void own(req, res);
+      const listener = working();
+      if (listener !== null) return void listener(req, res);
     }
   }
 
-  async function ready(): Promise<string[]> {
-    if (seen.fault !== null) return ["The database doesn't respond."];
-    if (peer === null) return ["No instance is active."];
-    return (await isActive(peer)) ? [] : ["The active instance can't be reached."];
+  function whyUnavailable(): string {
+    const fault = databaseFault();
+    if (fault !== null) return fault;
+    return seen.active === null
+      ? "No Snapkeep instance is active at the moment. One is starting."
+      : "The active Snapkeep instance can't be reached. If it has failed, another one takes over within seconds.";
   }
-  const health = { version, readiness: { alive: async () => [], ready } };
+
+  async function ready(): Promise<string[]> {
+    const fault = databaseFault();
+    if (fault !== null) return [fault];
+    const asked = activePeer();
+    if (asked === null) return ["No instance is active."];
+    const reason = await faultOfPeer(asked);
+    if (reason === null) return [];
+    warnOnce(asked, reason);
+    return ["The active instance can't be reached."];
+  }
+  const health = { version, readiness: { alive: async () => [], ready, serving: ready } };
 
   return {
     /** Takes in which instance is active now. */
@@ -95,25 +122,26 @@ export function createStandby({ trustedHops, signature, log }: StandbyOptions) {
       if (next.active !== seen.active) {
         // Open requests to a host that disappeared would never end.
         peer?.agent.destroy();
-        peer = next.active === null ? null : createPeer(next.active);
+        peer = null;
         log.info({ active: next.active }, next.active === null ? "no instance is active" : "standing by");
       }
       seen = next;
     },
-    /** This instance is active now, and answers with this listener. */
-    serveWith(listener: RequestListener): void {
-      own = listener;
+    /** This instance is active now, and answers with this listener unless it has a fault. */
+    serveWith(listener: RequestListener, fault: () => string | null): void {
+      own = { listener, fault };
     },
     listener(req: IncomingMessage, res: ServerResponse): void {
-      if (own !== null) return void own(req, res);
+      const listener = working();
+      if (listener !== null) return void listener(req, res);
       if (req.headers[forwardedHeader] !== undefined) {
         res.writeHead(notActiveStatus, { Connection: "close" }).end();
         return;
       }
       if (answerHealth(health, req, res, "standing by")) return;
       handOn(req, res).catch((error: unknown) => {
-        if (isPage(req)) res.setHeader("Refresh", String(retryAfterS));
-        sendProblem(res, error, newRequestId());
+        if (isPage(req) && !res.headersSent) sendWaitingPage(res, toAppError(error).userMessage);
+        else sendProblem(res, error, newRequestId());
       });
     },
   };

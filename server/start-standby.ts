@@ -1,18 +1,17 @@
-import type { RequestListener, Server } from "node:http";
+import type { Server } from "node:http";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { becomeActive, createInstanceSignature, type Lease } from "#core/runtime/index.ts";
 import { serverWith } from "./http-server.ts";
-import { listenFault } from "./listen-fault.ts";
-import { createStandby } from "./standby.ts";
+import { listen } from "./listen.ts";
+import { createStandby, type Standby } from "./standby.ts";
+import { acceptTunnels } from "./tunnel.ts";
 
 export type StartedStandby = {
   server: Server;
   /** Resolves when this instance is active. */
   lease: Promise<Lease>;
-  /** From now on, the server answers with this listener. */
-  serveWith(listener: RequestListener): void;
+  serveWith: Standby["serveWith"];
   /** Ends the waiting. */
   stop(): Promise<void>;
 };
@@ -28,18 +27,16 @@ export async function startStandby(options: {
   migrationsFolder: string;
 }): Promise<StartedStandby> {
   const { env, log } = options;
+  const signature = createInstanceSignature(env);
   const standby = createStandby({
     trustedHops: env.SNAPKEEP_TRUSTED_PROXIES,
-    signature: createInstanceSignature(env),
+    proxyAddresses: env.SNAPKEEP_PROXY_ADDRESSES,
+    signature,
     log,
   });
   const server = serverWith(standby.listener);
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", (cause) =>
-      reject(new AppError({ code: "internal", userMessage: listenFault(cause, env), cause })),
-    );
-    server.listen(env.SNAPKEEP_PORT, env.SNAPKEEP_HOST, resolve);
-  });
+  acceptTunnels(server, signature);
+  await listen(server, env);
   const stopping = new AbortController();
   return {
     server,

@@ -37,18 +37,22 @@ function start(port: number, env: Record<string, string>) {
 describe.skipIf(!hasPostgres)("two servers on one PostgreSQL database", () => {
   it("show the same pages, and a browser that opens one during a takeover gets it", async () => {
     const postgres = await startPostgres();
-    const { ports, release } = await reservePorts(2);
-    const [firstPort = 0, secondPort = 0] = ports;
+    const { ports, release } = await reservePorts(3);
+    const [firstPort = 0, secondPort = 0, metricsPort = 0] = ports;
     const env = { SNAPKEEP_DATABASE_URL: postgres.url, SNAPKEEP_DATA: makeTempFolder("snapkeep-shared-") };
     const first = start(firstPort, env);
     await first.says("ok");
-    const second = start(secondPort, env);
+    const second = start(secondPort, { ...env, SNAPKEEP_METRICS_PORT: String(metricsPort) });
+    const metrics = async () => (await fetch(`http://127.0.0.1:${metricsPort}/metrics`)).text();
     await second.says("standing by");
+    expect(await metrics()).toMatch(/^(?:#.*\n)*snapkeep_active 0\n$/);
     expect(await second.ask("/setup")).toMatch(/^200 .*Create an administrator/s);
 
     await first.end("SIGKILL");
     expect(await second.ask("/setup")).toMatch(/^200 .*Create an administrator/s);
     await second.says("ok");
+    expect(await metrics()).toContain("snapkeep_active 1");
+    expect(await second.ask("/readyz?pages")).toBe("200 ok\n");
 
     const third = start(firstPort, env);
     await third.says("standing by");

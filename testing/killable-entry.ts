@@ -29,7 +29,7 @@ async function main(): Promise<void> {
     migrationsFolder,
     clock,
     aroundStore: hold.around,
-    ...(lease === null ? {} : { holder: lease.holder }),
+    lease: lease ?? undefined,
   });
   const door = await openHttpDoor(runtime);
 

@@ -2,7 +2,7 @@
 import { EventEmitter, once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import pg from "pg";
-import { holdLease, type Lease, type Seen } from "#core/db/postgresql/lease.ts";
+import { holdLease, type Lease, type Seen } from "#core/db/index.ts";
 import { answerMs } from "#core/db/postgresql/lease-connection.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Timer } from "#core/kernel/timer.ts";
@@ -51,9 +51,10 @@ type StartOptions = {
   cutAt?: number;
   /** Replaces parts of the database's address. */
   login?: { username?: string; pathname?: string };
+  obstacle?: () => Promise<string | null>;
 };
 
-async function createInstance(databaseUrl: string, name: string, { cutAt, login }: StartOptions) {
+async function createInstance(databaseUrl: string, name: string, { cutAt, login, obstacle }: StartOptions) {
   const proxy = await startTcpProxy(Number(new URL(databaseUrl).port));
   const url = Object.assign(
     new URL(databaseUrl),
@@ -91,6 +92,7 @@ async function createInstance(databaseUrl: string, name: string, { cutAt, login 
   const held = holdLease({
     url: url.href,
     address: name,
+    obstacle,
     onWaiting: (one) => seen.push(one),
     onLost: (reason) => endWith(`lost: ${reason}`),
     signal: stopping.signal,
@@ -108,6 +110,10 @@ async function createInstance(databaseUrl: string, name: string, { cutAt, login 
     settle,
     cut,
     state: () => end ?? (lease === null ? "waiting" : "active"),
+    lease(): Lease {
+      if (lease === null) throw new Error(`${name} isn't active.`);
+      return lease;
+    },
     release: async () => lease?.release(),
     async mend(): Promise<void> {
       isCut = false;
@@ -180,6 +186,8 @@ export async function openLeaseRoom() {
     beat: () => row("beat"),
     fence: async () => (await row("active"))?.holder,
     connections: async () => (await sql(`SELECT 1 ${ofInstances}`)).length,
+    /** Ends the connections of all instances. */
+    disconnect: () => sql(`SELECT pg_terminate_backend("pid", 5000) ${ofInstances}`),
     /** Moves the database's clock. */
     pass: (ms: number) => sql(`UPDATE "Clock" SET "at" = "at" + $1 * interval '1 ms'`, ms),
     async start(name: string, options: StartOptions = {}): Promise<Instance> {

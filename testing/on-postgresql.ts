@@ -1,5 +1,5 @@
-import pg from "pg";
 import type { TestProject } from "vitest/node";
+import { withConnection } from "#core/db/postgresql/connect.ts";
 import { migratePostgresql } from "#core/db/postgresql/migrations.ts";
 import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import bundlePrograms from "./bundled-programs.ts";
@@ -14,10 +14,9 @@ export default async function preparePostgresql(project: TestProject): Promise<(
   const removePrograms = await bundlePrograms();
   const server = await startPostgres({ programs });
   const url = await createDatabase(server.url, { name: templateName });
-  const client = new pg.Client({ connectionString: url });
-  await client.connect();
-  await migratePostgresql(client, { url, folder: postgresqlMigrations, mayMigrate: true });
-  await client.end();
+  await withConnection({ url }, (client) =>
+    migratePostgresql(client, { url, folder: postgresqlMigrations, mayMigrate: true }),
+  );
   // Only for this project, because the tests on SQLite can be a part of the same run.
   Object.assign(project.config.env, { POSTGRESQL_BIN: programs, TEST_POSTGRESQL: server.url });
   return async () => {

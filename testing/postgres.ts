@@ -12,18 +12,20 @@ export const hasPostgres = found !== "";
 export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
 
 /** Starts an empty PostgreSQL on loopback, for as long as this process or test file runs. */
-export async function startPostgres({ isDurable = false, programs = found } = {}) {
+export async function startPostgres({ isDurable = false, hasSocket = false, programs = found } = {}) {
   const folder = makeTempFolder("snapkeep-postgresql-");
   chmodSync(folder, 0o755);
   const block = await reservePorts(1);
   const port = block.ports[0] ?? 0;
-  const { child, url } = await startPostgresqlServer({ programs, folder, port, isDurable });
+  const { child, url } = await startPostgresqlServer({ programs, folder, port, isDurable, hasSocket });
   registerChild(child);
   const ended = new Promise((resolve) => child.once("exit", resolve));
   return {
     /** The address of the database `postgres`. */
     url,
     port,
+    /** Has the socket, and the folder `data`. */
+    folder,
     createDatabase: () => createDatabase(url),
     async stop(): Promise<void> {
       child.kill("SIGQUIT");

@@ -5,4 +5,5 @@ export function startPostgresqlServer(options: {
   folder: string;
   port: number;
   isDurable?: boolean;
+  hasSocket?: boolean;
 }): Promise<{ child: ChildProcess; url: string }>;

@@ -15,11 +15,17 @@ const nobody = 65_534;
 /**
  * Starts an empty PostgreSQL on loopback.
  *
- * @param {{ programs: string, folder: string, port: number, isDurable?: boolean }} options `isDurable`: what is committed survives a power
+ * @param {{ programs: string, folder: string, port: number, isDurable?: boolean, hasSocket?: boolean }} options `isDurable`: what is committed survives a power
  * cut, which tests don't need. `programs`: the folder with `postgres` and `initdb`. `folder` has to
  * be empty, and every user must be able to reach it.
  */
-export async function startPostgresqlServer({ programs, folder, port, isDurable = false }) {
+export async function startPostgresqlServer({
+  programs,
+  folder,
+  port,
+  isDurable = false,
+  hasSocket = false,
+}) {
   const isRoot = process.geteuid?.() === 0;
   const owner = isRoot ? { uid: nobody, gid: nobody } : {};
   const data = path.join(folder, "data");
@@ -38,7 +44,7 @@ export async function startPostgresqlServer({ programs, folder, port, isDurable 
   const settings = {
     port,
     listen_addresses: "127.0.0.1",
-    unix_socket_directories: "",
+    unix_socket_directories: hasSocket ? folder : "",
     fsync: onDisk,
     synchronous_commit: onDisk,
     full_page_writes: onDisk,

@@ -50,6 +50,7 @@ export interface TestRuntimeOptions {
   /** The folder of an earlier runtime. Default: a new one. */
   dataFolder?: string;
   clock?: Clock;
+  lease?: RuntimeOptions["lease"];
   aroundStore?: RuntimeOptions["aroundStore"];
   drillScheduleEveryMs?: number;
   scheduleEveryMs?: number;
@@ -108,6 +109,7 @@ export async function startRuntime(options: TestRuntimeOptions) {
   const logLines: string[] = [];
   const runtime = await buildRuntime({
     env: readEnv(testEnv(options, dataFolder)),
+    lease: options.lease,
     log: createLogger("debug", {
       write: (line: string) => {
         logLines.push(line);

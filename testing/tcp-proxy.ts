@@ -6,14 +6,20 @@ export type TcpProxy = {
   port: number;
   /** Stops all bytes. Connections stay open, and new ones are accepted. */
   cut(): void;
+  /** Closes all connections, also new ones. */
+  refuse(): void;
   mend(): void;
+  /** Stops all bytes of the open connections for ever. New ones work. */
+  silence(): void;
   stop(): Promise<void>;
 };
 
 export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   const sockets = new Set<Socket>();
   let isCut = false;
+  let isRefusing = false;
   const server = createServer((client) => {
+    if (isRefusing) return void client.destroy();
     const target = connect(targetPort, "127.0.0.1");
     for (const [from, to] of [
       [client, target],
@@ -37,7 +43,15 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
       isCut = true;
       for (const socket of sockets) socket.pause();
     },
+    silence() {
+      for (const socket of sockets) socket.removeAllListeners("data");
+    },
+    refuse() {
+      isRefusing = true;
+      for (const socket of sockets) socket.destroy();
+    },
     mend() {
+      isRefusing = false;
       isCut = false;
       for (const socket of sockets) socket.resume();
     },

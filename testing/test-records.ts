@@ -87,7 +87,7 @@ export async function openTestDatabase(
   }
   if (!isCreated) createTestDatabase(dataFolder);
   const url = databaseUrlOf(dataFolder);
-  return openPostgresql({ url, migrationsFolder: postgresqlMigrations, holder: null, ...options });
+  return openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease: null, ...options });
 }
 
 /**

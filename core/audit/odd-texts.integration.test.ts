@@ -49,7 +49,7 @@ it("a log with any text still verifies after a move from SQLite, which stored th
     const before = await openDatabase({ file, migrationsFolder });
     await fillLog(before, rows);
     await before.close();
-    await copyToPostgresql(file, databaseUrlOf(room.folder));
+    await copyToPostgresql(file, { url: databaseUrlOf(room.folder) });
     await room.audit.prepare();
   } else await fillLog(room.db, rows);
   expect(await room.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });

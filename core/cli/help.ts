@@ -291,7 +291,7 @@ const recordsHelp = `snapkeep records --to postgresql://USER:PASSWORD@HOST/DATAB
 
 Moves Snapkeep's database from the file in SNAPKEEP_DATA to PostgreSQL 15 or later. Stop the server first. DATABASE has to
 exist and to be empty. The next start uses it, but only if every row arrived and the audit log verifies as before. The file
-stays unchanged.
+stays unchanged. Snapkeep doesn't back up a PostgreSQL database: schedule pg_dump.
 
   SNAPKEEP_DATA=/var/lib/snapkeep snapkeep records --to postgresql://snapkeep:secret@db.example.com/snapkeep
 

@@ -18,6 +18,7 @@ import { type ClusterOf, testConnection } from "./connection-test.ts";
 import type { ClusterView, ConnectionReport, clusterInput, testConnectionInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
+import { withChangesHeld } from "./held-client.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
 import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
 import { parseTexts, toView } from "./view.ts";
@@ -34,6 +35,8 @@ export function createClusterService(deps: {
   managed: Managed;
   /** The proxies of this process, for all clusters. */
   proxies: Proxies;
+  /** With several instances: resolves while this one is certainly the active one. */
+  whenActive?: (() => Promise<void>) | undefined;
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
   const { connectionOf, seal } = createCredentials(box, proxies);
@@ -115,7 +118,8 @@ export function createClusterService(deps: {
       const known = clients.get(id);
       if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
       await forget(id);
-      const client = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
+      const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
+      const client = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
       clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
       return client;
     },

@@ -144,6 +144,22 @@ describe("the deletion of a snapshot", () => {
   });
 });
 
+it.each<[string, { deletedMs: number | null; row?: SnapshotChange }, boolean]>([
+  ["is removed if its snapshot was deleted on another host", { deletedMs: 1 }, false],
+  ["stays if nobody has deleted its snapshot", { deletedMs: null }, true],
+  ["stays if it was put back after the deletion", { deletedMs: 0 }, true],
+  ["stays if its snapshot is in the history again", { deletedMs: 1, row: {} }, true],
+])("an archive that this host finds %s", async (_, { deletedMs, row }, stays) => {
+  const room = await newRoom();
+  await room.addSnapshots(row === undefined ? {} : { s: row });
+  writeFileSync(room.archiveFile("s"), "bytes");
+  room.disk.stat = async () => ({ bytes: 5, changedAtMs: ago(0).getTime() });
+  if (deletedMs !== null) await room.db.prisma.deletion.create({ data: { id: "s", at: ago(-deletedMs) } });
+  expect([await room.deletion.removeDeleted(), await room.archives()]).toEqual(
+    stays ? [[], ["s"]] : [["s"], []],
+  );
+});
+
 it("other code gets archives and destinations without the functions that delete", async () => {
   const room = await newRoom();
   await room.addDestinations({ a: {} });

@@ -81,6 +81,19 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await removeArchive(id);
       await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
+    /** Removes the archives that a deletion on another host has left here. @returns their IDs. */
+    async removeDeleted(): Promise<string[]> {
+      const removed: string[] = [];
+      for (const id of await archives.list()) {
+        const deletedAt = await store.deletedAt(id);
+        const file = deletedAt === null ? null : await archives.stat(id);
+        // A later file was put back on purpose.
+        if (deletedAt === null || file === null || file.changedAtMs >= deletedAt.getTime()) continue;
+        await removeArchive(id);
+        removed.push(id);
+      }
+      return removed;
+    },
     /** Removes an archive without a row, such as one that could not be stored completely. */
     async removeStray(id: string): Promise<void> {
       if (await store.isListed(id)) throw new Error(`the history lists ${id}`);

@@ -30,6 +30,11 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
         if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at }, update: { at } });
       }),
+    /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
+    async deletedAt(id: string): Promise<Date | null> {
+      const deletion = await prisma.deletion.findUnique({ where: { id } });
+      return deletion === null || (await prisma.snapshot.count({ where: { id } })) > 0 ? null : deletion.at;
+    },
     /** Whether the history contains an archive with this ID. */
     isListed: async (id: string): Promise<boolean> =>
       (await prisma.snapshot.count({ where: { id, state: { in: listed } } })) > 0,

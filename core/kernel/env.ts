@@ -30,7 +30,16 @@ const origin = text.transform((value, ctx) => {
   }
   return url.origin;
 });
-const protocolOf = (value: string): string => (URL.canParse(value) ? new URL(value).protocol : "");
+/** Addresses and networks, separated by commas. */
+const networks = text
+  .transform((value) => value?.split(/[\s,]+/).filter((one) => one !== ""))
+  .pipe(
+    z
+      .array(
+        z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()], { error: "must be like 10.0.3.5,10.0.4.0/24" }),
+      )
+      .optional(),
+  );
 /** A whole number. The error names the allowed range. */
 function whole(min: number, max = Number.MAX_SAFE_INTEGER) {
   const range = max === Number.MAX_SAFE_INTEGER ? `${min} or more` : `${min} to ${max}`;
@@ -125,12 +134,12 @@ const schema = z.object({
   /** The folder of the database, the key file and, by default, the archives. */
   SNAPKEEP_DATA: text.transform((value) => value ?? ".snapkeep"),
   /** A PostgreSQL database instead of the file in the data folder. */
-  SNAPKEEP_DATABASE_URL: text.refine(
-    (value) =>
-      value === undefined || (/^postgres(ql)?:$/.test(protocolOf(value)) && !/[?&]schema=/.test(value)),
-    { message: "must be a URL like postgresql://user:password@db.example.com/snapkeep" },
-  ),
+  SNAPKEEP_DATABASE_URL: text.refine((value) => value === undefined || /^postgres(?:ql)?:\/\//i.test(value), {
+    message: "must be a URL like postgresql://user:password@db.example.com/snapkeep",
+  }),
   SNAPKEEP_DATABASE_URL_FILE: text,
+  /** true: create the tables in an empty PostgreSQL database, although the data folder has used one before. */
+  SNAPKEEP_NEW_DATABASE: goBool,
   SNAPKEEP_ARCHIVES: text,
   /** true: accept an archive folder without the archives, because they are lost or each host has its own folder. */
   SNAPKEEP_NEW_ARCHIVES: goBool,
@@ -155,6 +164,8 @@ const schema = z.object({
   SNAPKEEP_BASE_URL: origin,
   /** Where other instances on the same database reach this one. Default: its own address. */
   SNAPKEEP_INSTANCE_URL: origin,
+  /** false: other instances connect in plain HTTP, for a service mesh or a proxy between them. */
+  SNAPKEEP_INSTANCE_ENCRYPTION: goBool.transform((value) => value ?? true),
   /** Whether browsers must use HTTPS for the base URL's host, on every port. */
   SNAPKEEP_HSTS: goBool.transform((value) => value ?? true),
   /** Where to write the first administrator's token: to the output, or to a file in the data folder. */
@@ -201,6 +212,8 @@ const schema = z.object({
   SNAPKEEP_OIDC_TRUST_EMAIL: goBool.transform((value) => value ?? false),
   /** The number of your proxies in front of Snapkeep. Each appends to X-Forwarded-For. */
   SNAPKEEP_TRUSTED_PROXIES: whole(0, 10).default(0),
+  /** Where these proxies connect from. If set, X-Forwarded-For of all other clients is ignored. */
+  SNAPKEEP_PROXY_ADDRESSES: networks,
   /** Requests per minute and address, without the pages' static files. */
   SNAPKEEP_REQUESTS_PER_MINUTE: whole(10).default(1_200),
   /** Whether clusters and webhooks can be on private and loopback addresses, where Consul usually is. */

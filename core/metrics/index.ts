@@ -118,6 +118,7 @@ export async function renderMetrics(
     for (const [key, value] of Object.entries(values)) gauge.set({ [label]: key }, value);
   };
   by("snapkeep_build_info", "Snapkeep version; always 1", "version", { [own.version]: 1 });
+  addActive(registry, 1);
   by("snapkeep_jobs_running", "Running jobs", "kind", own.jobs);
   // Without notices, because rules fire for any value above 0.
   by("snapkeep_alarms", "Active alerts", "severity", own.alarms);
@@ -140,5 +141,17 @@ export async function renderMetrics(
   single("snapkeep_store_disk_bytes", "Size of the archive disk", own.storeDiskBytes);
   single("snapkeep_store_bytes", "Total size of all archives", own.storedBytes);
   single("snapkeep_store_archives", "Number of archives", own.stored);
+  return { text: await registry.metrics(), contentType: registry.contentType };
+}
+
+function addActive(registry: Registry, value: number): void {
+  const help = "1 if this instance is the active one, 0 while it stands by or waits for its database";
+  new Gauge({ name: "snapkeep_active", help, registers: [registry] }).set(value);
+}
+
+/** Without `snapkeep_build_info`, so that a rule about its absence fires if no instance is active. */
+export async function renderInactiveMetrics(): Promise<{ text: string; contentType: string }> {
+  const registry = new Registry();
+  addActive(registry, 0);
   return { text: await registry.metrics(), contentType: registry.contentType };
 }

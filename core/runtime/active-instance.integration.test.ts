@@ -28,11 +28,11 @@ describe.skipIf(!hasPostgres)("an instance on PostgreSQL", () => {
   afterAll(() => postgres?.stop());
 
   it("an instance that could never take over doesn't wait", async () => {
-    const { holder, release } = await start(secret);
+    const lease = await start(secret);
     const db = await openPostgresql({
       url,
       migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
-      holder,
+      lease,
     });
     await writeKeyMark(db, markOf(createSecretBox(secret)));
     await expect(start("another secret that doesn't fit here")).rejects.toThrow(/encrypted with another key/);
@@ -48,7 +48,7 @@ describe.skipIf(!hasPostgres)("an instance on PostgreSQL", () => {
     );
     await expect(start(secret)).rejects.toThrow(/created by a newer version/);
     await db.close();
-    await release();
+    await lease.release();
   });
 
   it("names the setting if the database refuses it", async () => {

@@ -5,11 +5,15 @@ import { checkPostgresql, holdLease, type Lease, type Seen } from "#core/db/inde
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { removeDeletedWhileWaiting } from "./deleted-elsewhere.ts";
 import { assertKeyOf } from "./master-key.ts";
 import { postgresqlMigrationsOf } from "./open-records.ts";
+import { postgresqlSource } from "./postgresql-marks.ts";
+import { createWholeCheck } from "./whole-database.ts";
 
 /** How often a waiting instance checks whether it could take over. */
 const checkEveryMs = 10_000;
+const tidyEveryMs = 600_000;
 
 type Options = {
   env: Env;
@@ -21,13 +25,13 @@ type Options = {
 };
 
 /**
- * Waits until this instance is the active one of a PostgreSQL database. Ends the process if another instance may have
- * taken over.
+ * Waits until this instance is the active one of a PostgreSQL database. Ends the process if it can't stay the
+ * active one.
  *
  * @param url the address of the database
  * @param onWaiting called regularly with the active instance while this one waits
  * @param signal ends the waiting
- * @throws AppError if this instance could never take over: the database refuses the user or doesn't exist, is of a
+ * @throws AppError if this instance could never take over: the database refuses it or doesn't exist, is of a
  * newer version, or is encrypted with another key
  */
 export function becomeActive({
@@ -44,15 +48,23 @@ export function becomeActive({
   };
   const useless = new AbortController();
   const check = createCheck({ env, url, migrationsFolder }, (error) => useless.abort(error));
+  const tidy = atMostEvery(tidyEveryMs, () =>
+    removeDeletedWhileWaiting({ env, migrationsFolder, log }).catch((error: unknown) =>
+      log.debug({ err: error }, "deleted snapshots could not be read"),
+    ),
+  );
   return holdLease({
-    url,
+    ...postgresqlSource(env, url),
     address: instanceAddress(env),
+    obstacle: createWholeCheck(env),
     onLost,
     log,
     signal: signal === undefined ? useless.signal : AbortSignal.any([signal, useless.signal]),
     onWaiting(seen) {
       onWaiting?.(seen);
-      if (seen.active !== null) check();
+      if (seen.active === null || seen.fault !== null) return;
+      check();
+      tidy();
     },
   });
 }
@@ -64,21 +76,37 @@ function createCheck(
 ): () => void {
   const assertKey = (known: string | null) =>
     assertKeyOf({ env, dataFolder: path.resolve(env.SNAPKEEP_DATA) }, known);
-  const options = { url, migrationsFolder: postgresqlMigrationsOf(migrationsFolder), assertKey };
+  const options = {
+    ...postgresqlSource(env, url),
+    migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
+    assertKey,
+  };
+  return atMostEvery(checkEveryMs, () =>
+    checkPostgresql(options).catch((error: unknown) => {
+      if (isAppError(error) && error.code === "conflict") onFault(error);
+    }),
+  );
+}
+
+function atMostEvery(everyMs: number, work: () => Promise<void>): () => void {
   let dueMs = 0;
   return () => {
     if (performance.now() < dueMs) return;
-    dueMs = performance.now() + checkEveryMs;
-    checkPostgresql(options).catch((error: unknown) => {
-      if (isAppError(error) && error.code === "conflict") onFault(error);
-    });
+    dueMs = performance.now() + everyMs;
+    void work();
   };
 }
 
-/** The address for other instances. */
+/** Ends the address of an instance that accepts tunnels. Earlier versions ignore it, and have none. */
+export const tunnelMark = "#tunnel";
+
+/** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
 function instanceAddress(env: Env): string {
-  const { SNAPKEEP_INSTANCE_URL: told, SNAPKEEP_HOST: host, SNAPKEEP_PORT: port } = env;
-  if (told !== undefined) return told;
+  const origin = env.SNAPKEEP_INSTANCE_URL ?? ownOrigin(env);
+  return env.SNAPKEEP_INSTANCE_ENCRYPTION && origin.startsWith("http:") ? `${origin}${tunnelMark}` : origin;
+}
+
+function ownOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
   const isEverywhere = host === "0.0.0.0" || host === "::";
   const own = isEverywhere ? (outsideAddress() ?? "127.0.0.1") : host;
   return `http://${isIPv6(own) ? `[${own}]` : own}:${port}`;

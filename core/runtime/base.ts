@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
-import { createSeenTime } from "#core/db/index.ts";
+import { createSeenTime, type Lease } from "#core/db/index.ts";
 import { createDeletion } from "#core/deletion/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -21,8 +21,8 @@ export type RuntimeOptions = {
   log: Logger;
   /** The folder prisma/migrations beside the program. */
   migrationsFolder: string;
-  /** The name of this instance in the lease of PostgreSQL. */
-  holder?: string;
+  /** On PostgreSQL, what makes this instance the active one. */
+  lease?: Lease | undefined;
   clock?: Clock;
   /** Lets tests watch or block calls to the archive store. */
   aroundStore?: (store: RemovableStore) => RemovableStore;
@@ -46,7 +46,7 @@ export type Base = Awaited<ReturnType<typeof openBase>>;
  * @param opened gets a function for everything that a failed start has to close.
  */
 export async function openBase(options: RuntimeOptions, opened: (() => unknown)[]) {
-  const { env, log, migrationsFolder, holder = null, clock: wallClock = systemClock } = options;
+  const { env, log, migrationsFolder, lease = null, clock: wallClock = systemClock } = options;
   checkSettings(env);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
@@ -59,7 +59,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     migrationsFolder,
     log,
     onWritten: changes.written,
-    holder,
+    lease,
   });
   opened.push(database.close);
   const { db } = database;
@@ -68,7 +68,16 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   const seenTime = await createSeenTime({ db, clock: wallClock, log });
   const { clock } = seenTime;
   const box = await keyOfServer({ env, dataFolder, db, log });
-  const records = createRecords({ env, db, box, clock, log, dataFolder, version });
+  const records = createRecords({
+    env,
+    db,
+    box,
+    clock,
+    log,
+    dataFolder,
+    version,
+    whenActive: lease?.whenHeld,
+  });
   await records.audit.prepare();
   const restored = await readRestored(db);
   await logRestored(db, records.audit);

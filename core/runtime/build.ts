@@ -7,6 +7,7 @@ import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";
 import { createChainWatch } from "./chain-watch.ts";
 import { createConsulApi } from "./consul-api.ts";
+import { removeDeletedElsewhere } from "./deleted-elsewhere.ts";
 import { createDiskReserve } from "./disk-reserve.ts";
 import { endInterrupted } from "./end-interrupted.ts";
 import { endpointsOf } from "./endpoints.ts";
@@ -73,6 +74,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   await clusters.syncEnvironment(env);
   await endInterrupted(services, openActs);
+  if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     ...base,
@@ -118,8 +120,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       ownOrigin: env.SNAPKEEP_BASE_URL ?? null,
       hsts: env.SNAPKEEP_HSTS,
       trustedHops: env.SNAPKEEP_TRUSTED_PROXIES,
+      proxyAddresses: env.SNAPKEEP_PROXY_ADDRESSES,
       /** Verifies the requests forwarded by waiting instances. null: there are none. */
-      signForwarded: options.holder === undefined ? null : signatureOf(box),
+      signForwarded: options.lease === undefined ? null : signatureOf(box),
       requestsPerMinute: env.SNAPKEEP_REQUESTS_PER_MINUTE,
       /** A request came through a proxy. */
       noteProxy: proxy.note,

@@ -6,13 +6,13 @@ import { type Env, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
+import { checkPostgresql } from "./check-postgresql.ts";
 import { openToOthers, prepareDataFolder } from "./data-folder.ts";
 import { databaseUrl } from "./database-url.ts";
+import type { Finding } from "./finding.ts";
 import { type LocalRuntime, openLocal } from "./local.ts";
 import { databaseOf } from "./open-records.ts";
 import { ownAddress } from "./records.ts";
-
-export type Finding = { name: string; result: "pass" | "warning" | "block"; text: string };
 
 const answerMs = 15_000;
 const lowBytes = 1e9;
@@ -40,7 +40,10 @@ export async function* checkUp({
   const isOpen = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
   if (isOpen !== null) yield { name: "data folder", result: "warning", text: isOpen };
   yield await askServer(env);
-  if (databaseUrl(env) === null) {
+  const url = databaseUrl(env);
+  if (url !== null) {
+    if (!(yield* checkPostgresql(env, url))) return;
+  } else {
     const file = databaseOf(env);
     if (!existsSync(file)) {
       yield { name: "records", result: "warning", text: "None yet. They are created on first start." };
@@ -74,8 +77,12 @@ export function checkNode(version = process.versions.node): Finding {
 }
 
 async function checkProxy(local: LocalRuntime, env: Env): Promise<Finding> {
-  const fault = await local.untrustedProxy();
   const count = env.SNAPKEEP_TRUSTED_PROXIES;
+  const isLocal = /^(?:127\.|::1$|localhost$)/.test(env.SNAPKEEP_HOST);
+  const isOpen = count > 0 && !isLocal && env.SNAPKEEP_PROXY_ADDRESSES === undefined;
+  const fault = isOpen
+    ? "A client that reaches this port directly can choose its address in the audit log. Set SNAPKEEP_PROXY_ADDRESSES."
+    : await local.untrustedProxy();
   return fault === null
     ? { name: "proxies", result: "pass", text: count === 0 ? "none seen" : `${count} trusted` }
     : { name: "proxies", result: "warning", text: fault };

@@ -65,6 +65,7 @@ describe.skipIf(!hasPostgres)("an installation that moves to PostgreSQL", () => 
     const file = readFileSync(path.join(dataFolder, "snapkeep.db"));
     const moved = await move(dataFolder, url);
     expect(moved).toMatchObject({ code: 0, text: expect.stringContaining("verifies as before") });
+    expect(moved.text).toContain("no longer backs up its database");
     expect(readFileSync(path.join(dataFolder, "snapkeep.db")).equals(file)).toBe(true);
 
     const after = await open(dataFolder);

@@ -16,6 +16,7 @@ import { version } from "../../package.json";
 import { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
 import { assertKeyOf, keyOfCommand } from "./master-key.ts";
 import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
+import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
 import { createRecords } from "./records.ts";
 
 export type Moved = {
@@ -61,9 +62,10 @@ export async function moveRecords(options: {
       (await auditIn(db)).verify(),
     );
     const migrations = postgresqlMigrationsOf(migrationsFolder);
-    const target = () => openPostgresql({ url: to, migrationsFolder: migrations, holder: null });
+    const source = postgresqlSource(env, to);
+    const target = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
     await closing(target(), async () => undefined);
-    const { counts, confirm } = await copyToPostgresql(file, to);
+    const { counts, confirm } = await copyToPostgresql(file, source);
     await closing(target(), async (db) => {
       const audit = await auditIn(db);
       const after = await audit.verify();
@@ -80,6 +82,7 @@ export async function moveRecords(options: {
       await audit.write(systemSubject(about), "ok");
     });
     await confirm();
+    markPostgresqlUsed(env);
     return { counts, file, addressFile: saveDatabaseUrl(env, to) };
   } finally {
     unlock();

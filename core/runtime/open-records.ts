@@ -6,6 +6,7 @@ import {
   type Database,
   type DatabaseImages,
   damagedWords,
+  type Lease,
   lockInstance,
   openDatabase,
   openPostgresql,
@@ -15,6 +16,8 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { databaseUrl } from "./database-url.ts";
 import { assertKeyOf } from "./master-key.ts";
+import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
+import { newDatabaseWarning } from "./whole-database.ts";
 
 type Options = {
   env: Env;
@@ -22,8 +25,7 @@ type Options = {
   migrationsFolder: string;
   log: Logger;
   onWritten: (tables: ReadonlySet<string>) => void;
-  /** The name of this instance in the lease of PostgreSQL. */
-  holder: string | null;
+  lease: Lease | null;
 };
 
 export type OpenRecords = {
@@ -46,17 +48,19 @@ export const postgresqlMigrationsOf = (migrationsFolder: string): string => `${m
  * process may use.
  */
 export async function openRecords(options: Options): Promise<OpenRecords> {
-  const { env, dataFolder, migrationsFolder, log, onWritten, holder } = options;
+  const { env, dataFolder, migrationsFolder, log, onWritten, lease } = options;
   const assertKey = (known: string | null): void => assertKeyOf({ env, dataFolder }, known);
   const url = databaseUrl(env);
   if (url !== null) {
     const db = await openPostgresql({
-      url,
+      ...postgresqlSource(env, url),
       migrationsFolder: postgresqlMigrationsOf(migrationsFolder),
-      holder,
+      lease,
       assertKey,
       onWritten,
     });
+    if (env.SNAPKEEP_NEW_DATABASE === true) log.warn(newDatabaseWarning);
+    markPostgresqlUsed(env);
     return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
   }
   const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
@@ -81,9 +85,9 @@ export async function openBesideServer(
   if (url !== null) {
     const folder = postgresqlMigrationsOf(migrationsFolder);
     const db = await openPostgresql({
-      url,
+      ...postgresqlSource(env, url),
       migrationsFolder: folder,
-      holder: null,
+      lease: null,
       mayMigrate: false,
       assertKey,
     });

@@ -59,6 +59,8 @@ export function createReadiness({ db, snapshots, lastCheckMs, isStopping, clock,
         ...(isLate ? ["Schedules have not been checked for two minutes."] : []),
       ];
     },
+    /** Problems that make pages fail. Without its database, an instance answers as a standby instead. */
+    serving: async (): Promise<string[]> => (isStopping() ? ["Snapkeep is stopping."] : []),
     /** Problems that would make the next snapshot fail. */
     async ready(): Promise<string[]> {
       if (isStopping()) return ["Snapkeep is stopping."];

@@ -24,10 +24,11 @@ export type RecordsDeps = {
   dataFolder: string;
   /** The version of Snapkeep. */
   version: string;
+  whenActive?: (() => Promise<void>) | undefined;
 };
 
 /** The services that only need the database, for the server and the command line. */
-export function createRecords({ env, db, box, clock, log, dataFolder, version }: RecordsDeps) {
+export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
   const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
   const chainKey = box.sign("audit-chain", "key");
@@ -52,6 +53,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version }:
     clock,
     targets,
     proxies: readProxies(env),
+    whenActive,
   });
   const access = createAccessService({
     db,
@@ -88,7 +90,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version }:
     chainKey,
     /** The key for the fingerprints of secrets in the index of an archive's contents. */
     fingerprintKey: box.sign("fingerprints", "key"),
-    archivesFolder: path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(dataFolder, "archives")),
+    archivesFolder: archivesFolderOf(env),
     audit,
     clusters,
     access,
@@ -96,6 +98,9 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version }:
     evidence,
   };
 }
+
+export const archivesFolderOf = (env: Env): string =>
+  path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
 
 /** The server's own address, used if none is configured. */
 export function ownAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {

@@ -28,6 +28,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       `Moved ${countOf(rows, "row")} to PostgreSQL, ${countOf(counts.AuditEntry ?? 0, "entry", "entries")} of the audit log among them. All arrived, and the hash chain verifies as before.`,
       `The next start uses PostgreSQL: its address is in ${visible(addressFile)}. For another instance, set SNAPKEEP_DATABASE_URL.`,
       `${visible(file)} is unchanged. To go back, delete ${visible(addressFile)}. Changes made since are then lost.`,
+      "Snapkeep no longer backs up its database, neither to destinations nor before an upgrade. Schedule pg_dump now: see docs/postgresql.md.",
     ];
     await io.out.write(`${lines.join("\n")}\n`);
     return exitCodes.fine;

@@ -1,31 +1,93 @@
 import { AppError } from "#core/kernel/errors.ts";
 
-/** The address of a database without the password, for messages. */
-export function shownAddress(url: string): string {
-  const { hostname, port, pathname } = new URL(url);
-  return `${hostname}:${port || "5432"}${pathname}`;
-}
+/** A host that starts with a slash is the folder of a socket. */
+export type Server = { host: string; port: number };
 
-/** PostgreSQL errors that an administrator can fix, by code. */
-const advice: Record<string, string> = {
-  "28P01": "Check the user and the password in SNAPKEEP_DATABASE_URL.",
-  "28000": "Check the user in SNAPKEEP_DATABASE_URL, and pg_hba.conf of the server.",
-  "3D000": "Create the database first.",
-  "42501": "Give the user of SNAPKEEP_DATABASE_URL the right to create tables in the database.",
-  "53300": "The server has no free connection.",
-  ECONNREFUSED: "Check that PostgreSQL is running, and its address in SNAPKEEP_DATABASE_URL.",
-  ENOTFOUND: "Check the host name in SNAPKEEP_DATABASE_URL.",
+export type Address = {
+  servers: Server[];
+  /** Undefined: the driver uses `PGUSER`, `PGPASSWORD` and `PGDATABASE`, or its defaults. */
+  user: string | undefined;
+  password: string | undefined;
+  database: string | undefined;
+  parameters: Readonly<Record<string, string | undefined>>;
 };
 
-/** Explains why a database can't be used. */
-export function connectionFault(url: string, cause: unknown): AppError {
-  if (cause instanceof AppError) return cause;
-  const { code = "", message = String(cause) } = cause as { code?: string; message?: string };
-  const words = message === "" ? code : message;
-  return new AppError({
-    code: "storage_failed",
-    userMessage: `Can't use the database ${shownAddress(url)}: ${words}.${advice[code] === undefined ? "" : ` ${advice[code]}`}`,
-    retryable: true,
-    cause,
+const defaultPort = 5432;
+/** Without a host, libpq uses a socket. Earlier versions of Snapkeep used localhost. */
+const defaultHosts = ["localhost", "/var/run/postgresql"];
+
+const invalid = (why: string) =>
+  new AppError({ code: "invalid_input", userMessage: `The URL of the database is invalid: ${why}.` });
+
+/** A percent sign that starts no valid escape stands for itself. */
+const decoded = (text: string): string =>
+  text.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
+    try {
+      return decodeURIComponent(escapes);
+    } catch {
+      return escapes;
+    }
   });
+
+/**
+ * Reads a URL as libpq does. `URL` can't: it rejects several hosts, and a user without a host.
+ * @param env the variables that libpq uses for parts that the URL doesn't have
+ * @throws AppError `invalid_input`, which never contains the password
+ */
+export function parseAddress(url: string, env: Record<string, string | undefined> = process.env): Address {
+  const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(url) ?? [];
+  if (authority === undefined) throw invalid("it must start with postgresql://");
+  assertEscaped(authority, rest);
+  const [, path = "", query = ""] = /^\/?([^?#]*)\??([^#]*)/s.exec(rest) ?? [];
+  const parameters = Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value !== ""));
+  const at = authority.lastIndexOf("@");
+  const [user = "", ...password] = authority.slice(0, Math.max(at, 0)).split(":");
+  return {
+    servers: serversOf(authority.slice(at + 1), parameters, env),
+    user: parameters.user ?? (decoded(user) || undefined),
+    password: parameters.password ?? (decoded(password.join(":")) || undefined),
+    database: decoded(path) || parameters.dbname,
+    parameters: {
+      ...(parameters.ssl === undefined ? { sslmode: env.PGSSLMODE || undefined } : {}),
+      ...parameters,
+    },
+  };
+}
+
+/** These characters end the host, so the user would be taken for a host, and the password shown in errors. */
+function assertEscaped(authority: string, rest: string): void {
+  const [beforeParameters = ""] = rest.split(/\?\w+=/);
+  const isInDatabaseName = authority.includes("@") && /^\/[^/?#]*$/.test(beforeParameters);
+  if (!beforeParameters.includes("@") || isInDatabaseName) return;
+  const character = rest.charAt(0);
+  throw invalid(`the password contains "${character}". Write it as ${encodeURIComponent(character)}`);
+}
+
+function serversOf(text: string, parameters: Address["parameters"], env: Address["parameters"]): Server[] {
+  const written = text.split(",").map((one) => {
+    const [, bracketed, plain = "", port = ""] = /^(?:\[(.*)\]|([^:]*))(?::(.*))?$/s.exec(one) ?? [];
+    return { host: decoded(bracketed ?? plain), port };
+  });
+  const named = parameters.host ?? (written.map(({ host }) => host).join(",") || parameters.hostaddr);
+  const hosts = (named || env.PGHOST)?.split(",") ?? defaultHosts;
+  const ports = parameters.port?.split(",") ?? written.map(({ port }) => port);
+  if (ports.length > 1 && ports.length !== hosts.length)
+    throw invalid(`it has ${ports.length} ports, but ${hosts.length} hosts`);
+  return hosts.map((host, index) => {
+    const port = Number(ports[ports.length === 1 ? 0 : index] || env.PGPORT || defaultPort);
+    if (!Number.isInteger(port) || port < 1 || port > 65_535)
+      throw invalid("a port must be a number from 1 to 65535");
+    return { host: host || "localhost", port };
+  });
+}
+
+export const isSocket = ({ host }: Server): boolean => host.startsWith("/");
+
+export const shownServer = ({ host, port }: Server): string =>
+  `${host.includes(":") ? `[${host}]` : host}:${port}`;
+
+/** The address of a database without the password, for messages. */
+export function shownAddress(url: string): string {
+  const { servers, database = "" } = parseAddress(url);
+  return `${servers.map(shownServer).join(",")}/${database}`;
 }

@@ -1,6 +1,6 @@
 import Sqlite from "better-sqlite3";
-import type pg from "pg";
 import { AppError } from "#core/kernel/errors.ts";
+import type { Connection } from "./connection.ts";
 import { hashedNull } from "./hashed-null.ts";
 import { withoutNull } from "./without-null.ts";
 
@@ -14,7 +14,7 @@ type Table = { name: string; columns: Map<string, string> };
 type Row = Record<string, unknown>;
 
 /** Whether the database contains data of Snapkeep. */
-export async function hasRecords(client: pg.Client): Promise<boolean> {
+export async function hasRecords(client: Connection): Promise<boolean> {
   const { rows } = await client.query(
     `SELECT EXISTS (SELECT 1 FROM "AuditEntry") OR EXISTS (SELECT 1 FROM "Setting") OR EXISTS (SELECT 1 FROM "Snapshot") AS "found"`,
   );
@@ -26,7 +26,7 @@ export async function hasRecords(client: pg.Client): Promise<boolean> {
  * @returns the number of rows by table, counted on both sides.
  * @throws AppError `conflict` if a row can't be stored, or if the numbers differ.
  */
-export async function fillFrom(file: string, client: pg.Client): Promise<Record<string, number>> {
+export async function fillFrom(file: string, client: Connection): Promise<Record<string, number>> {
   const source = new Sqlite(file, { readonly: true, fileMustExist: true });
   source.defaultSafeIntegers(true);
   const counts: Record<string, number> = {};
@@ -51,7 +51,7 @@ export async function fillFrom(file: string, client: pg.Client): Promise<Record<
 }
 
 /** Tables with the types of their columns. Tables with references to others come last. */
-async function tablesOf(client: pg.Client): Promise<Table[]> {
+async function tablesOf(client: Connection): Promise<Table[]> {
   const { rows } = await client.query<{ table: string; column: string; type: string; refers: boolean }>(
     `SELECT "c".table_name AS "table", column_name AS "column", data_type AS "type",
         EXISTS (SELECT 1 FROM pg_constraint WHERE contype = 'f' AND conrelid = format('%I', "c".table_name)::regclass) AS "refers"
@@ -71,7 +71,7 @@ async function tablesOf(client: pg.Client): Promise<Table[]> {
 
 async function copyTable(
   source: Sqlite.Database,
-  client: pg.Client,
+  client: Connection,
   { name, columns }: Table,
 ): Promise<void> {
   const list = [...columns.keys()].map((column) => `"${column}"`).join(", ");
@@ -103,7 +103,7 @@ function toPostgresql(value: unknown, type: string): unknown {
 }
 
 /** Sets the sequences of numbered columns to the highest number. */
-async function continueNumbers(client: pg.Client): Promise<void> {
+async function continueNumbers(client: Connection): Promise<void> {
   const { rows } = await client.query<{ table: string; column: string }>(
     `SELECT table_name AS "table", column_name AS "column" FROM information_schema.columns
       WHERE table_schema = current_schema() AND column_default LIKE 'nextval(%'`,

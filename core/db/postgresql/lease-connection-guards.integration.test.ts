@@ -11,7 +11,7 @@ let timer: ReturnType<typeof createManualTimer>;
 let connection: LeaseConnection;
 beforeEach(() => {
   timer = createManualTimer();
-  connection = createLeaseConnection(url, timer);
+  connection = createLeaseConnection({ url }, timer);
 });
 afterEach(() => connection.close());
 
@@ -48,6 +48,14 @@ describe("the connection of the lease", () => {
     const first = await session();
     await between(first);
     expect([(await session()) === first, timer.sleepsMs()]).toEqual([isKept, []]);
+  });
+
+  it("continues to connect after a timeout, but doesn't send the statement that timed out", async () => {
+    const late = connection.ask(`SET application_name = 'late'`);
+    timer.wake();
+    await expect(late).rejects.toThrow("the database doesn't respond");
+    expect(await connection.ask("SHOW application_name")).toEqual([{ application_name: "snapkeep" }]);
+    expect(connection.opened()).toBe(1);
   });
 
   it("reads a response that arrived while the process was busy before it reports a timeout", async () => {

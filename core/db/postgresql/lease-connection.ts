@@ -1,6 +1,7 @@
-import type { Client, QueryResultRow } from "pg";
+import type { QueryResultRow } from "pg";
 import type { Timer } from "#core/kernel/timer.ts";
-import { loadDriver } from "./load-driver.ts";
+import { createConnect, type Source } from "./connect.ts";
+import type { Connection } from "./connection.ts";
 
 /** Timeout of a statement, including a new connection. */
 export const answerMs = 1_500;
@@ -15,27 +16,39 @@ export class StoodStill extends Error {}
  * statement is its own transaction and leaves nothing in the session, because PgBouncer may run the next one in another
  * session.
  */
-export function createLeaseConnection(url: string, timer: Timer) {
-  let open: Client | null = null;
+export function createLeaseConnection(source: Source, timer: Timer) {
+  const connect = createConnect(source);
+  let open: Connection | null = null;
+  /** Outlives a timeout: with several servers, or a distant one, connecting can take longer than a statement may. */
+  let opening: Promise<Connection> | null = null;
+  let opened = 0;
 
-  async function connect(): Promise<Client> {
-    if (open !== null) return open;
-    const driver = await loadDriver();
-    const client = new driver.Client({ connectionString: url, connectionTimeoutMillis: 2 * answerMs });
-    // The next statement reports a connection that broke in between.
-    client.on("error", close);
-    open = client;
-    await client.connect();
-    return client;
+  async function connected(): Promise<Connection> {
+    if (open?.isFree() === true) return open;
+    opening ??= connect()
+      .then((connection) => {
+        opened += 1;
+        open = connection;
+        return connection;
+      })
+      .finally(() => {
+        opening = null;
+      });
+    return opening;
   }
 
-  function close(): void {
-    void open?.end().catch(() => undefined);
+  function drop(): void {
+    open?.close();
     open = null;
   }
 
   return {
-    close,
+    /** How many connections it has opened. A new one means that the way to the database was interrupted. */
+    opened: () => opened,
+    close(): void {
+      drop();
+      opening?.then(drop, () => undefined);
+    },
     /** @throws after {@link answerMs}. The database may still execute the statement. */
     async ask<Row extends QueryResultRow>(text: string, values: unknown[] = []): Promise<Row[]> {
       const askedMs = timer.monotonicMs();
@@ -51,13 +64,16 @@ export function createLeaseConnection(url: string, timer: Timer) {
         };
         timer.sleep(answerMs, ended.signal).then(giveUp, () => undefined);
       });
-      const answer = connect().then((client) => client.query<Row>(text, values));
+      const answer = connected().then((connection) => {
+        ended.signal.throwIfAborted();
+        return connection.query<Row>(text, values);
+      });
       // After the timeout, nobody handles its rejection.
       answer.catch(() => undefined);
       try {
         return (await Promise.race([answer, tooLate])).rows;
       } catch (error) {
-        close();
+        drop();
         throw error;
       } finally {
         ended.abort();

@@ -1,5 +1,7 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type Instance, type LeaseRoom, openLeaseRoom } from "#testing/lease-room.ts";
+import { refusal } from "#testing/refusal.ts";
 import { answerMs } from "./lease-connection.ts";
 
 let room: LeaseRoom;
@@ -12,7 +14,7 @@ afterAll(() => room.close());
 /** No test waits for a timer, so one that runs this long hangs. */
 const expiredMs = 6_001;
 const replaced = "lost: Another instance has taken over.";
-const unreachable = "lost: The database doesn't respond.";
+const silent = "Can't use the database: it doesn't respond.";
 const lockFence = `SELECT 1 FROM "Lease" WHERE "name" = 'active' FOR UPDATE`;
 const failStatements = () => room.sql(`ALTER TABLE "Lease" RENAME "holder" TO "hidden"`);
 const allowStatements = () => room.sql(`ALTER TABLE "Lease" RENAME "hidden" TO "holder"`);
@@ -23,11 +25,24 @@ async function takeOver(name: string): Promise<Instance> {
   return room.start(name);
 }
 
-/** @returns the instance's time when it gave up. */
-async function runUntilLost(one: Instance): Promise<number> {
-  while (one.state() === "active" && one.timer.monotonicMs() < 20_000) await one.step();
-  expect(one.state()).toBe(unreachable);
-  return one.timer.monotonicMs();
+const isSettled = (promise: Promise<unknown>): Promise<boolean> =>
+  Promise.race([promise.then(() => true), nextTurn(false)]);
+/** Whether the instance would change something outside the database now. */
+const works = (one: Instance): Promise<boolean> => isSettled(one.lease().whenHeld());
+
+/** Runs `work` while this user can't connect. */
+async function withRefusedUser(work: (username: string, refuse: () => Promise<unknown>) => Promise<void>) {
+  const { password } = new URL(room.url);
+  await room.sql(`CREATE USER "refused" SUPERUSER PASSWORD '${password}'`);
+  const refuse = () =>
+    room
+      .sql(`ALTER USER "refused" NOLOGIN`)
+      .then(() =>
+        room.sql(
+          `SELECT pg_terminate_backend("pid", 5000) FROM pg_stat_activity WHERE "usename" = 'refused'`,
+        ),
+      );
+  await work("refused", refuse).finally(() => room.sql(`DROP USER "refused"`));
 }
 
 describe("a starting instance", () => {
@@ -91,19 +106,51 @@ describe("a fault while waiting", () => {
     expect((await room.start("a", { login })).state()).toMatch(/^storage_failed: Can't use the database/);
   });
 
-  it("a refusal after the first attempt doesn't end it", async () => {
+  it.each([
+    ["a refusal after the first attempt doesn't end it at once", 9_999, /^waiting/],
+    ["a refusal that lasts ends it", 10_000, /^storage_failed: .*nobody/],
+  ])("%s", async (_, refusedMs, state) => {
     const a = await room.start("a", { login: { username: "nobody" }, cutAt: 1 });
     await a.step();
     await a.mend();
     await a.step();
-    expect([a.state(), a.seen.at(-1)?.fault]).toEqual(["waiting", expect.stringContaining("nobody")]);
+    // Clients that aren't signed in can read this.
+    expect(a.seen.at(-1)?.fault).toBe("Can't use the database: the user or the password is wrong.");
+    await a.step(refusedMs - a.timer.monotonicMs() - 500);
+    await expect.poll(a.state).toMatch(state);
+  });
+
+  it("an obstacle is shown and logged once, and nothing is written until it is gone", async () => {
+    await room.sql(`DROP TABLE "Lease"`);
+    let obstacle: string | null = "Not yet.";
+    const a = await room.start("a", { obstacle: async () => obstacle });
+    await a.step();
+    expect([a.seen.at(-1), a.warnings.length]).toEqual([{ active: null, fault: "Not yet." }, 1]);
+    expect(await room.sql(`SELECT to_regclass('"Lease"') AS "table"`)).toEqual([{ table: null }]);
+    obstacle = null;
+    await a.step();
+    await a.step();
+    expect(a.state()).toBe("active");
+  });
+
+  it.each([
+    ["after an outage, an expired lease is left to its holder at first", 6_000, "waiting"],
+    ["after an outage, an expired lease is taken if its holder doesn't renew it", 6_001, "active"],
+  ])("%s", async (_, passedMs, state) => {
+    await room.start("a");
+    await failStatements();
+    const b = await room.start("b");
+    await room.pass(expiredMs);
+    await allowStatements();
+    await b.step(passedMs - 500);
+    expect(b.state()).toBe(state);
   });
 
   it("any other fault is shown, logged once, and retried", async () => {
     await failStatements();
     const a = await room.start("a");
     await a.step();
-    const seen = { active: null, fault: expect.stringContaining("holder") };
+    const seen = { active: null, fault: expect.stringContaining("error 42703") };
     expect([a.state(), a.seen, a.warnings.length]).toEqual(["waiting", [seen, seen], 1]);
     await allowStatements();
     await a.step();
@@ -111,15 +158,15 @@ describe("a fault while waiting", () => {
   });
 
   it.each([
-    ["a timeout keeps the known active instance, and is logged", 500, "the database doesn't respond", 1],
-    ["a timeout during a suspension isn't logged", 501, "this process stood still", 0],
-  ])("%s", async (_, lateMs, fault, warnings) => {
+    ["a timeout keeps the known active instance, and is logged", 500, 1],
+    ["a timeout during a suspension isn't logged", 501, 0],
+  ])("%s", async (_, lateMs, warnings) => {
     await room.start("a");
     const b = await room.start("b");
     b.cut();
     await b.step();
     await b.step(lateMs);
-    expect([b.seen.at(-1), b.warnings.length]).toEqual([{ active: "a", fault }, warnings]);
+    expect([b.seen.at(-1), b.warnings.length]).toEqual([{ active: "a", fault: silent }, warnings]);
   });
 });
 
@@ -167,7 +214,7 @@ describe("the fence", () => {
     await room.sql(`ALTER TABLE "Lease" ADD CHECK ("name" = 'beat' OR "holder" = '')`);
     const open = await room.begin(lockFence.replace("UPDATE", "KEY SHARE"));
     const a = await room.start("a");
-    expect([a.state(), a.seen[0]?.fault]).toEqual(["waiting", expect.stringContaining("constraint")]);
+    expect([a.state(), a.warnings]).toEqual(["waiting", [expect.stringContaining("constraint")]]);
     await open.query("COMMIT");
   });
 
@@ -216,46 +263,138 @@ describe("the active instance", () => {
     expect(a.state()).toBe(state);
   });
 
-  it.each<[string, (one: Instance) => unknown]>([
-    ["get no response", (one) => one.cut()],
-    ["fail at once", failStatements],
-  ])("ends well before its lease expires if statements %s", async (_, fault) => {
+  it("ends if the tables are gone, because a dump may replace them", async () => {
+    const a = await room.start("a");
+    await room.sql(`DROP TABLE "Lease"`);
+    await a.step();
+    expect([a.state(), await works(a)]).toEqual([
+      expect.stringMatching(/^lost: .*tables were removed/),
+      false,
+    ]);
+  });
+
+  it.each([
+    ["tries again while its lease lasts if the database refuses it", 5_499, /^active/],
+    ["then ends, so that a restart reads a new password", 5_500, /^lost: .*pg_hba/],
+  ])("%s", (_, passedMs, state) =>
+    withRefusedUser(async (username, refuse) => {
+      const a = await room.start("a", { login: { username } });
+      await refuse();
+      await a.step();
+      await a.step(passedMs - 1_250);
+      expect(a.state()).toMatch(state);
+    }),
+  );
+
+  it.each<[string, (one: Instance) => unknown, (one: Instance) => unknown]>([
+    ["get no response", (one) => one.cut(), (one) => one.mend()],
+    ["fail at once", failStatements, allowStatements],
+  ])("pauses for as long as statements %s, logs it once, and continues", async (_, fault, mend) => {
     const a = await room.start("a");
     await fault(a);
-    expect(await runUntilLost(a)).toBe(4_250);
+    while (a.warnings.length === 0) await a.step();
+    expect([await works(a), a.lease().fault()]).toEqual([false, null]);
+    const paused = a.lease().whenPaused();
+    await a.step(120_000);
+    if (a.timer.sleepsMs().includes(answerMs)) await a.step();
+    await paused;
+    expect([a.state(), a.lease().fault(), a.warnings.length]).toEqual(["active", expect.any(String), 1]);
+    await room.pass(120_000);
+    await mend(a);
+    await a.step();
+    expect([a.state(), await works(a), a.lease().fault()]).toEqual(["active", true, null]);
   });
 
   it.each([
-    ["tries again if that can time out and leave time to end", 3_000, "active"],
-    ["doesn't try again later", 3_001, unreachable],
-  ])("logs a failed renewal, and %s", async (_, lateMs, state) => {
+    ["pauses for up to five minutes", 299_999, /^active/],
+    ["then ends, so that no restore continues much later", 300_000, /^lost: Can't use the database/],
+  ])("%s", async (_, passedMs, state) => {
     const a = await room.start("a");
     await failStatements();
-    await a.step(lateMs);
-    expect([a.state(), a.warnings.length]).toEqual([state, 1]);
+    await a.step(passedMs - 1_000);
+    expect(a.state()).toMatch(state);
+  });
+
+  it("pauses while the server is read-only, as during a failover", async () => {
+    const a = await room.start("a");
+    const database = `ALTER DATABASE "${new URL(room.url).pathname.slice(1)}"`;
+    await room.sql(`${database} SET default_transaction_read_only = on`);
+    await room.disconnect();
+    await a.step();
+    await a.step(60_000).finally(() => room.sql(`${database} RESET default_transaction_read_only`));
+    expect([a.state(), a.lease().fault()]).toEqual(["active", expect.stringContaining("read-only")]);
+  });
+
+  it("never continues after a pause in which another one took over", async () => {
+    const a = await room.start("a");
+    await failStatements();
+    await a.step();
+    await allowStatements();
+    await takeOver("b");
+    await a.step();
+    expect([a.state(), await works(a)]).toEqual([replaced, false]);
   });
 
   it.each([
-    ["taking the lease", 1, 0, 4_250],
-    ["the latest renewal", 4, 1, 5_250],
-  ])("counts from the start of %s, not from a slow response", async (_, cutAt, steps, lostMs) => {
+    ["works until shortly before its lease expires", 5_499, true],
+    ["doesn't work after a suspension, until it has asked again", 5_500, false],
+  ])("%s", async (_, passedMs, isWorking) => {
+    const a = await room.start("a");
+    a.timer.pass(passedMs);
+    expect([await works(a), a.lease().fault()]).toEqual([isWorking, null]);
+  });
+
+  it.each([
+    ["taking the lease", 1, 0],
+    ["the latest renewal", 4, 1],
+  ])("counts from the start of %s, not from a slow response", async (_, cutAt, steps) => {
     const a = await room.start("a", { cutAt });
     if (steps > 0) await a.step();
     a.timer.pass(1_000);
     await a.mend();
-    await failStatements();
-    expect(await runUntilLost(a)).toBe(lostMs);
+    a.timer.pass(4_500);
+    expect(await works(a)).toBe(false);
   });
 
   it.each([
-    ["ends after the last timeout", 500, unreachable],
-    ["asks again if it was suspended during the last timeout", 501, "active"],
-  ])("%s", async (_, lateMs, state) => {
+    ["repeats work that failed while the connection was lost", true, "ok"],
+    ["doesn't repeat work that failed for another reason", false, "fault: Error: failed"],
+  ])("%s", async (_, isInterrupted, result) => {
     const a = await room.start("a");
-    a.cut();
-    await a.step(10_000);
-    await a.step(lateMs);
-    expect(a.state()).toBe(state);
+    let calls = 0;
+    const done = refusal(
+      a.lease().persist(async () => (calls++ === 0 ? Promise.reject(new Error("failed")) : null)),
+    );
+    if (isInterrupted) await room.disconnect();
+    await nextTurn();
+    await a.step();
+    await a.step();
+    expect(await done).toBe(result);
+  });
+
+  it.each<[string, string[], number, RegExp]>([
+    [
+      "ends if no transaction can start for a minute",
+      ["fail", "fail", "fail"],
+      30_000,
+      /^lost: It could not/,
+    ],
+    ["doesn't end earlier", ["fail", "fail", "fail"], 29_999, /^active/],
+    ["doesn't end for two failures", ["fail", "fail"], 60_000, /^active/],
+    ["doesn't end if one started in between", ["fail", "start", "fail", "fail"], 30_000, /^active/],
+    ["doesn't end if there was an outage in between", ["fail", "outage", "fail", "fail"], 30_000, /^active/],
+  ])("%s", async (_, events, everyMs, state) => {
+    const a = await room.start("a");
+    for (const event of events) {
+      if (event === "outage") await room.disconnect();
+      const done = refusal(
+        a.lease().begin(async () => (event === "fail" ? Promise.reject(new Error("no")) : null)),
+      );
+      await nextTurn();
+      await a.step(everyMs - 1_000);
+      await done;
+    }
+    expect(a.state()).toMatch(state);
   });
 
   it("stays active after a short interruption, and returns to its usual pace", async () => {

@@ -1,31 +1,35 @@
 import { randomUUID } from "node:crypto";
 import type { Logger } from "#core/kernel/logger.ts";
 import { systemTimer, type Timer } from "#core/kernel/timer.ts";
-import { connectionFault } from "./address.ts";
-import { answerMs, createLeaseConnection, type LeaseConnection, StoodStill } from "./lease-connection.ts";
+import type { Source } from "./connect.ts";
+import {
+  codeOf,
+  connectionFault,
+  needsAdministrator,
+  noTableCode,
+  publicWords,
+  readFault,
+} from "./faults.ts";
+import { createLeaseConnection, type LeaseConnection, StoodStill } from "./lease-connection.ts";
+import { keepLease, type Lease, lifeMs } from "./lease-keeping.ts";
+import { loadDriver } from "./load-driver.ts";
 
 /** What a waiting instance knows about the active one. */
 export type Seen = {
   /** Its address. Null: no instance is active. */
   active: string | null;
-  /** Why the database can't be asked. Null: it responds. */
+  /** Why the database can't be used, without names. Null: it can. */
   fault: string | null;
 };
 
-export type Lease = {
-  /** The name of this instance in the fence. */
-  holder: string;
-  /** Lets another instance take over at once. Call it after the last write. */
-  release(): Promise<void>;
-};
-
-export type LeaseOptions = {
-  url: string;
+export type LeaseOptions = Source & {
   /** Where other instances reach this one. */
   address: string;
+  /** Asked before each attempt. @returns why nothing may be written yet, or null. */
+  obstacle?: ((ask: LeaseConnection["ask"]) => Promise<string | null>) | undefined;
   /** Called twice per second until this instance is active. */
   onWaiting?: ((seen: Seen) => void) | undefined;
-  /** Called when another instance may have taken over. The process must end at once. */
+  /** Called when this instance can no longer be the active one. The process must end at once. */
   onLost: (reason: string) => void;
   /** Ends the waiting with a rejection. */
   signal?: AbortSignal | undefined;
@@ -33,13 +37,9 @@ export type LeaseOptions = {
   timer?: Timer;
 };
 
-const renewEveryMs = 1_000;
 const checkEveryMs = 500;
-const retryEveryMs = 250;
-/** The lease expires this long after its last renewal. */
-const lifeMs = 6_000;
-/** Time for the process to end before its lease expires. */
-const endMs = 250;
+/** A new server can refuse its first clients, while its users and databases are created. */
+const refusedMs = 10_000;
 
 /** The same text as in the migration. The lease is needed before the database is migrated. */
 const createTable = `
@@ -58,12 +58,12 @@ const now = `(now() AT TIME ZONE 'UTC')`;
 const life = `interval '${lifeMs} ms'`;
 
 /**
- * Renews the lease, or takes an expired one. An expiry too far in the future was written before the database's clock was
+ * Renews the lease, or takes a free one, or with $2 an expired one. An expiry too far in the future was written before the database's clock was
  * set back. The write doesn't wait for the disk, because losing the last renewal does no harm.
  */
 const takeOrRenew = `
 UPDATE "Lease" SET "holder" = $1, "expiresAt" = ${now} + ${life}
-WHERE "name" = 'beat' AND ("holder" = $1 OR "expiresAt" NOT BETWEEN ${now} AND ${now} + 2 * ${life})
+WHERE "name" = 'beat' AND ("holder" IN ($1, '') OR ($2 AND "expiresAt" NOT BETWEEN ${now} AND ${now} + 2 * ${life}))
   AND set_config('synchronous_commit', 'off', true) = 'off'
 RETURNING (SELECT "holder" FROM "Lease" WHERE "name" = 'active') AS "fence"`;
 
@@ -90,51 +90,81 @@ const giveBack = `UPDATE "Lease" SET "holder" = '', "expiresAt" = 'epoch' WHERE 
  *
  * If the database doesn't respond, it keeps trying.
  *
- * @throws AppError if the database refuses the user or doesn't exist, or the reason of `signal`
+ * @throws AppError for a fault that only an administrator can fix, or the reason of `signal`
  */
 export async function holdLease(options: LeaseOptions): Promise<Lease> {
-  const { url, address, onWaiting, onLost, signal, log, timer = systemTimer } = options;
+  const { address, timer = systemTimer } = options;
   const holder = `${address}#${randomUUID()}`;
-  const connection = createLeaseConnection(url, timer);
-  let seen: Seen | null = null;
-  for (;;) {
-    const askedMs = timer.monotonicMs();
-    try {
-      const other = await take(connection, holder);
-      if (other === null) {
-        onWaiting?.({ active: null, fault: null });
-        return keep({ connection, holder, renewedMs: askedMs, onLost, log, timer });
-      }
-      seen = { active: other.address, fault: null };
-    } catch (error) {
-      if (seen === null && isRefused(error)) throw connectionFault(url, error);
-      const fault = error instanceof Error ? error.message : String(error);
-      const isNew = fault !== seen?.fault && !(error instanceof StoodStill);
-      if (isNew) log.warn({ err: error }, "can't ask the database which instance is active");
-      seen = { active: seen?.active ?? null, fault };
-    }
-    onWaiting?.(seen);
-    try {
-      await timer.sleep(checkEveryMs, signal);
-    } catch {
-      connection.close();
-      throw signal?.reason;
-    }
+  const connection = createLeaseConnection(options, timer);
+  // Otherwise, loading it would count as the time of the first statement.
+  await loadDriver();
+  try {
+    const renewedMs = await waitForLease({ ...options, timer }, connection, holder);
+    return keepLease({
+      ...{ ...options, timer, connection, holder, renewedMs },
+      renew: async () => (await connection.ask(takeOrRenew, [holder, true]))[0]?.fence === holder,
+      giveBack: () => connection.ask(giveBack, [holder]),
+    });
+  } catch (error) {
+    connection.close();
+    throw error;
   }
 }
 
-const codeOf = (error: unknown): string =>
-  error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
-
-/** The user, the password or the name of the database is wrong. */
-const isRefused = (error: unknown): boolean => /^(?:28...|3D000)$/.test(codeOf(error));
+/** @returns when the attempt began that got the lease. */
+async function waitForLease(
+  { url, obstacle, onWaiting, signal, log, timer }: LeaseOptions & { timer: Timer },
+  connection: LeaseConnection,
+  holder: string,
+): Promise<number> {
+  let seen: Seen = { active: null, fault: null };
+  let failedMs = Number.NEGATIVE_INFINITY;
+  let notRefusedMs = 0;
+  for (let isFirst = true; ; isFirst = false) {
+    const askedMs = timer.monotonicMs();
+    try {
+      const fault = (await obstacle?.(connection.ask)) ?? null;
+      // After an outage, the active instance gets the time to renew its lease, and so to continue its work.
+      const other =
+        fault === null ? await take(connection, holder, askedMs - failedMs > lifeMs) : { address: null };
+      if (other === null) {
+        onWaiting?.({ active: null, fault: null });
+        return askedMs;
+      }
+      // The tables can appear in another schema than the one that this connection has chosen.
+      if (fault !== null) connection.close();
+      if (fault !== null && fault !== seen.fault) log.warn(fault);
+      seen = { active: other.address, fault };
+      notRefusedMs = askedMs;
+    } catch (error) {
+      if (!needsAdministrator(error)) notRefusedMs = askedMs;
+      const explained = connectionFault(url, error);
+      if (isFirst ? readFault(error).isLasting : askedMs - notRefusedMs >= refusedMs) throw explained;
+      const fault = publicWords(error);
+      if (!(error instanceof StoodStill)) {
+        if (fault !== seen.fault) log.warn(explained.userMessage);
+        failedMs = timer.monotonicMs();
+      }
+      seen = { active: seen.active, fault };
+    }
+    onWaiting?.(seen);
+    await timer.sleep(checkEveryMs, signal).catch(() => signal?.throwIfAborted());
+  }
+}
 
 const addressOf = (holder: string): string => holder.slice(0, holder.lastIndexOf("#"));
 
-/** @returns null if the lease and the fence now belong to this instance, else the active instance. */
-async function take(connection: LeaseConnection, holder: string): Promise<{ address: string | null } | null> {
+/**
+ * @param mayTake false: it leaves the lease to another instance, also if it has expired
+ * @returns null if the lease and the fence now belong to this instance, else the active instance.
+ */
+async function take(
+  connection: LeaseConnection,
+  holder: string,
+  mayTake: boolean,
+): Promise<{ address: string | null } | null> {
   for (;;) {
-    const [mine] = await askOrCreate<{ fence: string }>(connection, takeOrRenew, [holder]);
+    const [mine] = await askOrCreate<{ fence: string }>(connection, takeOrRenew, [holder, mayTake]);
     if (mine === undefined) {
       const [other] = await connection.ask<{ holder: string; isAlive: boolean }>(readHolder);
       if (other === undefined) await connection.ask(createRows);
@@ -158,60 +188,8 @@ async function askOrCreate<Row extends Record<string, unknown>>(
   try {
     return await connection.ask<Row>(text, values);
   } catch (error) {
-    const tableIsMissing = codeOf(error) === "42P01";
-    if (!tableIsMissing) throw error;
+    if (codeOf(error) !== noTableCode) throw error;
     await connection.ask(createTable);
     return [];
   }
-}
-
-type Keeping = Pick<LeaseOptions, "onLost" | "log"> & {
-  connection: LeaseConnection;
-  holder: string;
-  renewedMs: number;
-  timer: Timer;
-};
-
-function keep({ connection, holder, renewedMs, onLost, log, timer }: Keeping): Lease {
-  const released = new AbortController();
-
-  /** @returns why the lease was lost. Null: it was released. */
-  async function renew(): Promise<string | null> {
-    let lastMs = renewedMs;
-    let pauseMs = renewEveryMs;
-    for (;;) {
-      await timer.sleep(pauseMs, released.signal).catch(() => undefined);
-      if (released.signal.aborted) return null;
-      const askedMs = timer.monotonicMs();
-      try {
-        const [mine] = await connection.ask<{ fence: string }>(takeOrRenew, [holder]);
-        if (mine?.fence !== holder) return "Another instance has taken over.";
-        lastMs = askedMs;
-        pauseMs = renewEveryMs;
-      } catch (error) {
-        log.warn({ err: error }, "could not tell the database that this instance is active");
-        pauseMs = retryEveryMs;
-        // The next attempt must time out before the lease expires. After a suspension, only the database knows who is active.
-        const isLast = timer.monotonicMs() + pauseMs + answerMs + endMs > lastMs + lifeMs;
-        if (isLast && !(error instanceof StoodStill)) return "The database doesn't respond.";
-      }
-    }
-  }
-
-  const kept = renew().then((reason) => {
-    if (reason !== null) onLost(reason);
-  });
-  return {
-    holder,
-    async release() {
-      released.abort();
-      await kept;
-      await connection
-        .ask(giveBack, [holder])
-        .catch((error: unknown) =>
-          log.warn({ err: error }, "another instance takes over some seconds later"),
-        );
-      connection.close();
-    },
-  };
 }

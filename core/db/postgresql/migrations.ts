@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type pg from "pg";
 import { AppError } from "#core/kernel/errors.ts";
 import { type AppliedRow, assertKnown, readMigrations } from "../migrations.ts";
 import { shownAddress } from "./address.ts";
+import type { Connection } from "./connection.ts";
+import { codeOf, deniedCode, quoted, readOnlyCode } from "./faults.ts";
 
 const oldestVersion = 150_000;
 
@@ -26,7 +27,7 @@ const migrationsTable = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
  * is false.
  */
 export async function migratePostgresql(
-  client: pg.Client,
+  client: Connection,
   options: {
     url: string;
     folder: string;
@@ -39,6 +40,7 @@ export async function migratePostgresql(
   const known = readMigrations(options.folder);
   await client.query("BEGIN");
   try {
+    await client.query(`SET LOCAL search_path = ${quoted(client.schema)}; SET LOCAL statement_timeout = 0`);
     const applied = await appliedIn(client);
     assertKnown(applied, known, place);
     const done = new Set(applied.map((row) => row.migration_name));
@@ -57,6 +59,8 @@ export async function migratePostgresql(
     }
     for (const { name, sql, checksum } of pending) {
       await client.query(sql).catch((cause: Error) => {
+        // These have advice of their own.
+        if (applied.length === 0 && [deniedCode, readOnlyCode].includes(codeOf(cause))) throw cause;
         throw new AppError({
           code: "conflict",
           userMessage: `Migration ${name} failed: ${cause.message}. The database ${place} was not changed.`,
@@ -71,22 +75,23 @@ export async function migratePostgresql(
     await client.query("COMMIT");
     return pending.map(({ name }) => name);
   } catch (error) {
-    await client.query("ROLLBACK");
+    await client.query("ROLLBACK").catch(() => undefined);
     throw error;
   }
 }
 
 /** @throws AppError `conflict` if this program couldn't use the database: it is newer, or has another key. */
 export async function assertUsable(
-  client: pg.Client,
+  client: Connection,
   options: { url: string; folder: string; assertKey: (known: string | null) => void },
 ): Promise<void> {
+  await assertServer(client, shownAddress(options.url));
   const applied = await appliedIn(client);
   assertKnown(applied, readMigrations(options.folder), shownAddress(options.url));
   if (applied.length > 0) options.assertKey(await keyMarkOf(client));
 }
 
-async function assertServer(client: pg.Client, place: string): Promise<void> {
+export async function assertServer(client: Pick<Connection, "query">, place: string): Promise<void> {
   const { rows } = await client.query<{ version: string; number: string; encoding: string }>(
     `SELECT current_setting('server_version') AS "version", current_setting('server_version_num') AS "number",
       current_setting('server_encoding') AS "encoding"`,
@@ -104,16 +109,18 @@ async function assertServer(client: pg.Client, place: string): Promise<void> {
     });
 }
 
-async function appliedIn(client: pg.Client): Promise<AppliedRow[]> {
-  const { rows } = await client.query(`SELECT to_regclass('"_prisma_migrations"') IS NOT NULL AS "exists"`);
+async function appliedIn(client: Connection): Promise<AppliedRow[]> {
+  // Another program can have this table in another schema.
+  const table = `${quoted(client.schema)}."_prisma_migrations"`;
+  const { rows } = await client.query(`SELECT to_regclass($1) IS NOT NULL AS "exists"`, [table]);
   if (rows[0]?.exists !== true) return [];
   const found = await client.query<AppliedRow>(
-    `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
+    `SELECT migration_name, checksum FROM ${table} WHERE rolled_back_at IS NULL ORDER BY migration_name`,
   );
   return found.rows;
 }
 
-async function keyMarkOf(client: pg.Client): Promise<string | null> {
+async function keyMarkOf(client: Connection): Promise<string | null> {
   const { rows } = await client.query<{ value: string }>(
     `SELECT "value" FROM "Setting" WHERE "key" = 'key.mark'`,
   );

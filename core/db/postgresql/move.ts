@@ -1,7 +1,8 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { connectionFault, shownAddress } from "./address.ts";
+import { shownAddress } from "./address.ts";
+import { longStatementMs, type Source, withConnection } from "./connect.ts";
+import type { Connection } from "./connection.ts";
 import { fillFrom, hasRecords } from "./fill.ts";
-import { loadDriver } from "./load-driver.ts";
 
 const movingKey = "records.moving";
 
@@ -12,22 +13,11 @@ const movingKey = "records.moving";
  */
 export async function copyToPostgresql(
   file: string,
-  url: string,
+  source: Source,
 ): Promise<{ counts: Record<string, number>; confirm(): Promise<void> }> {
-  const { Client } = await loadDriver();
-  async function connected<T>(work: (client: InstanceType<typeof Client>) => Promise<T>): Promise<T> {
-    const client = new Client({ connectionString: url });
-    try {
-      await client.connect();
-      return await work(client);
-    } catch (error) {
-      throw connectionFault(url, error);
-    } finally {
-      // What isn't committed is rolled back.
-      await client.end().catch(() => undefined);
-    }
-  }
-  const together = <T>(work: (client: InstanceType<typeof Client>) => Promise<T>): Promise<T> =>
+  const connected = <T>(work: (client: Connection) => Promise<T>) =>
+    withConnection(source, work, longStatementMs);
+  const together = <T>(work: (client: Connection) => Promise<T>): Promise<T> =>
     connected(async (client) => {
       await client.query("BEGIN");
       const result = await work(client);
@@ -40,7 +30,7 @@ export async function copyToPostgresql(
     else if (await hasRecords(client))
       throw new AppError({
         code: "conflict",
-        userMessage: `${shownAddress(url)} already has data of Snapkeep. Create an empty database for the move.`,
+        userMessage: `${shownAddress(source.url)} already has data of Snapkeep. Create an empty database for the move.`,
       });
     const filled = await fillFrom(file, client);
     await client.query(`INSERT INTO "Setting" ("key", "value") VALUES ($1, $2)`, [movingKey, file]);
@@ -58,8 +48,8 @@ export async function copyToPostgresql(
 }
 
 /** Removes the rows of an interrupted copy. */
-async function empty(client: { query(text: string): Promise<{ rows: { name: string }[] }> }): Promise<void> {
-  const { rows } = await client.query(
+async function empty(client: Connection): Promise<void> {
+  const { rows } = await client.query<{ name: string }>(
     `SELECT format('%I', tablename) AS "name" FROM pg_tables
       WHERE schemaname = current_schema() AND tablename NOT IN ('_prisma_migrations', 'Lease')`,
   );

@@ -2,31 +2,43 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres } from "#testing/postgres.ts";
 import { refusal } from "#testing/refusal.ts";
+import { startTcpProxy } from "#testing/tcp-proxy.ts";
 import { createTestDatabase, databaseUrlOf, postgresqlMigrations } from "#testing/test-records.ts";
 import type { Database } from "../database.ts";
-import { replacedWords } from "./one-writer.ts";
+import { divergedWords, type Holding, replacedWords } from "./fence.ts";
 import { openPostgresql } from "./open.ts";
 
 let url: string;
 /** The instance "a", and a command beside it. */
 let instance: Database;
 let command: Database;
+let era = 0;
+const gaveUp: string[] = [];
+/** The lease's own conditions are in lease-guards.integration.test.ts. */
+const lease: Holding = {
+  holder: "a",
+  era: () => era,
+  persist: (work) => work(),
+  begin: (work) => work(),
+  giveUp: (reason) => void gaveUp.push(reason),
+};
+const open = (options: Partial<Parameters<typeof openPostgresql>[0]>) =>
+  openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease: null, ...options });
 beforeAll(async () => {
   const folder = makeTempFolder("snapkeep-one-writer-");
   createTestDatabase(folder);
   url = databaseUrlOf(folder);
-  const open = (holder: string | null) =>
-    openPostgresql({ url, migrationsFolder: postgresqlMigrations, holder });
-  instance = await open("a");
-  command = await open(null);
-});
-beforeEach(() =>
-  askPostgres(
+  instance = await open({ lease });
+  command = await open({});
+  await askPostgres(
     url,
-    `DELETE FROM "Setting"; DELETE FROM "Lease";
-     INSERT INTO "Lease" VALUES ('beat', 'a', 'epoch'), ('active', 'a', 'epoch')`,
-  ),
-);
+    `DELETE FROM "Lease"; INSERT INTO "Lease" VALUES ('beat', 'a', 'epoch'), ('active', 'a', 'epoch')`,
+  );
+});
+beforeEach(async () => {
+  gaveUp.length = 0;
+  await askPostgres(url, `DELETE FROM "Setting"; UPDATE "Lease" SET "holder" = 'a'`);
+});
 afterAll(() => Promise.all([instance.close(), command.close()]));
 
 const moveFence = (holder: string) =>
@@ -117,4 +129,64 @@ describe("the lock on the fence", () => {
     });
     expect(await stored()).toEqual([]);
   });
+});
+
+describe("an instance", () => {
+  const write = (db: Database) => refusal(db.transaction((tx) => tx.setting.deleteMany()));
+  const shift = (ms: number) =>
+    askPostgres(
+      url,
+      `UPDATE "Lease" SET "expiresAt" = "expiresAt" + $1 * interval '1 ms' WHERE "name" = 'active'`,
+      [ms],
+    );
+
+  it.each([
+    ["has lost its latest transaction", -1],
+    ["has one that it didn't confirm", 1],
+  ])("gives up if the database %s", async (_, ms) => {
+    await write(instance);
+    await shift(ms);
+    const result = await write(instance).finally(() => shift(-ms));
+    expect([result, gaveUp]).toEqual([expect.stringContaining(divergedWords), [divergedWords]]);
+  });
+
+  it.each<[string, () => Promise<unknown>]>([
+    ["a write of a command", () => write(command)],
+    ["a rollback", () => refusal(instance.transaction(() => Promise.reject(new Error("no"))))],
+    [
+      "a commit that became a rollback",
+      () => instance.transaction((tx) => refusal(tx.$queryRawUnsafe("SELECT 1 / 0"))),
+    ],
+  ])("continues after %s", async (_, between) => {
+    await write(instance);
+    await between();
+    expect([await write(instance), gaveUp]).toEqual(["ok", []]);
+  });
+
+  it.each([
+    ["keeps its connection", 0, true],
+    ["uses no connection from before an interruption", 1, false],
+  ])("%s", async (_, interruptions, isSame) => {
+    const session = async () =>
+      JSON.stringify(await instance.prisma.$queryRawUnsafe("SELECT pg_backend_pid()"));
+    const first = await session();
+    era += interruptions;
+    expect((await session()) === first).toBe(isSame);
+  });
+});
+
+it.each<[string, (db: Database) => Promise<unknown>]>([
+  ["a read", (db) => db.prisma.setting.count()],
+  ["a write", (db) => db.prisma.setting.deleteMany()],
+])("%s on a connection that went silent ends, and the next one gets a new connection", async (_, work) => {
+  const proxy = await startTcpProxy(Number(new URL(url).port));
+  const db = await open({ url: Object.assign(new URL(url), { port: proxy.port }).href, statementMs: 300 });
+  // On a busy host, a statement can also miss the short limit.
+  const succeed = () => expect.poll(() => refusal(work(db))).toBe("ok");
+  await succeed();
+  proxy.silence();
+  expect(await refusal(work(db))).toContain("the database doesn't respond");
+  await succeed();
+  await db.close();
+  await proxy.stop();
 });

@@ -1,57 +1,10 @@
-import type { PrismaPg } from "@prisma/adapter-pg";
 import type { Prisma, PrismaClient } from "../generated/client.ts";
 import type { Gate } from "../one-at-a-time.ts";
 import { writtenTable } from "../written-table.ts";
 import { numbered } from "./numbered.ts";
-import { storingAllTexts } from "./without-null.ts";
 
-type Factory = InstanceType<typeof PrismaPg>;
-type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;
 type Work<T> = (tx: Prisma.TransactionClient) => Promise<T>;
 type TransactionOptions = Parameters<PrismaClient["$transaction"]>[1];
-
-/** If a host disappears during a transaction, the next instance must not wait for it. */
-const idleMs = 40_000;
-
-export const replacedWords = "Another instance of Snapkeep has taken over.";
-
-/**
- * Starts every transaction of a driver by locking one row. This allows only one writer, as with SQLite, so data can't
- * change between reading and writing in a transaction.
- * @param holder the instance that must be active; null: a command, which may always write
- */
-export function lockingFirst(factory: Factory, holder: string | null): Factory {
-  const connect = factory.connect.bind(factory);
-  factory.connect = async () => {
-    const adapter = storingAllTexts(await connect());
-    const startTransaction = adapter.startTransaction.bind(adapter);
-    adapter.startTransaction = async (isolation) => {
-      const transaction = storingAllTexts(await startTransaction(isolation));
-      try {
-        await lock(transaction, holder);
-        return transaction;
-      } catch (error) {
-        // The driver's rollback only returns the connection to the pool, where the transaction would stay open.
-        await transaction.executeRaw({ sql: "ROLLBACK", args: [], argTypes: [] }).catch(() => undefined);
-        await transaction.rollback();
-        throw error;
-      }
-    };
-    return adapter;
-  };
-  return factory;
-}
-
-async function lock(transaction: Transaction, holder: string | null): Promise<void> {
-  const text = { scalarType: "string", arity: "scalar" } as const;
-  const { rows } = await transaction.queryRaw({
-    sql: `SELECT set_config('idle_in_transaction_session_timeout', '${idleMs}', true)
-      FROM (SELECT 1 FROM "Lease" WHERE "name" = 'active' AND ($1::text IS NULL OR "holder" = $1) FOR UPDATE) AS "active"`,
-    args: [holder],
-    argTypes: [text],
-  });
-  if (rows.length === 0) throw new Error(replacedWords);
-}
 
 /**
  * Gives the client the same guarantees as with SQLite: one writer, and a call from inside a transaction's work is part

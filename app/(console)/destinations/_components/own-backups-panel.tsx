@@ -34,8 +34,8 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
       <Panel>
         <PanelHeader title="Snapkeep's database" />
         <PanelBody>
-          It is on PostgreSQL, so destinations have no backups of it. Back it up there, for example with
-          pg_dump.
+          It is on PostgreSQL, so Snapkeep doesn't back it up, neither to destinations nor before an upgrade.
+          Schedule pg_dump for it.
         </PanelBody>
       </Panel>
     );

@@ -1,0 +1,92 @@
+import { readTlsFault } from "#core/kernel/tls-faults.ts";
+import { isSocket, parseAddress, type Server, shownServer } from "./address.ts";
+import { type Connection, openConnection } from "./connection.ts";
+import { codeOf, connectionFault, foundFault, noTls, readFault, readOnlyCode } from "./faults.ts";
+import { tlsAttempts } from "./tls-attempts.ts";
+
+/** A database, and the servers whose certificates have passed the full check before, as `host:port`. */
+export type Source = {
+  url: string;
+  verified?: { has(server: string): boolean; add(server: string): unknown } | undefined;
+};
+
+/** As long as a transaction can take. */
+export const statementMs = 30_000;
+/** For migrations and the move, which can rewrite large tables. */
+export const longStatementMs = 3_600_000;
+
+/** Whether the server may accept the same user with TLS instead of without, or the reverse. */
+const isAboutTls = (error: unknown): boolean =>
+  codeOf(error) === "28000" ||
+  (error instanceof Error &&
+    (error.message === noTls || /SSL required/.test(error.message) || readTlsFault(error) !== null));
+
+/**
+ * @returns a function that connects to the first server of the URL that accepts writes. It starts with the one that did
+ * so last.
+ * @throws AppError `invalid_input` for an invalid URL
+ */
+export function createConnect({ url, verified }: Source, limitMs = statementMs): () => Promise<Connection> {
+  const address = parseAddress(url);
+  const { parameters } = address;
+  let { servers } = address;
+  // Commands that only read can use a single read-only server.
+  const mustWrite =
+    servers.length > 1 || /^(?:read-write|primary)$/.test(parameters.target_session_attrs ?? "");
+
+  async function connectTo(server: Server): Promise<Connection> {
+    const name = shownServer(server);
+    const attempts = isSocket(server)
+      ? [false as const]
+      : tlsAttempts(parameters, verified?.has(name) === true);
+    const errors: unknown[] = [];
+    for (const ssl of attempts) {
+      try {
+        const connection = await openConnection(address, { server, ssl, limitMs });
+        if (connection.protection === "verified") verified?.add(name);
+        return connection;
+      } catch (error) {
+        errors.push(error);
+        if (!isAboutTls(error)) throw error;
+      }
+    }
+    throw errors.find((error) => !(error instanceof Error && error.message === noTls)) ?? errors[0];
+  }
+
+  return async () => {
+    const errors: unknown[] = [];
+    for (const server of servers) {
+      try {
+        const connection = await connectTo(server);
+        if (mustWrite && connection.isReadOnly) {
+          connection.close();
+          throw foundFault(readOnlyCode);
+        }
+        servers = [server, ...address.servers.filter((other) => other !== server)];
+        return connection;
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    // A replica is no fault while the primary is unreachable, but a wrong password is.
+    const others = errors.filter((error) => codeOf(error) !== readOnlyCode);
+    throw others.find((error) => readFault(error).isLasting) ?? others[0] ?? errors[0];
+  };
+}
+
+/** Runs `work` on a connection of its own. What it doesn't commit is rolled back. @throws AppError with advice */
+export async function withConnection<T>(
+  source: Source,
+  work: (connection: Connection) => Promise<T>,
+  limitMs = statementMs,
+): Promise<T> {
+  let connection: Connection | null = null;
+  try {
+    connection = await createConnect(source, limitMs)();
+    return await work(connection);
+  } catch (cause) {
+    throw connectionFault(source.url, cause);
+  } finally {
+    connection?.close();
+  }
+}

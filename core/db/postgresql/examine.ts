@@ -1,0 +1,29 @@
+import { shownAddress } from "./address.ts";
+import { type Source, withConnection } from "./connect.ts";
+import type { Connection } from "./connection.ts";
+import { type Contents, readContents } from "./contents.ts";
+import { deniedCode, foundFault, readOnlyCode } from "./faults.ts";
+import { assertServer } from "./migrations.ts";
+
+export type Examined = Pick<Connection, "schema" | "protection"> & {
+  address: string;
+  state: Contents["state"];
+};
+
+/**
+ * Checks whether a server could use a database. It changes nothing there.
+ * @throws AppError with the cause and what to do
+ */
+export const examinePostgresql = (source: Source): Promise<Examined> =>
+  withConnection(source, async ({ query, schema, protection, isReadOnly }) => {
+    const address = shownAddress(source.url);
+    await assertServer({ query }, address);
+    if (isReadOnly) throw foundFault(readOnlyCode);
+    const { state } = await readContents(async (text) => (await query(text)).rows as never);
+    if (state === "whole") await query(`EXPLAIN UPDATE "Lease" SET "holder" = "holder"`);
+    if (state === "empty") {
+      const { rows } = await query(`SELECT has_schema_privilege($1, 'CREATE') AS "may"`, [schema]);
+      if (rows[0]?.may !== true) throw foundFault(deniedCode);
+    }
+    return { address, schema, protection, state };
+  });

@@ -1,0 +1,95 @@
+import type { PrismaPg } from "@prisma/adapter-pg";
+import type { Lease } from "./lease-keeping.ts";
+import { storingAllTexts } from "./without-null.ts";
+
+type Factory = InstanceType<typeof PrismaPg>;
+type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;
+export type Holding = Pick<Lease, "holder" | "era" | "persist" | "begin" | "giveUp">;
+
+/** If a host disappears during a transaction, the next instance must not wait for it. */
+const limitIdle = `set_config('idle_in_transaction_session_timeout', '40000', true)`;
+
+export const replacedWords = "Another instance of Snapkeep has taken over.";
+export const divergedWords = "The database has lost changes, or has saved one that it reported as failed.";
+
+const lockForCommand = `SELECT '', ${limitIdle} FROM (SELECT 1 FROM "Lease" WHERE "name" = 'active' FOR UPDATE) AS "active"`;
+/** The fence never expires, so its time counts the transactions of instances, a millisecond for each. */
+const lockAndCount = `
+UPDATE "Lease" SET "expiresAt" = "expiresAt" + interval '1 ms' WHERE "name" = 'active' AND "holder" = $1
+RETURNING (extract(epoch FROM "expiresAt") * 1000)::bigint::text, ${limitIdle}`;
+
+/**
+ * Starts every transaction of a driver by locking one row. This allows only one writer, as with SQLite, so data can't
+ * change between reading and writing in a transaction.
+ * @param lease of the instance that must be active; null: a command, which may always write
+ */
+export function lockingFirst(factory: Factory, lease: Holding | null): Factory {
+  const connect = factory.connect.bind(factory);
+  const lock =
+    lease === null ? (transaction: Transaction) => askFence(transaction, null) : createCounting(lease);
+  factory.connect = async () => {
+    const adapter = storingAllTexts(await connect());
+    const startTransaction = adapter.startTransaction.bind(adapter);
+    const queryRaw = adapter.queryRaw.bind(adapter);
+    async function start(): Promise<Transaction> {
+      // At a higher level, it wouldn't see what was committed while it waited for the lock.
+      const transaction = storingAllTexts(await startTransaction("READ COMMITTED"));
+      try {
+        await lock(transaction);
+        return transaction;
+      } catch (error) {
+        // The driver's rollback only returns the connection to the pool.
+        await transaction.executeRaw({ sql: "ROLLBACK", args: [], argTypes: [] }).catch(() => undefined);
+        await transaction.rollback();
+        throw error;
+      }
+    }
+    adapter.startTransaction = () => lease?.begin(start) ?? start();
+    // Outside a transaction, there are only reads.
+    adapter.queryRaw = (query) => lease?.persist(() => queryRaw(query)) ?? queryRaw(query);
+    return adapter;
+  };
+  return factory;
+}
+
+async function askFence(transaction: Transaction, holder: string | null): Promise<number> {
+  const { rows } = await transaction.queryRaw(
+    holder === null
+      ? { sql: lockForCommand, args: [], argTypes: [] }
+      : { sql: lockAndCount, args: [holder], argTypes: [{ scalarType: "string", arity: "scalar" }] },
+  );
+  if (rows.length === 0) throw new Error(replacedWords);
+  return Number(rows[0]?.[0]);
+}
+
+/**
+ * An instance can only continue after an outage if the database has exactly the transactions that it confirmed. A failover
+ * or a restored dump can lose some, and a commit can succeed without a response. Rows would then stay in progress for
+ * ever. A start ends them.
+ */
+function createCounting(lease: Holding) {
+  let confirmed: Promise<number | null> = Promise.resolve(null);
+
+  return async (transaction: Transaction): Promise<void> => {
+    const count = await askFence(transaction, lease.holder);
+    if (((await confirmed) ?? count - 1) !== count - 1) {
+      lease.giveUp(divergedWords);
+      throw new Error(divergedWords);
+    }
+    // After a failed statement, COMMIT rolls back without an error.
+    let hasFailed = false;
+    const noting = <T>(result: Promise<T>): Promise<T> =>
+      result.catch((error: unknown) => {
+        hasFailed = true;
+        throw error;
+      });
+    const { queryRaw, executeRaw } = transaction;
+    transaction.queryRaw = (query) => noting(queryRaw.call(transaction, query));
+    transaction.executeRaw = (query) => {
+      const result = noting(executeRaw.call(transaction, query));
+      if (query.sql === "COMMIT")
+        confirmed = result.catch(() => undefined).then(() => (hasFailed ? count - 1 : count));
+      return result;
+    };
+  };
+}

@@ -1,0 +1,164 @@
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Timer } from "#core/kernel/timer.ts";
+import { codeOf, connectionFault, needsAdministrator, noTableCode, publicWords } from "./faults.ts";
+import type { LeaseConnection } from "./lease-connection.ts";
+
+export type Lease = {
+  /** The name of this instance in the fence. */
+  holder: string;
+  /** Resolves while no other instance can be active. Await it before each change outside the database. */
+  whenHeld(): Promise<void>;
+  /** Why this instance has paused its work, without names. Null: it works. */
+  fault(): string | null;
+  /** Resolves when there is a {@link fault}. */
+  whenPaused(): Promise<void>;
+  /** Changes whenever the way to the database was interrupted. */
+  era(): number;
+  /** Runs `work` while the lease is held, and again if an interruption made it fail. It must change nothing. */
+  persist<T>(work: () => Promise<T>): Promise<T>;
+  /** The same for the start of a transaction. Gives up if that keeps failing although the database responds. */
+  begin<T>(work: () => Promise<T>): Promise<T>;
+  /** Ends the process, so that the next active instance starts from what is stored. */
+  giveUp(reason: string): void;
+  /** Lets another instance take over at once. Call it after the last write. */
+  release(): Promise<void>;
+};
+
+/** The lease expires this long after its last renewal. */
+export const lifeMs = 6_000;
+/** Time for a change that has just started to leave this host. */
+const marginMs = 500;
+const renewEveryMs = 1_000;
+const retryEveryMs = 250;
+/** Longer than a failover. A restore must not continue much later, when users have long acted without Snapkeep. */
+const pauseMaxMs = 300_000;
+/** Longer than a command can block the fence. */
+const uselessMs = 60_000;
+const uselessFailures = 3;
+
+type Options = {
+  url: string;
+  holder: string;
+  connection: LeaseConnection;
+  /** @returns whether this instance has had the fence all the time. */
+  renew: () => Promise<boolean>;
+  giveBack: () => Promise<unknown>;
+  /** When the statement that took the lease was sent. */
+  renewedMs: number;
+  onLost: (reason: string) => void;
+  log: Logger;
+  timer: Timer;
+};
+
+/** Renews the lease. While that fails, the instance pauses: only the database knows whether it is still the active one. */
+export function keepLease(options: Options): Lease {
+  const { url, holder, connection, log, timer } = options;
+  const ended = new AbortController();
+  let { renewedMs } = options;
+  let failure: { error: unknown } | null = null;
+  let isReleased = false;
+  let failing: { sinceMs: number; era: number; times: number } | null = null;
+  let waiting: (() => void)[] = [];
+
+  const hasRunOut = () => timer.monotonicMs() >= renewedMs + lifeMs - marginMs;
+  const fault = () => (failure !== null && hasRunOut() ? publicWords(failure.error) : null);
+
+  function wake(): void {
+    for (const one of waiting) one();
+    waiting = [];
+  }
+  const nextAttempt = () => new Promise<void>((resolve) => waiting.push(resolve));
+  async function until(isTrue: () => boolean): Promise<void> {
+    while (!isReleased && !isTrue()) await nextAttempt();
+  }
+  const whenHeld = () => until(() => !ended.signal.aborted && failure === null && !hasRunOut());
+
+  function giveUp(reason: string): void {
+    if (ended.signal.aborted) return;
+    ended.abort();
+    options.onLost(reason);
+  }
+
+  async function renewOnce(): Promise<void> {
+    const askedMs = timer.monotonicMs();
+    try {
+      if (!(await options.renew())) return giveUp("Another instance has taken over.");
+      if (failure !== null) log.info("the database is back, and this instance is still the active one");
+      renewedMs = askedMs;
+      failure = null;
+    } catch (error) {
+      if (codeOf(error) === noTableCode) return giveUp("Snapkeep's tables were removed from the database.");
+      const words = connectionFault(url, error).userMessage;
+      // A restart reads the settings again, for example a new password.
+      if (needsAdministrator(error) && hasRunOut()) return giveUp(words);
+      if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return giveUp(words);
+      if (failure === null || publicWords(failure.error) !== publicWords(error))
+        log.warn({ reason: words }, "this instance pauses until the database is back");
+      failure = { error };
+    }
+  }
+
+  async function keep(): Promise<void> {
+    for (;;) {
+      await timer.sleep(failure === null ? renewEveryMs : retryEveryMs, ended.signal).catch(() => undefined);
+      if (ended.signal.aborted) return;
+      await renewOnce();
+      wake();
+    }
+  }
+  const kept = keep();
+
+  async function persist<T>(work: () => Promise<T>): Promise<T> {
+    for (;;) {
+      await whenHeld();
+      const era = connection.opened();
+      try {
+        return await work();
+      } catch (error) {
+        const failedMs = timer.monotonicMs();
+        await until(() => renewedMs > failedMs);
+        if (connection.opened() === era) throw error;
+      }
+    }
+  }
+
+  async function begin<T>(work: () => Promise<T>): Promise<T> {
+    try {
+      const result = await persist(work);
+      failing = null;
+      return result;
+    } catch (error) {
+      const era = connection.opened();
+      if (failing?.era !== era) failing = { sinceMs: timer.monotonicMs(), era, times: 0 };
+      failing.times += 1;
+      if (failing.times >= uselessFailures && timer.monotonicMs() - failing.sinceMs >= uselessMs)
+        giveUp(`It could not write for a minute: ${error instanceof Error ? error.message : String(error)}`);
+      throw error;
+    }
+  }
+
+  return {
+    holder,
+    whenHeld,
+    fault,
+    async whenPaused() {
+      while (fault() === null) await nextAttempt();
+    },
+    era: connection.opened,
+    persist,
+    begin,
+    giveUp,
+    async release() {
+      ended.abort();
+      await kept;
+      await options
+        .giveBack()
+        .catch((error: unknown) =>
+          log.warn({ err: error }, "another instance takes over some seconds later"),
+        );
+      connection.close();
+      isReleased = true;
+      wake();
+    },
+  };
+}

@@ -1,0 +1,86 @@
+import { EventEmitter } from "node:events";
+import type { Pool, QueryConfig } from "pg";
+import type { Connection } from "./connection.ts";
+import { loadDriver } from "./load-driver.ts";
+
+const connectionsMax = 10;
+/** Shorter than the limit of a statement, so that connections that went silent together cost that time only once. */
+const idleMs = 10_000;
+
+type Pooled = { connection: Connection; era: number; timer?: NodeJS.Timeout };
+
+/**
+ * The connections of Prisma's adapter. The driver's own pool can't try several servers.
+ * @param eraOf connections of an earlier era aren't used again
+ */
+export async function createPool(connect: () => Promise<Connection>, eraOf: () => number): Promise<Pool> {
+  const idle: Pooled[] = [];
+  const waiting: (() => void)[] = [];
+  let inUse = 0;
+  let isEnded = false;
+
+  function drop(one: Pooled): void {
+    clearTimeout(one.timer);
+    if (idle.includes(one)) idle.splice(idle.indexOf(one), 1);
+    one.connection.close();
+  }
+  function freeSlot(): void {
+    const next = waiting.shift();
+    if (next === undefined) inUse -= 1;
+    else next();
+  }
+
+  async function take(): Promise<Pooled> {
+    if (inUse < connectionsMax) inUse += 1;
+    else await new Promise<void>((resolve) => waiting.push(resolve));
+    const era = eraOf();
+    for (const one of idle.filter((each) => each.era !== era || !each.connection.isFree())) drop(one);
+    const kept = idle.pop();
+    clearTimeout(kept?.timer);
+    try {
+      return kept ?? { connection: await connect(), era };
+    } catch (error) {
+      freeSlot();
+      throw error;
+    }
+  }
+
+  async function lend() {
+    const one = await take();
+    let isLent = true;
+    // The adapter listens for errors of a connection, but only to log them.
+    return Object.assign(new EventEmitter(), {
+      query: (statement: QueryConfig) =>
+        isLent ? one.connection.query(statement) : Promise.reject(new Error("the transaction has ended")),
+      release(error?: unknown): void {
+        if (!isLent) return;
+        isLent = false;
+        if (error === undefined && !isEnded && one.connection.isFree()) {
+          one.timer = setTimeout(drop, idleMs, one).unref();
+          idle.push(one);
+        } else drop(one);
+        freeSlot();
+      },
+    });
+  }
+
+  // The adapter only accepts an instance of the driver's class.
+  return Object.assign(new (await loadDriver()).Pool(), {
+    connect: lend,
+    async query(statement: QueryConfig) {
+      const lent = await lend();
+      try {
+        return await lent.query(statement);
+      } catch (error) {
+        lent.release(error);
+        throw error;
+      } finally {
+        lent.release();
+      }
+    },
+    async end(): Promise<void> {
+      isEnded = true;
+      for (const one of [...idle]) drop(one);
+    },
+  });
+}

@@ -1,0 +1,76 @@
+import { existsSync, readFileSync } from "node:fs";
+import type { ConnectionOptions } from "node:tls";
+import { readCaFile } from "#core/kernel/ca-file.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Address } from "./address.ts";
+
+/** false: without TLS. */
+export type TlsAttempt = ConnectionOptions | false;
+
+/** Where Debian, Red Hat, SUSE and Alpine keep the CAs of the system. Node has its own list. */
+const systemFiles = [
+  "/etc/ssl/certs/ca-certificates.crt",
+  "/etc/pki/tls/certs/ca-bundle.crt",
+  "/etc/ssl/ca-bundle.pem",
+  "/etc/ssl/cert.pem",
+];
+
+/** The `sslmode` that a URL asks for, also with node-postgres's own parameters. Undefined: none. */
+function modeOf({ sslmode, ssl, sslrootcert, sslcert, sslnegotiation }: Address["parameters"]) {
+  if (sslmode === "disable") return sslmode;
+  if (sslrootcert === "system") return "verify-full";
+  if (sslmode !== undefined) return sslmode;
+  if (sslrootcert !== undefined || sslcert !== undefined || sslnegotiation === "direct") return "require";
+  if (ssl === undefined || ssl === "no-verify") return ssl;
+  return ssl === "0" || ssl === "false" ? "disable" : "require";
+}
+
+function readNamed(file: string): Buffer {
+  try {
+    return readFileSync(file);
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const userMessage = `Can't read ${file}, which the URL of the database names: ${code}.`;
+    throw new AppError({ code: "invalid_input", userMessage, cause });
+  }
+}
+
+/** The files are read for each connection, so that renewed ones are used. */
+function filesOf({ sslrootcert, sslcert, sslkey, sslpassword }: Address["parameters"]): ConnectionOptions {
+  const caFile =
+    sslrootcert === "system"
+      ? (process.env.SSL_CERT_FILE ?? systemFiles.find((file) => existsSync(file)))
+      : sslrootcert;
+  const ca = readCaFile(caFile);
+  return {
+    ...(ca === undefined ? {} : { ca }),
+    ...(sslcert === undefined ? {} : { cert: readNamed(sslcert) }),
+    ...(sslkey === undefined ? {} : { key: readNamed(sslkey) }),
+    ...(sslpassword === undefined ? {} : { passphrase: sslpassword }),
+  };
+}
+
+/**
+ * How to connect to a server, in libpq's order.
+ *
+ * @param wasVerified whether its certificate has passed the full check before. It then has to pass again, because
+ * earlier versions of Snapkeep treated `allow`, `prefer`, `require` and `verify-ca` as `verify-full`.
+ */
+export function tlsAttempts(parameters: Address["parameters"], wasVerified: boolean): TlsAttempt[] {
+  const mode = modeOf(parameters);
+  if (mode === "disable") return [false];
+  const full = filesOf(parameters);
+  const unchecked = { ...full, rejectUnauthorized: false };
+  if (mode === undefined) return [unchecked, false];
+  if (mode === "no-verify") return [unchecked];
+  if (wasVerified && parameters.uselibpqcompat !== "true") return [full];
+  // Without a CA of its own, the name is checked: everyone can get a certificate from a public CA.
+  const byCa = full.ca === undefined ? null : { ...full, checkServerIdentity: () => undefined };
+  const byMode: Record<string, TlsAttempt[]> = {
+    allow: [false, byCa ?? unchecked],
+    prefer: [byCa ?? unchecked, false],
+    require: [byCa ?? unchecked],
+    "verify-ca": [byCa ?? full],
+  };
+  return byMode[mode] ?? [full];
+}

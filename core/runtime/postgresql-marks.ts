@@ -1,0 +1,50 @@
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import type { Source } from "#core/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { ownAsFolder } from "#core/kernel/owner.ts";
+
+// What a data folder knows about its PostgreSQL database, for the cases in which the database can't be believed.
+
+const usedName = "postgresql.used";
+const verifiedName = "postgresql.verified";
+const has = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
+
+/** Earlier versions left no mark, but the address after a move, or else anchors of an audit log without a SQLite file. */
+const wasUsedUnmarked = (env: Env): boolean =>
+  !has(env, usedName) &&
+  (has(env, "database.url") || (has(env, "audit/anchors.jsonl") && !has(env, "snapkeep.db")));
+
+export const hasUsedPostgresql = (env: Env): boolean => has(env, usedName) || wasUsedUnmarked(env);
+
+export function markPostgresqlUsed(env: Env): void {
+  if (has(env, usedName)) return;
+  const file = path.resolve(env.SNAPKEEP_DATA, usedName);
+  try {
+    mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
+    writeFileSync(file, "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n", {
+      mode: 0o600,
+    });
+    ownAsFolder(file);
+  } catch {
+    // A full disk must not stop the start. The next one tries again.
+  }
+}
+
+/** A database with the servers whose certificates this data folder has verified. */
+export function postgresqlSource(env: Env, url: string): Source {
+  const file = path.resolve(env.SNAPKEEP_DATA, verifiedName);
+  const isListed = (server: string) =>
+    existsSync(file) && readFileSync(file, "utf8").split("\n").includes(server);
+  function add(server: string): void {
+    try {
+      if (isListed(server)) return;
+      appendFileSync(file, `${server}\n`, { mode: 0o600 });
+      ownAsFolder(file);
+    } catch {
+      // Before the first start, there is no folder. The next connection tries again.
+    }
+  }
+  // Earlier versions verified every certificate.
+  return { url, verified: { has: (server) => isListed(server) || wasUsedUnmarked(env), add } };
+}

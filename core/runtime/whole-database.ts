@@ -1,0 +1,30 @@
+import { type Contents, readContents } from "#core/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
+
+const emptyWords =
+  "The database is empty, but this data folder has used one before. Snapkeep waits until its dump is restored. To start without its data, start Snapkeep once with SNAPKEEP_NEW_DATABASE=true.";
+const partialWords =
+  "The database has only a part of a dump. Snapkeep waits until all of it is restored. If the restore has failed, repeat it in an empty database.";
+export const newDatabaseWarning =
+  "Remove SNAPKEEP_NEW_DATABASE. With it, Snapkeep doesn't wait while a dump is restored.";
+
+/** Why an instance must write nothing into a database: the restore of a dump would then fail in part. Null: it can. */
+export function reasonToWait(env: Env, state: Contents["state"]): string | null {
+  if (state === "whole" || env.SNAPKEEP_NEW_DATABASE === true) return null;
+  if (state === "partial") return partialWords;
+  return hasUsedPostgresql(env) ? emptyWords : null;
+}
+
+/** Asks the database for {@link reasonToWait}. */
+export function createWholeCheck(env: Env) {
+  let isWaiting = false;
+  return async (ask: Parameters<typeof readContents>[0]): Promise<string | null> => {
+    const { state, isRestoring } = await readContents(ask);
+    // With several jobs, pg_restore finishes the tables in any order.
+    const reason = reasonToWait(env, isWaiting && isRestoring ? "partial" : state);
+    isWaiting = reason !== null;
+    if (state === "whole") markPostgresqlUsed(env);
+    return reason;
+  };
+}
