@@ -16,13 +16,15 @@ it.each(samples)("%s sets nothing that Snapkeep doesn't know", (_name, text) => 
 });
 
 it.each([
-  ["helm/templates/deployment.yaml", 3],
-  ["nomad/snapkeep.nomad.hcl", 1],
+  ["helm/templates/deployment.yaml", ["/healthz", "/healthz", "/readyz?pages"]],
+  ["nomad/snapkeep.nomad.hcl", ["/readyz?pages"]],
 ])(
-  "%s checks the process, not the disk space, because the page would be unavailable on a full disk",
+  "%s checks the process and the database, not the disk space, because the page would be unavailable on a full disk",
   (name, probes) => {
-    const asked = [...sample(name).matchAll(/\bpath\s*[:=]\s*"?(\/\w+z)\b/g)].map(([, address]) => address);
-    expect(asked).toEqual(Array(probes).fill("/healthz"));
+    const asked = [...sample(name).matchAll(/\bpath\s*[:=]\s*"?(\/\w+z[?\w]*)/g)].map(
+      ([, address]) => address,
+    );
+    expect(asked).toEqual(probes);
   },
 );
 

@@ -1,8 +1,8 @@
 # The image of deploy/container, in your registry
 image: registry.example.com/snapkeep:0.1.0
 
-# 2: one pod is active, and the other one takes over if it fails. This needs SNAPKEEP_DATABASE_URL (PostgreSQL 15 or later) and
-# SNAPKEEP_SECRET in secretName, and a storage class with ReadWriteMany.
+# 2: one pod is active, and the other one takes over if it fails. This needs SNAPKEEP_DATABASE_URL (docs/postgresql.md) and
+# SNAPKEEP_SECRET in secretName, and storage with ReadWriteMany.
 instances: 1
 
 # Variables of docs/settings.md
@@ -23,25 +23,28 @@ consulCa:
 # Clusters, schedules, retention, destinations and channels: the content of a settings file (deploy/settings.json)
 settingsFile: {}
 
-# Also sets SNAPKEEP_BASE_URL and SNAPKEEP_TRUSTED_PROXIES
+# Also sets SNAPKEEP_BASE_URL and SNAPKEEP_TRUSTED_PROXIES. Pods that reach Snapkeep directly can then choose their address in the
+# audit log: set SNAPKEEP_PROXY_ADDRESSES, or use a network policy. For a gateway, leave the host empty, set these variables, and
+# route to the service.
 ingress:
   host: ""
   className: ""
   tlsSecretName: ""
-  # For ingress-nginx: archives of any size, no buffering, and 30 minutes for a response
-  annotations:
-    nginx.ingress.kubernetes.io/proxy-body-size: "0"
-    nginx.ingress.kubernetes.io/proxy-buffering: "off"
-    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
-    nginx.ingress.kubernetes.io/proxy-read-timeout: "1800"
-    nginx.ingress.kubernetes.io/proxy-send-timeout: "1800"
+  # Your controller has to allow bodies of any size, no buffering, and 30 minutes for a response (docs/install.md). With
+  # "nginx" in className, the chart adds the annotations of ingress-nginx for that.
+  annotations: {}
 
 # Restores the latest backup from a destination if the volume is new. Arguments of `snapkeep backup --restore`, such as
 # ["s3://acme-consul/snapkeep/", "--recovery-key", "/run/secrets/snapkeep/recovery-key"], with the keys of the bucket in secretName.
-# If Snapkeep was running in another Kubernetes cluster, turn that off first.
+# Only for SQLite. If Snapkeep was running in another Kubernetes cluster, turn that off first.
 restoreFrom: []
 
 storage:
+  # A claim of your own, instead of the one that the chart creates. The access mode of a claim can't change, so to go from one
+  # instance to two, copy the data to a claim with ReadWriteMany while Snapkeep is stopped.
+  existingClaim: ""
+  # Default: ReadWriteOnce for one instance, ReadWriteMany for more
+  accessMode: ""
   size: 20Gi
   className: ""
 

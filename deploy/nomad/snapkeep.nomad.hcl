@@ -36,17 +36,17 @@ job "snapkeep" {
       name = "snapkeep"
       port = "http"
 
-      # Not /readyz: it fails if the disk is full, and then you need the pages to free up space.
+      # Fails without a usable database, but not if the disk is full: you then need the pages to free up space.
       check {
         type     = "http"
-        path     = "/healthz"
+        path     = "/readyz?pages"
         interval = "30s"
         timeout  = "15s"
       }
     }
 
-    # Restores the latest backup from a destination if the volume is new. With a count of 1, Nomad runs only one instance. If it has lost
-    # contact with a client, make sure that the old instance is off.
+    # Restores the latest backup from a destination if the volume is new. Only for SQLite. If Nomad loses contact with a
+    # client, it starts a replacement: make sure that the old instance is off.
     #task "restore" {
     #  driver = "docker"
     #  lifecycle {

@@ -7,7 +7,7 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: Snapkeep is down, so no snapshots are taken.
+          summary: A Snapkeep instance is down, or none is active. Without an active one, no snapshots are taken.
       - alert: ConsulSnapshotOverdue
         # One rule for all schedules, each with its own interval.
         expr: time() - snapkeep_snapshot_last_success_timestamp_seconds > 1.25 * snapkeep_schedule_expected_interval_seconds

@@ -1,3 +1,17 @@
+{{- $several := gt (int .Values.instances) 1 }}
+{{- $urlInSecret := and $several (not (or .Values.settings.SNAPKEEP_DATABASE_URL .Values.settings.SNAPKEEP_DATABASE_URL_FILE)) }}
+{{- if $urlInSecret }}
+{{- $secret := and .Values.secretName (lookup "v1" "Secret" .Release.Namespace .Values.secretName) | default dict }}
+{{- $keys := $secret.data | default dict }}
+{{- if hasKey $keys "SNAPKEEP_DATABASE_URL_FILE" }}
+{{- $urlInSecret = false }}
+{{- else if or (not .Values.secretName) (and $secret (not (hasKey $keys "SNAPKEEP_DATABASE_URL"))) }}
+{{- fail "Several instances need PostgreSQL. Put SNAPKEEP_DATABASE_URL into the secret of secretName." }}
+{{- end }}
+{{- end }}
+{{- if and $several .Values.restoreFrom }}
+{{- fail "restoreFrom restores a SQLite database, and several instances need PostgreSQL. Remove restoreFrom." }}
+{{- end }}
 {{- $given := dict }}
 {{- with .Values.ingress.host }}
 {{- $_ := set $given "SNAPKEEP_BASE_URL" (printf "https://%s" .) }}
@@ -19,8 +33,12 @@ metadata:
 spec:
   replicas: {{ .Values.instances }}
   strategy:
-    {{- if gt (int .Values.instances) 1 }}
+    {{- if $several }}
     type: RollingUpdate
+    # A pod that can't use its database replaces no working one.
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
     {{- else }}
     # Only one process can use the data folder, so the old one has to end first.
     type: Recreate
@@ -47,7 +65,7 @@ spec:
         fsGroup: 1000
         seccompProfile:
           type: RuntimeDefault
-      {{- if gt (int .Values.instances) 1 }}
+      {{- if $several }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -90,6 +108,14 @@ spec:
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
+            {{- if $urlInSecret }}
+            # Without this key, the pod doesn't start. The chart can't check a secret that is created later.
+            - name: SNAPKEEP_DATABASE_URL
+              valueFrom:
+                secretKeyRef:
+                  name: {{ .Values.secretName }}
+                  key: SNAPKEEP_DATABASE_URL
+            {{- end }}
           {{- with .Values.secretName }}
           envFrom:
             - secretRef:
@@ -112,11 +138,12 @@ spec:
               port: http
             periodSeconds: 30
             timeoutSeconds: 15
-          # Not /readyz: it fails if the disk is full, and then you need the pages to free up space.
+          # Fails without a usable database, but not if the disk is full: you then need the pages to free up space.
           readinessProbe:
             httpGet:
-              path: /healthz
+              path: /readyz?pages
               port: http
+            periodSeconds: 5
             timeoutSeconds: 15
           securityContext:
             allowPrivilegeEscalation: false
@@ -147,7 +174,7 @@ spec:
       volumes:
         - name: data
           persistentVolumeClaim:
-            claimName: {{ .Release.Name }}
+            claimName: {{ .Values.storage.existingClaim | default .Release.Name }}
         - name: tmp
           emptyDir: {}
         {{- with .Values.secretFilesName }}

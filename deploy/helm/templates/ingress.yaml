@@ -1,10 +1,19 @@
 {{- with .Values.ingress }}
 {{- if .host }}
+{{- $annotations := deepCopy (.annotations | default dict) }}
+{{- $prefix := "nginx.ingress.kubernetes.io/proxy-" }}
+{{- /* Earlier versions of the chart set these for every class. An upgrade keeps them. */}}
+{{- $before := dig "metadata" "annotations" dict (lookup "networking.k8s.io/v1" "Ingress" $.Release.Namespace $.Release.Name) }}
+{{- if or (contains "nginx" .className) (hasKey $before (print $prefix "body-size")) }}
+{{- range $name, $value := dict "body-size" "0" "buffering" "off" "request-buffering" "off" "read-timeout" "1800" "send-timeout" "1800" }}
+{{- $annotations = merge $annotations (dict (print $prefix $name) $value) }}
+{{- end }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ $.Release.Name }}
-  annotations: {{ toJson .annotations }}
+  annotations: {{ toJson $annotations }}
 spec:
   {{- with .className }}
   ingressClassName: {{ . }}
