@@ -22,7 +22,7 @@ const css = `
 body{font:14px/1.5 system-ui,sans-serif;color:#14171c;max-width:960px;margin:32px auto;padding:0 24px}
 h1{font-size:24px;margin:0}h2{font-size:18px;margin:32px 0 8px;break-after:avoid}h3{font-size:14px;margin:16px 0 4px;break-after:avoid}
 table{border-collapse:collapse;width:100%;margin:4px 0 12px}th,td{text-align:left;vertical-align:top;padding:4px 12px 4px 0;border-bottom:1px solid #d8dce2;overflow-wrap:anywhere}
-th{font-weight:600}tr{break-inside:avoid}.n{color:#59616d}.bad{color:#b3261e;font-weight:600}
+th{font-weight:600;overflow-wrap:normal}tr{break-inside:avoid}.n{color:#59616d}.bad{color:#b3261e;font-weight:600}
 .sign{display:grid;grid-template-columns:1fr 1fr;gap:24px;margin-top:24px}.sign p{border-top:1px solid #14171c;padding-top:4px;margin-top:48px}
 code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
 @page{size:A4;margin:16mm}@media print{body{margin:0;max-width:none;padding:0}}`;
@@ -183,7 +183,7 @@ ${table(
 )}
 <h3>Partial restores</h3>
 ${table(
-  ["Time", "Action", "Selected", "Result", "By", "Approved by", "Reason"],
+  ["Time", "Action", "Selected", "Result", "Started by", "Approved by", "Reason"],
   one.partialRestores.map(({ at, action, selected, outcome, text, byName, approvedBy, reason }) => [
     time(at),
     action === "undo" ? "undo" : "restore",

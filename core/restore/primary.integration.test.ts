@@ -118,6 +118,8 @@ describe("a datacenter that gets its ACLs from another one", () => {
       });
     await inDc2(true);
     const local = await second.token(["shared"], [], { Local: true });
+    const NodeIdentities = [{ NodeName: "web-1", Datacenter: "dc1" }];
+    const copied = await first.token(["shared"], [], { Local: true, NodeIdentities });
     const taken = await room.snapkeep().take({ datacenter: "dc1" });
     const words = recoveryWords(() => room.snapkeep(), taken.id);
     await first.remove(`policy/${identity}`);
@@ -137,10 +139,16 @@ describe("a datacenter that gets its ACLs from another one", () => {
 
     const both = { name: "both", addresses: [dc1().httpAddress, dc2().httpAddress], token: dc1().token };
     const { id: clusterId } = await room.snapkeep().execute("clusters.create", both);
-    const input = { snapshotId: taken.id, clusterId, datacenter: "dc2", selections };
+    const token = { kind: "acl-token" as const, identity: copied.AccessorID };
+    const input = { snapshotId: taken.id, clusterId, datacenter: "dc2", selections: [...selections, token] };
     const plan = await words.settled((await room.snapkeep().execute("recoveries.plan", input)).id);
-    expect(await words.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 1 } });
-    expect(await second.reads("shared", local)).toEqual([200]);
+    expect(plan.warnings.map(({ name }) => name)).toEqual([
+      "same_cluster",
+      "datacenter_name",
+      "deleted_tokens",
+    ]);
+    expect(await words.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 2 } });
+    expect(await second.reads("shared", local, copied)).toEqual([200, 200]);
   });
 
   it("was restored well, although dc1 has replaced its ACLs before the comparison", async () => {

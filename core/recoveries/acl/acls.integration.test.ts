@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { keepsOneAuthMethod } from "#core/archive/loadable/index.ts";
+import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
@@ -180,6 +181,16 @@ it("a deleted role and auth method work again, for tokens and for logins", async
   const again = await snapshot.restore(missing("acl-auth-method"));
   await acl.put("binding-rule", { AuthMethod: "cluster", BindType: "service", BindName: "web" });
   expect(await snapshot.undo(again.id)).toMatchObject({ state: "undone-partial", counts: { applied: 1 } });
+});
+
+it("one of several auth methods comes back, or a warning says that Consul left it out of the snapshot", async () => {
+  await acl.role("several");
+  for (const name of ["method-a", "method-b"]) await acl.authMethod(name, "several");
+  const snapshot = await take();
+  await acl.remove("auth-method/method-b");
+  const { counts, warnings } = await snapshot.plan([one("acl-auth-method", "method-b")]);
+  const isLost = keepsOneAuthMethod(parseConsulVersion(room.consul.server.version));
+  expect([counts.create, warnings.map(({ name }) => name)]).toEqual(isLost ? [0, ["auth_methods"]] : [2, []]);
 });
 
 describe("deleted tokens", () => {

@@ -1,5 +1,6 @@
 "use client";
 
+import { shortDetail } from "../_lib/short-detail.ts";
 import { useMemo } from "react";
 import table from "#app/_ui/data-table.module.css";
 import { utcDayHeading } from "#app/_ui/format-time.ts";
@@ -49,7 +50,7 @@ function Item({ row, onOpen }: { row: AuditEntry; onOpen: (entry: number) => voi
         </span>
         <span className={`${table.itemLine} ${table.itemSmall}`}>
           <span className={quiet ? "t2" : `c-${tone} med`}>
-            {row.detail === null ? word : `${word}: ${row.detail}`}
+            {row.detail === null ? word : `${word}: ${shortDetail(row.detail)}`}
           </span>
           <span className="t2 nowrap">{row.actorName}</span>
         </span>

@@ -1,5 +1,6 @@
 "use client";
 
+import { shortDetail } from "../_lib/short-detail.ts";
 import { IconArrowDown } from "@tabler/icons-react";
 import { type MouseEvent, memo, useMemo } from "react";
 import table from "#app/_ui/data-table.module.css";
@@ -109,7 +110,7 @@ const EntryRow = memo(function EntryRow({ row, chosen, onOpen }: RowProps) {
         {row.reason !== null && <span className="t3"> · {row.reason}</span>}
       </td>
       <td className={css.result}>
-        <StateText state={row.outcome} /> <span className="t3">{row.detail}</span>
+        <StateText state={row.outcome} /> <span className="t3">{shortDetail(row.detail ?? "")}</span>
       </td>
       <td className={`mono t2 ${css.wide}`}>{row.address}</td>
       <td className={`mono t3 ${css.wide}`}>{row.requestId}</td>
