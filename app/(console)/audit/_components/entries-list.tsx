@@ -1,6 +1,5 @@
 "use client";
 
-import { shortDetail } from "../_lib/short-detail.ts";
 import { useMemo } from "react";
 import table from "#app/_ui/data-table.module.css";
 import { utcDayHeading } from "#app/_ui/format-time.ts";
@@ -9,6 +8,7 @@ import { stateSpec } from "#app/_ui/states.ts";
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import type { AuditEntry } from "#core/audit/contract.ts";
 import { groupByDay } from "../_lib/days.ts";
+import { shortDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import type { EntriesProps } from "./entries-table.tsx";
 import { EntryLink } from "./entry-link.tsx";

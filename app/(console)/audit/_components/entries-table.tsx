@@ -1,6 +1,5 @@
 "use client";
 
-import { shortDetail } from "../_lib/short-detail.ts";
 import { IconArrowDown } from "@tabler/icons-react";
 import { type MouseEvent, memo, useMemo } from "react";
 import table from "#app/_ui/data-table.module.css";
@@ -11,6 +10,7 @@ import { TableScroll } from "#app/_ui/table-scroll.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import type { AuditEntry } from "#core/audit/contract.ts";
 import { groupByDay } from "../_lib/days.ts";
+import { shortDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import { EntryLink } from "./entry-link.tsx";
 

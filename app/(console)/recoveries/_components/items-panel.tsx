@@ -121,7 +121,11 @@ function Item({ item }: { item: RecoveryItem }) {
     <li>
       <ChangeSymbol {...actionWords[item.action]} />
       <span className={classes.name}>
-        <KeyName text={item.name?.text ?? item.label} isUtf8={item.name?.isUtf8 ?? true} className={item.kind === "kv" ? "trunc" : classes.label} />
+        <KeyName
+          text={item.name?.text ?? item.label}
+          isUtf8={item.name?.isUtf8 ?? true}
+          className={item.kind === "kv" ? "trunc" : classes.label}
+        />
         {item.closed !== null && <Tag>redacted</Tag>}
         {parts !== "" && <span className="t3 fs12">{parts}</span>}
       </span>
