@@ -45,6 +45,7 @@ const pages: Record<string, Row> = {
   schedules: { address: "schedules", says: "Daily at 03:00" },
   "schedules/[id]": { address: ({ schedule }) => `schedules/${schedule}`, says: "Next 5 runs" },
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
+  "schedules/retention": { address: "schedules/retention", says: "Delete old snapshots automatically" },
   "schedules/new": { address: "schedules/new", says: "Next 5 runs" },
   snapshots: { address: "snapshots", says: "read without scripts" },
   "snapshots/[id]": { address: ({ snapshot }) => `snapshots/${snapshot}`, says: "Taken by" },

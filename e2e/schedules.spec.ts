@@ -61,3 +61,24 @@ test("a schedule is shown before it is saved, refused where it makes no sense, c
   expect(await schedules()).toEqual([]);
   expect((await stored<RetentionList>(page, "/api/v1/retention")).retentions).toEqual([]);
 });
+
+test("retention is set without a schedule, for snapshots that scripts take", async ({ page }) => {
+  const rules = async () => (await stored<RetentionList>(page, "/api/v1/retention")).retentions;
+  await page.goto("/schedules");
+  await page.getByRole("link", { name: "Set retention" }).click();
+  await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
+  await expect(page.getByText("in one hour count as one")).toBeVisible();
+  await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
+  await page.getByLabel("Daily", { exact: true }).fill("7");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("table", { name: "Schedules" })).toContainText("No schedule");
+  expect(await rules()).toMatchObject([{ datacenter: "dc1", enabled: true, daily: 7 }]);
+
+  await page.getByRole("button", { name: /^Actions for / }).click();
+  await page.getByRole("menuitem", { name: "Set retention" }).click();
+  await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
+  await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect.poll(rules).toMatchObject([{ enabled: false }]);
+  expect((await stored<ScheduleList>(page, "/api/v1/schedules")).schedules).toEqual([]);
+});

@@ -28,6 +28,7 @@ export function NewSchedule(asked: Props) {
       <ScheduleTargetPanel
         place={place}
         isWhole={isWhole}
+        others="Those with their own schedule keep it."
         onChange={(next, whole) => {
           setPlace(next);
           setWhole(whole);

@@ -38,9 +38,16 @@ export function NextDeletionsPanel() {
       />
       {rows.length === 0 ? (
         <PanelBody className="t2">
-          {places.some(({ isOn }) => isOn)
-            ? "Retention deletes nothing in the next 24 hours."
-            : "No snapshots are deleted automatically. A schedule's form has the rules."}
+          {places.some(({ isOn }) => isOn) ? (
+            "Retention deletes nothing in the next 24 hours."
+          ) : (
+            <>
+              No snapshots are deleted automatically.{" "}
+              <Link href="/schedules/retention" prefetch={false}>
+                Set retention
+              </Link>
+            </>
+          )}
         </PanelBody>
       ) : (
         <ul className={`lines ${css.list}`} aria-label="Snapshots that expire next">

@@ -121,7 +121,7 @@ function Timing({ place, schedule }: RowProps) {
     return (
       <>
         <b className="c-warn med">No schedule</b>
-        <small>snapshots only manually</small>
+        <small>only manually or by scripts</small>
       </>
     );
   }
@@ -246,6 +246,11 @@ function Menu({ place, schedule }: RowProps) {
                 disabledReason,
               },
             ]),
+        {
+          label: "Set retention",
+          href: `/schedules/retention?${new URLSearchParams({ clusterId, datacenter })}`,
+          disabledReason,
+        },
         { label: "All runs", href: `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}` },
         { label: "Snapshots", href: `/snapshots?${new URLSearchParams({ clusterId, datacenter })}` },
       ]}

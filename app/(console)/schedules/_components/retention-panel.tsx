@@ -1,5 +1,6 @@
 "use client";
 import { Switch } from "@mantine/core";
+import type { ReactNode } from "react";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import type { RetentionDraft } from "../_lib/retention-draft.ts";
@@ -10,10 +11,12 @@ type Props = {
   /** The cluster whose rules these are. */
   inheritedFrom: string | null;
   error?: string | undefined;
+  /** More fields for the rules. */
+  children?: ReactNode;
 };
 
 /** How long snapshots are kept. Off by default. */
-export function RetentionPanel({ value, onChange, inheritedFrom, error }: Props) {
+export function RetentionPanel({ value, onChange, inheritedFrom, error, children }: Props) {
   return (
     <Panel>
       <PanelHeader title="Retention" sub="a snapshot is kept if any rule matches" />
@@ -42,6 +45,7 @@ export function RetentionPanel({ value, onChange, inheritedFrom, error }: Props)
             For Last, snapshots that scripts take with API tokens in one hour count as one.
           </p>
         )}
+        {value.enabled && children}
       </PanelBody>
     </Panel>
   );

@@ -27,7 +27,10 @@ export function RetentionPreviewPanel({ target, draft, table, isChanged }: Props
   if (data === undefined) return null;
   return (
     <Panel>
-      <PanelHeader title="Retention preview" sub="after one year without failed runs" />
+      <PanelHeader
+        title="Retention preview"
+        sub={data.year === null ? "of the existing snapshots" : "after one year without failed runs"}
+      />
       {data.year !== null && <Year year={data.year} archiveBytes={data.archiveBytes} />}
       <PanelBody>
         <EffectNote effect={data.now} isChanged={isChanged} words={["snapshot", "snapshots"]} />

@@ -1,15 +1,9 @@
 "use client";
-import { Button, Switch } from "@mantine/core";
+import { Switch } from "@mantine/core";
 import { useRouter } from "next/navigation";
 import { type ReactNode, useState } from "react";
 import { fieldErrors, formError } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
@@ -19,9 +13,9 @@ import type { SaveScheduleInput } from "#core/schedules/contract.ts";
 import { spreadSecondsMax } from "#core/schedules/names.ts";
 import { useRetentionDraft } from "../_lib/use-retention-draft.ts";
 import { saveSchedule } from "../actions.ts";
+import { FormFrame } from "./form-frame.tsx";
 import { RetentionPanel } from "./retention-panel.tsx";
 import { RetentionPreviewPanel } from "./retention-preview-panel.tsx";
-import css from "./schedules.module.css";
 
 type Draft = Omit<SaveScheduleInput, "clusterId" | "datacenter"> & { timeZone: string };
 
@@ -55,128 +49,96 @@ export function ScheduleForm({
   const save = useAction(saveSchedule, () => router.push("/schedules"));
   const retention = useRetentionDraft(target);
   const errors = fieldErrors(save.error, fields);
-  const rest = formError(save.error, fields);
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
-  const submit = () => {
-    if (target === null) return;
-    const rules = { retention: { ...retention.draft, timeZone: draft.timeZone } };
-    save.mutate({ ...draft, ...target, ...(retention.isChanged ? rules : {}) });
-  };
+  const rules = retention.isChanged ? { retention: { ...retention.draft, timeZone: draft.timeZone } } : {};
   return (
-    <form
-      className="stack"
-      style={{ gap: 16 }}
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        submit();
-      }}
-    >
-      <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: title }]} />
-      <PageHead
-        title={title}
-        badge={
-          !isNew && (
-            <StateBadge
-              state={saved.enabled ? "ok" : "cancelled"}
-              word={saved.enabled ? "Enabled" : "Disabled"}
-            />
-          )
-        }
-        actions={
-          <>
-            {actions}
-            <Button component={Link} href="/schedules">
-              Cancel
-            </Button>
-            <GuardedButton
-              permission="schedule.manage"
-              {...(target === null
-                ? {}
-                : { places: [{ clusterId: target.clusterId, datacenter: target.datacenter ?? null }] })}
-              reason={fixed ?? (target === null ? "Select a datacenter" : null)}
-              variant="primary"
-              loading={save.isPending}
-              onClick={submit}
-            >
-              Save
-            </GuardedButton>
-          </>
-        }
-      />
-      {fixed !== null && <Note title={fixed} />}
-      {rest !== null && rest !== undefined && <ErrorNote title="Could not save the schedule." error={rest} />}
-      <div className={css.columns}>
-        <div>
-          {children}
-          <Panel>
-            <PanelHeader title="Schedule" />
-            <PanelBody className="stack" style={{ gap: 16 }}>
-              <TimetableFields
-                value={draft}
-                onChange={({ cron, timeZone }) => set({ cron, timeZone })}
-                choices={["quarter", "hourly", "daily", "weekly"]}
-                errors={errors}
-              />
-              <Switch
-                label={<b className="med">Enabled</b>}
-                description="Disable to pause snapshots without deleting the schedule."
-                checked={draft.enabled ?? true}
-                onChange={(event) => set({ enabled: event.currentTarget.checked })}
-              />
-            </PanelBody>
-          </Panel>
-          <Panel>
-            <PanelHeader title="Options" />
-            <PanelBody className="stack" style={{ gap: 16 }}>
-              <Switch
-                label={<b className="med">Take a stale snapshot if there is no leader</b>}
-                description="Uses any server that responds. The snapshot is marked Stale and doesn't count as a good snapshot."
-                checked={draft.staleWithoutLeader ?? true}
-                onChange={(event) => set({ staleWithoutLeader: event.currentTarget.checked })}
-              />
-              <Switch
-                label={<b className="med">Always use stale mode</b>}
-                description="Any server can respond, which reduces load on the leader. Data may lag slightly behind it."
-                checked={draft.mode === "stale"}
-                onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
-              />
-              {target?.datacenter === null && (
-                <WholeNumber
-                  label="Stagger over"
-                  description="Starts each datacenter with a fixed delay of up to this time, so they don't all run at once."
-                  value={(draft.spreadSeconds ?? 0) / 60}
-                  min={0}
-                  max={spreadSecondsMax / 60}
-                  suffix=" min"
-                  onChange={(minutes) => set({ spreadSeconds: minutes * 60 })}
-                />
-              )}
-            </PanelBody>
-          </Panel>
-          <RetentionPanel
-            value={retention.draft}
-            onChange={retention.setDraft}
-            inheritedFrom={retention.inheritedFrom}
-            error={errors.last}
+    <FormFrame
+      title={title}
+      badge={
+        !isNew && (
+          <StateBadge
+            state={saved.enabled ? "ok" : "cancelled"}
+            word={saved.enabled ? "Enabled" : "Disabled"}
           />
-        </div>
-        <div>
-          <Panel>
-            <PanelHeader title="Next 5 runs" sub="preview, times in UTC" />
-            <NextTimes table={draft} />
-          </Panel>
-          {target !== null && retention.draft.enabled && (
-            <RetentionPreviewPanel
-              target={target}
-              draft={retention.draft}
-              table={{ cron: draft.cron, timeZone: draft.timeZone }}
-              isChanged={retention.isChanged}
+        )
+      }
+      actions={actions}
+      target={target}
+      fixed={fixed}
+      failed="Could not save the schedule."
+      error={formError(save.error, fields)}
+      isSaving={save.isPending}
+      onSave={(chosen) => save.mutate({ ...draft, ...chosen, ...rules })}
+    >
+      <div>
+        {children}
+        <Panel>
+          <PanelHeader title="Schedule" />
+          <PanelBody className="stack" style={{ gap: 16 }}>
+            <TimetableFields
+              value={draft}
+              onChange={({ cron, timeZone }) => set({ cron, timeZone })}
+              choices={["quarter", "hourly", "daily", "weekly"]}
+              errors={errors}
             />
-          )}
-        </div>
+            <Switch
+              label={<b className="med">Enabled</b>}
+              description="Disable to pause snapshots without deleting the schedule."
+              checked={draft.enabled ?? true}
+              onChange={(event) => set({ enabled: event.currentTarget.checked })}
+            />
+          </PanelBody>
+        </Panel>
+        <Panel>
+          <PanelHeader title="Options" />
+          <PanelBody className="stack" style={{ gap: 16 }}>
+            <Switch
+              label={<b className="med">Take a stale snapshot if there is no leader</b>}
+              description="Uses any server that responds. The snapshot is marked Stale and doesn't count as a good snapshot."
+              checked={draft.staleWithoutLeader ?? true}
+              onChange={(event) => set({ staleWithoutLeader: event.currentTarget.checked })}
+            />
+            <Switch
+              label={<b className="med">Always use stale mode</b>}
+              description="Any server can respond, which reduces load on the leader. Data may lag slightly behind it."
+              checked={draft.mode === "stale"}
+              onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
+            />
+            {target?.datacenter === null && (
+              <WholeNumber
+                label="Stagger over"
+                description="Starts each datacenter with a fixed delay of up to this time, so they don't all run at once."
+                value={(draft.spreadSeconds ?? 0) / 60}
+                min={0}
+                max={spreadSecondsMax / 60}
+                suffix=" min"
+                onChange={(minutes) => set({ spreadSeconds: minutes * 60 })}
+              />
+            )}
+          </PanelBody>
+        </Panel>
+        <RetentionPanel
+          value={retention.draft}
+          onChange={retention.setDraft}
+          inheritedFrom={retention.inheritedFrom}
+          error={errors.last}
+        />
       </div>
-    </form>
+      <div>
+        <Panel>
+          <PanelHeader title="Next 5 runs" sub="preview, times in UTC" />
+          <NextTimes table={draft} />
+        </Panel>
+        {target !== null && retention.draft.enabled && (
+          <RetentionPreviewPanel
+            target={target}
+            draft={retention.draft}
+            table={{ cron: draft.cron, timeZone: draft.timeZone }}
+            isChanged={retention.isChanged}
+          />
+        )}
+      </div>
+    </FormFrame>
   );
 }
 

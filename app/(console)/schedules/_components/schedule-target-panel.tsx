@@ -10,11 +10,13 @@ import type { ScheduleList } from "#core/schedules/contract.ts";
 type Props = {
   place: DatacenterChoice | null;
   isWhole: boolean;
+  /** What happens to datacenters that have their own. */
+  others: string;
   onChange: (place: DatacenterChoice | null, isWhole: boolean) => void;
 };
 
-/** Asks first which datacenters a new schedule applies to. */
-export function ScheduleTargetPanel({ place, isWhole, onChange }: Props) {
+/** Asks first which datacenters a new schedule or retention rules apply to. */
+export function ScheduleTargetPanel({ place, isWhole, others, onChange }: Props) {
   const { data } = useQuery(schedulesQuery);
   const { data: known } = useQuery(clustersQuery);
   const clusterName = known?.clusters.find(({ id }) => id === place?.clusterId)?.name;
@@ -34,7 +36,7 @@ export function ScheduleTargetPanel({ place, isWhole, onChange }: Props) {
               <Radio
                 value="cluster"
                 label={`All datacenters in ${clusterName ?? "the cluster"}`}
-                description={`${coveredWords(data, place.clusterId)} Those with their own schedule keep it.`}
+                description={`${coveredWords(data, place.clusterId)} ${others}`}
               />
             </div>
           </Radio.Group>

@@ -1,7 +1,7 @@
 import { holdsFor } from "#core/clusters/names.ts";
 import type { RetentionList } from "#core/retention/contract.ts";
 import { usualRules } from "#core/retention/names.ts";
-import type { SaveScheduleWithRulesInput } from "#core/schedules/contract.ts";
+import type { SaveScheduleWithRulesInput, ScheduleList } from "#core/schedules/contract.ts";
 
 export type Target = { clusterId: string; datacenter?: string | null | undefined };
 export type RetentionDraft = Required<Omit<NonNullable<SaveScheduleWithRulesInput["retention"]>, "timeZone">>;
@@ -12,6 +12,16 @@ export function rulesAt(list: RetentionList | undefined, target: Target | null):
   if (list === undefined || target === null) return null;
   const { clusterId, datacenter } = target;
   return holdsFor(list.retentions, { clusterId, datacenter: datacenter ?? "" });
+}
+
+/** The schedule for a preview of rules. Without a cron expression, it covers only the existing snapshots. */
+export function timetableAt(
+  list: ScheduleList | undefined,
+  { clusterId, datacenter }: Target,
+  timeZone: string,
+) {
+  const schedule = holdsFor(list?.schedules ?? [], { clusterId, datacenter: datacenter ?? "" });
+  return { cron: schedule?.enabled ? schedule.cron : "", timeZone };
 }
 
 /** The initial values of the form. */

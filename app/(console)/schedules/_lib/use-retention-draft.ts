@@ -11,6 +11,7 @@ export function useRetentionDraft(target: Target | null) {
   const isInherited = saved !== null && saved.datacenter !== (target?.datacenter ?? null);
   return {
     draft: typed ?? toDraft(saved),
+    saved,
     isChanged: typed !== null,
     /** The cluster, if its rules apply because the datacenter has none. */
     inheritedFrom: isInherited && typed === null ? saved.clusterName : null,

@@ -1,0 +1,74 @@
+"use client";
+import { Button } from "@mantine/core";
+import type { ComponentProps, ReactNode } from "react";
+import { Crumbs } from "#app/_ui/crumbs.tsx";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { Link } from "#app/_ui/link.tsx";
+import { Note } from "#app/_ui/note.tsx";
+import { PageHead } from "#app/_ui/page-head.tsx";
+import type { Target } from "../_lib/retention-draft.ts";
+import css from "./schedules.module.css";
+
+type Props = {
+  title: string;
+  badge?: ReactNode;
+  actions?: ReactNode;
+  /** The datacenter or cluster; null until the user has chosen. */
+  target: Target | null;
+  /** The reason if it can't be changed here. */
+  fixed: string | null;
+  /** The title for an error that belongs to no field. */
+  failed: string;
+  error: ComponentProps<typeof ErrorNote>["error"] | null | undefined;
+  isSaving: boolean;
+  onSave: (target: Target) => void;
+  /** The two columns: fields and previews. */
+  children: ReactNode;
+};
+
+/** The page around the fields of a schedule or of retention rules. */
+export function FormFrame(props: Props) {
+  const { title, badge, actions, target, fixed, failed, error, isSaving, onSave, children } = props;
+  const submit = () => target !== null && onSave(target);
+  return (
+    <form
+      className="stack"
+      style={{ gap: 16 }}
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        submit();
+      }}
+    >
+      <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: title }]} />
+      <PageHead
+        title={title}
+        badge={badge}
+        actions={
+          <>
+            {actions}
+            <Button component={Link} href="/schedules">
+              Cancel
+            </Button>
+            <GuardedButton
+              permission="schedule.manage"
+              {...(target === null
+                ? {}
+                : { places: [{ clusterId: target.clusterId, datacenter: target.datacenter ?? null }] })}
+              reason={fixed ?? (target === null ? "Select a datacenter" : null)}
+              variant="primary"
+              loading={isSaving}
+              onClick={submit}
+            >
+              Save
+            </GuardedButton>
+          </>
+        }
+      />
+      {fixed !== null && <Note title={fixed} />}
+      {error !== null && error !== undefined && <ErrorNote title={failed} error={error} />}
+      <div className={css.columns}>{children}</div>
+    </form>
+  );
+}
