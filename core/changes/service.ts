@@ -13,7 +13,7 @@ import type { ChangeRecord, ChangeStore } from "./store.ts";
 
 export type ChangeService = ReturnType<typeof createChangeService>;
 
-const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000 } as const;
+const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 } as const;
 
 /** Returns the changes between snapshots that `summaries.ts` found. */
 export function createChangeService(deps: {
@@ -59,7 +59,7 @@ export function createChangeService(deps: {
 
 /** `24h` ago, or a time. */
 function sinceOf(text: string, nowMs: number): Date {
-  const span = /^(\d+)([mhd])$/.exec(text);
+  const span = /^(\d+)([mhdw])$/.exec(text);
   if (span === null) return new Date(text);
   return new Date(nowMs - Number(span[1]) * unitMs[span[2] as keyof typeof unitMs]);
 }

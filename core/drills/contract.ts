@@ -127,7 +127,7 @@ export const drillScheduleList = z.object({ schedules: z.array(drillSchedule) })
 export const saveDrillScheduleInput = z.object({
   clusterId: z.string().min(1).max(60),
   datacenter: z.string().trim().min(1).max(200),
-  cron: z.string().trim().min(9, "Enter a cron expression with five fields, e.g. 0 4 * * 1").max(100),
+  cron: z.string().trim().min(1, "Enter a cron expression with five fields, e.g. 0 4 * * 1").max(100),
   timeZone: z.string().trim().max(100).default("UTC"),
   enabled: z.boolean().default(true),
 });

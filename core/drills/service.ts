@@ -3,7 +3,7 @@ import type { Reach } from "#core/access/contract.ts";
 import type { AuditSubject } from "#core/audit/index.ts";
 import type { ActContext, Tx } from "#core/db/index.ts";
 import { cancelledBy, createJobs, type Prepared, startedBy } from "#core/jobs/index.ts";
-import { assertTimetable, cronWords, nextAfter } from "#core/kernel/cron.ts";
+import { assertTimetable, assertUnambiguousZone, cronWords, nextAfter } from "#core/kernel/cron.ts";
 import { conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId } from "#core/kernel/ids.ts";
 import type { Cause } from "#core/kernel/operation.ts";
@@ -157,6 +157,7 @@ export function createDrillService(deps: DrillDeps) {
     async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
       assertTimetable(input, new Date(clock.nowMs()));
       const { before, after } = await toScheduleRecord(store, input, { byName, nowMs: clock.nowMs(), tx });
+      assertUnambiguousZone(input.timeZone, before?.timeZone);
       await store.putSchedule(after, tx);
       return { before, after };
     },

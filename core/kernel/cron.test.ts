@@ -1,5 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { assertTimetable, cronWords, newestDue, nextAfter, nextTimes, timesBetween, yearOf } from "./cron.ts";
+import {
+  assertTimetable,
+  assertUnambiguousZone,
+  cronWords,
+  newestDue,
+  nextAfter,
+  nextTimes,
+  timesBetween,
+  yearOf,
+} from "./cron.ts";
 
 const at = (text: string) => new Date(text);
 const utc = (cron: string) => ({ cron, timeZone: "UTC" });
@@ -29,7 +38,8 @@ it.each([
   "",
   "* * * *",
   "* * * * * *",
-  "@daily",
+  "@reboot",
+  "0/0 * * * *",
   "0 25 * * *",
   "60 * * * *",
   "a b c d e",
@@ -42,6 +52,31 @@ it.each([
       field: "cron",
       userMessage: expect.stringMatching(/\.$/),
     }),
+  );
+});
+
+it.each([
+  ["@hourly", "0 * * * *"],
+  ["@DAILY", "0 0 * * *"],
+  ["@weekly", "0 0 * * 0"],
+  ["0/15 * * * *", "*/15 * * * *"],
+  ["5/20,59/5 1/12 * * *", "5,25,45,59 1,13 * * *"],
+  ["0 0 2/10 1/6 *", "0 0 2,12,22 1,7 *"],
+  ["0\t4\t*  * 1", "0 4 * * 1"],
+])("%j runs like %s", (cron, plain) => {
+  const now = at("2026-11-23T04:00:00Z");
+  expect(nextTimes(utc(cron), now, 12)).toEqual(nextTimes(utc(plain), now, 12));
+  expect(yearOf(utc(cron), now)).toEqual(yearOf(utc(plain), now));
+  expect(cronWords(cron)).not.toMatch(/error/i);
+});
+
+it("an ambiguous zone is refused, but a stored schedule keeps it and runs", () => {
+  for (const name of ["BST", "ist", "EST"])
+    expect(() => assertUnambiguousZone(name, "UTC")).toThrow("can mean several time zones");
+  for (const name of ["UTC", "CET", "Europe/London"]) assertUnambiguousZone(name, undefined);
+  assertUnambiguousZone("BST", "BST");
+  expect(nextAfter({ cron: "@daily", timeZone: "BST" }, at("2026-11-23T04:00Z"))).toEqual(
+    at("2026-11-23T18:00Z"),
   );
 });
 

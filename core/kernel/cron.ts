@@ -6,14 +6,37 @@ import { AppError } from "./errors.ts";
 /** A schedule: five cron fields, read in a time zone. */
 export type Timetable = { cron: string; timeZone: string };
 
-const help = "Use five fields: minute, hour, day of month, month, day of week, e.g. 0 4 * * 1.";
+const help =
+  "Use five fields: minute, hour, day of month, month, day of week, e.g. 0 4 * * 1, or @hourly or @daily.";
+
+const shortForms: Record<string, string> = {
+  "@hourly": "0 * * * *",
+  "@daily": "0 0 * * *",
+  "@midnight": "0 0 * * *",
+  "@weekly": "0 0 * * 0",
+  "@monthly": "0 0 1 * *",
+  "@yearly": "0 0 1 1 *",
+  "@annually": "0 0 1 1 *",
+};
+const lastValues = [59, 23, 31, 12, 6];
+
+/** The fields in the one form that Croner and the functions here read. `5/15` means from 5 on, in steps of 15. */
+function fieldsOf(cron: string): string[] {
+  const text = cron.trim();
+  const fields = (text.startsWith("@") ? (shortForms[text.toLowerCase()] ?? text) : text).split(/\s+/);
+  return fields.map((field, at) =>
+    field.replace(/(?<=^|,)(\d+)(?=\/)/g, (first) =>
+      at < 2 && field.startsWith("0/") && !field.includes(",") ? "*" : `${first}-${lastValues[at]}`,
+    ),
+  );
+}
 
 /** @throws AppError `invalid_input` with the reason. */
 function read({ cron, timeZone }: Timetable): Cron {
   const refuse = (words: string) =>
     new AppError({ code: "invalid_input", field: "cron", userMessage: `${words} ${help}` });
   assertTimeZone(timeZone);
-  if (cron.trim().split(/\s+/).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
+  if (fieldsOf(cron).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
   try {
     return new Cron(withoutSteps(cron), {
       // Croner is three times as fast with an offset as with a time zone.
@@ -36,7 +59,7 @@ const everyHour = /^(?:\*|0-23)(?:\/1)?$/;
  * out as lists.
  */
 function withoutSteps(cron: string): string {
-  const [minutes = "", hours = "", ...days] = cron.trim().split(/\s+/);
+  const [minutes = "", hours = "", ...days] = fieldsOf(cron);
   if (everyHour.test(hours)) return [minutes, "*", ...days].join(" ");
   return [writtenOut(minutes, 59), writtenOut(hours, 23), ...days].join(" ");
 }
@@ -67,6 +90,19 @@ export function assertTimeZone(name: string): void {
   throw new AppError({ code: "invalid_input", field: "timeZone", userMessage });
 }
 
+/** Each stands for several zones, or for half of the year. Intl reads BST as Dhaka, and EST as Panama. */
+const ambiguousZones = /^(?:ACT|ART|AST|BST|CST|ECT|EST|IST|MST|NST|PST|SST)$/i;
+
+/**
+ * @param stored the zone before the change, which stays valid.
+ * @throws AppError `invalid_input`
+ */
+export function assertUnambiguousZone(name: string, stored: string | undefined): void {
+  if (name === stored || !ambiguousZones.test(name)) return;
+  const userMessage = `${name} can mean several time zones. Use a name like Europe/London or America/New_York.`;
+  throw new AppError({ code: "invalid_input", field: "timeZone", userMessage });
+}
+
 /** @throws AppError `invalid_input` if the schedule is invalid or never runs (31 February). */
 export function assertTimetable(table: Timetable, now: Date): void {
   if (read(table).nextRun(now) !== null) return;
@@ -81,7 +117,7 @@ export const nextAfter = (table: Timetable, now: Date): Date | null => read(tabl
 
 /** The minutes of the day at which a schedule runs. */
 function minutesOf(table: Timetable): number[] {
-  const [minutes = "", hours = ""] = table.cron.trim().split(/\s+/);
+  const [minutes = "", hours = ""] = fieldsOf(table.cron);
   const valuesIn = (field: string, last: number): number[] =>
     [...new Set(writtenOut(field, last).split(",").flatMap(valuesOf))].sort((a, b) => a - b);
   const inHour = valuesIn(minutes, 59);
@@ -99,7 +135,7 @@ function valuesOf(part: string): number[] {
  */
 export function runsUntil(table: Timetable, date: number): { dates: number[]; minutes: number[] } {
   read(table);
-  const [, , ...fields] = table.cron.trim().split(/\s+/);
+  const [, , ...fields] = fieldsOf(table.cron);
   const days = read({ cron: `0 0 ${fields.join(" ")}`, timeZone: "UTC" });
   const dates = Array.from({ length: 366 }, (_, index) => date - (365 - index) * dayMs);
   return { dates: dates.filter((day) => days.match(new Date(day))), minutes: minutesOf(table) };
@@ -113,7 +149,7 @@ export function runsUntil(table: Timetable, date: number): { dates: number[]; mi
 export function yearOf(table: Timetable, now: Date): { longestGapMs: number; runs: number } {
   read(table);
   const minutes = minutesOf(table);
-  const [, , ...fields] = table.cron.trim().split(/\s+/);
+  const [, , ...fields] = fieldsOf(table.cron);
   const start = Math.floor(now.getTime() / dayMs) * dayMs;
   const isDaily = fields.every((field) => field === "*");
   const days = isDaily
@@ -162,7 +198,8 @@ export function timesBetween(table: Timetable, after: Date, before: Date, most: 
 
 /** The schedule in words: `At 04:00, only on Monday`. */
 export function cronWords(cron: string): string {
-  const words = cronstrue.toString(cron, { use24HourTimeFormat: true, throwExceptionOnParseError: false });
-  const isDaily = /^\S+\s+[\d,]+\s+\*\s+\*\s+\*$/.test(cron.trim());
+  const plain = fieldsOf(cron).join(" ");
+  const words = cronstrue.toString(plain, { use24HourTimeFormat: true, throwExceptionOnParseError: false });
+  const isDaily = /^\S+\s+[\d,]+\s+\*\s+\*\s+\*$/.test(plain);
   return isDaily ? `${words}, every day` : words;
 }

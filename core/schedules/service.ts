@@ -6,7 +6,14 @@ import { holdsFor } from "#core/clusters/names.ts";
 import { type Tx, toJson } from "#core/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { assertTimetable, cronWords, nextTimes, type Timetable, timesUntil } from "#core/kernel/cron.ts";
+import {
+  assertTimetable,
+  assertUnambiguousZone,
+  cronWords,
+  nextTimes,
+  type Timetable,
+  timesUntil,
+} from "#core/kernel/cron.ts";
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
@@ -153,6 +160,8 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       const { clusterId, datacenter } = input ?? all.find((one) => one.id === id) ?? nowhere;
       const before = all.filter((one) => one.clusterId === clusterId);
       const others = before.filter((one) => one.datacenter !== datacenter);
+      const own = before.find((one) => one.datacenter === datacenter);
+      if (input !== null) assertUnambiguousZone(input.timeZone, own?.timeZone);
       const after = input === null ? others : [...others, input];
       const known = [...health.seen(clusterId), ...before.flatMap((one) => one.datacenter ?? [])];
       const places = placesIn(clusterId, datacenter, known);
