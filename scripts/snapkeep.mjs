@@ -16,9 +16,21 @@ const program = programOf(command);
 const isPacked = programs === packed;
 const isServer = command === "serve" && !args.includes("--help") && !args.includes("-h");
 
+/** A UID without a name has no home folder. */
+function homeFolder() {
+  try {
+    return homedir();
+  } catch {
+    // Commands that only read files need no data folder.
+    if (!isServer && program !== recordsProgram) return "/";
+    console.error("snapkeep: This user has no home folder. Set SNAPKEEP_DATA to the data folder.");
+    process.exit(2);
+  }
+}
+
 // An installed package belongs to root and is replaced by updates, so its data is in the user's home folder.
 if (isPacked && !process.env.SNAPKEEP_DATA?.trim()) {
-  const shared = process.env.XDG_DATA_HOME || path.join(homedir(), ".local", "share");
+  const shared = process.env.XDG_DATA_HOME || path.join(homeFolder(), ".local", "share");
   process.env.SNAPKEEP_DATA = path.join(shared, "snapkeep");
 }
 

@@ -23,8 +23,8 @@ async function prepare() {
 
 async function checkPort() {
   const { host, port } = wantedAddress();
-  // The server reports an invalid port with a better message.
-  if (!(port > 0 && port < 65_536) || (await isPortFree(port, host))) return;
+  // The server reports an invalid port with a better message, and removes quotes and comments.
+  if (!(port > 0 && port < 65_536) || /["'\s]/.test(host) || (await isPortFree(port, host))) return;
   throw new Trouble(
     `Port ${port} on ${host} is in use. Stop the other process, or use another port: SNAPKEEP_PORT=${port + 1} npm start`,
   );

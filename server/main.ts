@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import next from "next";
-import { type Env, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
+import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
@@ -74,6 +74,8 @@ async function main(): Promise<void> {
   const dev = env.NODE_ENV !== "production" && env.SNAPKEEP_DEV === true;
   const log = createLogger(env.SNAPKEEP_LOG_LEVEL);
   for (const name of unknownVariables()) log.warn({ name }, "unknown setting; check the spelling");
+  for (const name of keptOddPaths())
+    log.warn({ name }, "path contains a comment, quotes, ~ or a variable, and is used as it is written");
   const names = serviceLinks();
   if (names.length > 0)
     log.warn(

@@ -7,6 +7,7 @@ export const nobodyAsked: Known["ask"] = {
   drills: { newestEnded: async () => null },
   restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
   backups: async () => [],
+  managed: { doubt: () => null },
   proxyFault: async () => null,
   isChecked: () => true,
 };

@@ -8,17 +8,48 @@ type Flags = NonNullable<ParseArgsConfig["options"]>;
 /**
  * Parses the flags and arguments of a command.
  *
- * @throws UsageError if a flag is unknown, or has a missing or unexpected value
+ * @throws UsageError if a flag is unknown, or has a missing, unexpected or second value
  */
 export function parseArguments<const Options extends Flags>(args: readonly string[], options: Options) {
   try {
-    return parseArgs({ args: [...args], options, strict: true, allowPositionals: true });
+    const { tokens, ...parsed } = parseArgs({
+      args: [...args],
+      options,
+      allowPositionals: true,
+      tokens: true,
+    });
+    assertOneTarget(tokens);
+    return parsed;
   } catch (error) {
     const isOurs =
       error instanceof Error && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS");
     if (!isOurs) throw error;
     // Removes Node's advice about names that start with a dash, which is in our help.
     throw new UsageError(`${error.message.split(". ")[0]?.replace(/\.$/, "")}.`);
+  }
+}
+
+/** Flags that say what a command works on. */
+const targets = [
+  "cluster",
+  "datacenter",
+  "dc",
+  "role",
+  "prefix",
+  "kv-filter",
+  "get",
+  "get-id",
+  "search",
+  "records",
+];
+
+/** Node's parser keeps the last of two values, and the command would do half of what was asked. */
+function assertOneTarget(
+  tokens: readonly { kind: string; name?: string; value?: string | undefined }[],
+): void {
+  for (const flag of targets) {
+    const values = new Set(tokens.filter(({ name }) => name === flag).map(({ value }) => value));
+    if (values.size > 1) throw new UsageError(`--${flag} takes one value. Run the command once for each.`);
   }
 }
 
@@ -35,11 +66,17 @@ export function oneOf<const Choice extends string>(
   throw new UsageError(`Invalid value '${value}' for --${flag}. Use ${choices.join(", ")}.`);
 }
 
-/** A whole number from 0. @throws UsageError */
-export function wholeNumber(flag: string, value: string | undefined): number | undefined {
+/** A whole number, from 0 if there is no range. @throws UsageError */
+export function wholeNumber(
+  flag: string,
+  value: string | undefined,
+  range?: readonly [number, number],
+): number | undefined {
   if (value === undefined) return undefined;
-  if (/^\d{1,6}$/.test(value)) return Number(value);
-  throw new UsageError(`Invalid value '${value}' for --${flag}. Use a whole number.`);
+  const [least, most] = range ?? [0, 999_999];
+  if (/^\d+$/.test(value) && Number(value) >= least && Number(value) <= most) return Number(value);
+  const limits = range === undefined ? "" : ` from ${least} to ${most}`;
+  throw new UsageError(`Invalid value '${value}' for --${flag}. Use a whole number${limits}.`);
 }
 
 /** @throws UsageError if the number of arguments is wrong */

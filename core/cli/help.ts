@@ -217,7 +217,7 @@ const changesHelp = `snapkeep changes [--since 24h] [--datacenter NAME] [--exit-
 
 Lists what changed from each snapshot to the next, the latest at the top. Below are removed keys that are still missing.
 
-  --since SPAN    30m, 24h, 7d or a time such as 2026-07-23T03:00:00Z (default 24h)
+  --since SPAN    30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)
   --exit-code     exit with 1 if anything changed, or if a snapshot hasn't been compared yet
   --format json   all counts by record type
 
@@ -242,12 +242,12 @@ ${recordsText}
 ${exitCodesText}
 `;
 
-const importHelp = `snapkeep import FOLDER [--cluster NAME] [--format text|json]
-snapkeep import agent.json [--dry-run] [--cluster NAME] [--format text|json]
+const importHelp = `snapkeep import FOLDER|FILE [--cluster NAME] [--format text|json]
+snapkeep import agent.json [--dry-run] [--reduce-backups] [--cluster NAME] [--format text|json]
 
-Rebuilds the snapshot history from archives. Every valid archive in FOLDER is imported, whatever its name; all other
-files are reported. FOLDER can be the archive folder itself: its archives keep their location and ID. Archives that are
-already in the history are skipped, so you can safely run it again.
+Rebuilds the snapshot history from archives. Every valid archive in FOLDER and its subfolders is imported, whatever its
+name, also from inside of gzip and tar files; all other files are reported. FOLDER can be the archive folder itself: its
+archives keep their location and ID. Archives that are already in the history are skipped, so you can run it again.
 
   --cluster NAME  cluster the archives belong to (default "imported")
 
@@ -256,10 +256,12 @@ already in the history are skipped, so you can safely run it again.
 From a Consul Enterprise snapshot agent configuration, creates a cluster (default name "consul"), a schedule and
 retention rules, and reports what was done with each setting.
 
-  --dry-run       show the result without changing anything
+  --dry-run         show the result, with old and new values, without changing anything
+  --reduce-backups  for an existing cluster: accept fewer snapshots, later alerts, other addresses or destination settings
 
 ${recordsText}
-Exits with 1 if an archive is invalid. Valid archives are still imported.
+Exits with 1 if there is no archive, or if one is invalid or unreadable. Valid archives are still imported. With a
+configuration, exits with 1 if it needs --reduce-backups, or if a storage or a login can't be taken over.
 ${exitCodesText}
 `;
 
@@ -284,6 +286,7 @@ and AZURE_STORAGE_* variables.
 FILE contains all secrets of your clusters and lets anyone sign in as any user. Protect it like the data folder. A key
 set through SNAPKEEP_SECRET is not included. Store it separately.
 
+Exits with 1 if FILE lacks archives that should be in the archive folder.
 ${exitCodesText}
 `;
 

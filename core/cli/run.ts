@@ -1,3 +1,5 @@
+import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { version } from "../../package.json";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, UsageError } from "./exit.ts";
 import { type CommandIo, complain } from "./io.ts";
@@ -73,8 +75,10 @@ async function explain(error: unknown, command: string, io: CommandIo): Promise<
     await io.errors.write(`Run snapkeep ${isCommand ? `${command} ` : ""}--help for usage.\n`);
   } else if (error instanceof OutputFailed) {
     await complain(io, error.message);
+  } else if (isAppError(error) || (error instanceof Error && "syscall" in error)) {
+    await complain(io, visible(isAppError(error) ? fullText(error) : sentence(error.message)));
   } else {
-    // For bugs and disk errors, the stack trace helps with a report.
+    // For bugs, the stack trace helps with a report.
     await complain(io, visible(error instanceof Error ? error.message : String(error)));
     if (error instanceof Error && error.stack !== undefined) await io.errors.write(`${error.stack}\n`);
   }

@@ -1,25 +1,11 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { unquoted } from "#core/kernel/typed-text.ts";
-import { decodeText } from "./text-file.ts";
+import { readTextFile } from "#core/kernel/text-file.ts";
 
 export const isPemText = (value: string): boolean => value.includes("-----BEGIN");
-
-function readFile(variable: string, file: string): string {
-  try {
-    return decodeText(readFileSync(file));
-  } catch (cause) {
-    throw unreadable(variable, "file", cause);
-  }
-}
-
-function unreadable(variable: string, what: "file" | "folder", cause: unknown): AppError {
-  const why = cause instanceof Error ? cause.message : String(cause);
-  return unusable(`${variable}: can't read the ${what}: ${why}.`, cause);
-}
 
 function unusable(userMessage: string, cause?: unknown): AppError {
   return new AppError({ code: "invalid_input", userMessage, cause });
@@ -28,7 +14,7 @@ function unusable(userMessage: string, cause?: unknown): AppError {
 /** A value that is itself a PEM text is used directly, as in Consul's own tools. */
 export function readPem(variable: string, value: string | undefined): string {
   if (value === undefined) return "";
-  return isPemText(value) ? value : readFile(variable, value);
+  return isPemText(value) ? value : readTextFile(variable, value);
 }
 
 /** Certificate and key can be in one file. Screens must not show the key. */
@@ -45,7 +31,8 @@ export function filesBelow(folder: string, variable = "CONSUL_CAPATH"): string[]
       .filter((file) => statSync(file).isFile())
       .sort();
   } catch (cause) {
-    throw unreadable(variable, "folder", cause);
+    const why = cause instanceof Error ? cause.message : String(cause);
+    throw unusable(`${variable}: can't read the folder: ${why}.`, cause);
   }
 }
 
@@ -64,22 +51,10 @@ export function caOfFile(variable: string, file: string): string {
 
 export function caOfFolder(variable: string, folder: string): string {
   const certificates = filesBelow(folder, variable)
-    .map((file) => readFile(variable, file))
+    .map((file) => readTextFile(variable, file))
     .filter((text) => text.includes("-----BEGIN CERTIFICATE-----"));
   if (certificates.length > 0) return certificates.map(certificatesOf).join("\n");
   throw unusable(`${variable}: the folder doesn't contain a PEM certificate.`);
-}
-
-/**
- * Reads the token of CONSUL_HTTP_TOKEN_FILE, or an empty text if the file is empty.
- * @throws AppError if the file contains more: JSON, or the output of `consul acl token create`. Consul would only say
- * that the token
- * is unknown.
- */
-export function readTokenFile(file: string): string {
-  const token = unquoted(readFile("CONSUL_HTTP_TOKEN_FILE", file));
-  if (/^[\x21-\x7e]*$/.test(token) && !/^[{[]/.test(token)) return token;
-  throw unusable("CONSUL_HTTP_TOKEN_FILE: the file must contain only a token.");
 }
 
 /**

@@ -1,9 +1,10 @@
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { tidyAddress } from "#core/kernel/typed-text.ts";
 import { parseConsulAddress } from "./address.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { certificatesOf, readCa, readPem, readTokenFile } from "./credential-files.ts";
+import { certificatesOf, readCa, readPem } from "./credential-files.ts";
 import { readProxies } from "./proxies.ts";
 
 /**
@@ -26,7 +27,10 @@ function readAddress(written: string, ssl: boolean): string {
 /** A non-empty token file wins over CONSUL_HTTP_TOKEN, as in Consul's command line. */
 function readToken(env: Env): string | null {
   const file = env.CONSUL_HTTP_TOKEN_FILE;
-  const fromFile = file === undefined ? "" : readTokenFile(file);
+  const fromFile =
+    file === undefined
+      ? ""
+      : readSecretFile("CONSUL_HTTP_TOKEN_FILE", file, { isToken: true, mayBeEmpty: true });
   return fromFile === "" ? (env.CONSUL_HTTP_TOKEN ?? null) : fromFile;
 }
 

@@ -37,5 +37,4 @@ export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "
 export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
-export { decodeText } from "./text-file.ts";
 export { isVaultActive, vaultWarning } from "./vault.ts";

@@ -1,9 +1,10 @@
 import { statSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
 import type { ConsulConnection } from "./connection.ts";
-import { assertWhole, filesBelow, isPemText, readTokenFile } from "./credential-files.ts";
+import { assertWhole, filesBelow, isPemText } from "./credential-files.ts";
 import { connectionFromEnv } from "./environment.ts";
 
 /** The connection of CONSUL_*. Vault's agent, cert-manager and others renew its files while Snapkeep runs. */
@@ -74,11 +75,9 @@ export function withoutFiles(connection: ConsulConnection, env: Env): ConsulConn
 
 function assertRenewed(env: Env, next: ConsulConnection, before: ConsulConnection): void {
   const tokenFile = env.CONSUL_HTTP_TOKEN_FILE;
-  if (next.token !== before.token && tokenFile !== undefined && readTokenFile(tokenFile) === "")
-    throw new AppError({
-      code: "invalid_input",
-      userMessage: "CONSUL_HTTP_TOKEN_FILE: the file is empty.",
-    });
+  // At the start, an empty file means no token. Here, it is being written.
+  if (next.token !== before.token && tokenFile !== undefined)
+    readSecretFile("CONSUL_HTTP_TOKEN_FILE", tokenFile);
   assertWhole({ ca: next.caPem, clientCert: next.clientCertPem, clientKey: next.clientKeyPem });
 }
 

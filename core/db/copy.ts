@@ -58,20 +58,21 @@ export function factsOfCopy(copy: string): {
   lastEntry: number;
   /** The snapshots that should have their archive in the store. */
   stored: ReadonlySet<string>;
+  /** Those whose archive exists only as copies. */
+  away: ReadonlySet<string>;
 } {
   const db = new Sqlite(copy, { readonly: true, fileMustExist: true });
   try {
     const one = (sql: string) => db.prepare(sql).pluck().get();
+    const idsWhere = (condition: string) =>
+      new Set(db.prepare(`SELECT "id" FROM "Snapshot" WHERE ${condition}`).pluck().all().map(String));
+    // A backup before an upgrade reads the database of an older version.
+    const hasCopies = one(`SELECT 1 FROM pragma_table_info('Snapshot') WHERE "name" = 'awayAt'`) === 1;
     return {
       keyMark: keyMarkIn(db),
       lastEntry: Number(one(`SELECT "entry" FROM "AuditHead"`) ?? 0),
-      stored: new Set(
-        db
-          .prepare(`SELECT "id" FROM "Snapshot" WHERE "state" IN ('verified', 'stale')`)
-          .pluck()
-          .all()
-          .map(String),
-      ),
+      stored: idsWhere(`"state" IN ('verified', 'stale')`),
+      away: idsWhere(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
     };
   } finally {
     db.close();

@@ -1,7 +1,7 @@
 import { statfsSync, statSync } from "node:fs";
-import { userInfo } from "node:os";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
+import { userName } from "#core/kernel/owner.ts";
 
 /** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
 const codeOf = (cause: unknown): string =>
@@ -49,5 +49,5 @@ function ownerWords(file: string): string {
     return facts === undefined || facts.uid === uid ? [] : [`${each} is owned by UID ${facts.uid}`];
   })[0];
   if (uid === undefined || uid === 0 || owner === undefined) return "";
-  return ` ${owner}, but Snapkeep runs as ${userInfo().username} (${uid}). Change the owner with chown.`;
+  return ` ${owner}, but Snapkeep runs as ${userName()} (${uid}). Change the owner with chown.`;
 }

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { isAbsolute } from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
+import { decodeText } from "./text-file.ts";
 
 /**
  * The setting `caFile` of every connection to a server with a certificate from a company's own CA. It is a
@@ -34,7 +35,7 @@ export function readCaFile(file: string | undefined): string | undefined {
     });
   let pem: string;
   try {
-    pem = readFileSync(file, "utf8");
+    pem = decodeText(readFileSync(file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw refuse(reasons[code ?? ""] ?? `it can't be read (${code})`, error);

@@ -1,8 +1,8 @@
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { readEnv, serviceLinks, unknownVariables } from "./env.ts";
+import { keptOddPaths, readEnv, serviceLinks, unknownVariables } from "./env.ts";
 
 describe("without any variable", () => {
   it("Snapkeep listens on loopback only and keeps its data beside itself", () => {
@@ -157,6 +157,35 @@ describe("Snapkeep's variables", () => {
   });
 });
 
+describe("a line of an environment file", () => {
+  it.each([
+    ["SNAPKEEP_BASE_URL", "https://a.example   # the address", "https://a.example"],
+    ["SNAPKEEP_TRUSTED_PROXIES", '"1" # one', 1],
+    ["SNAPKEEP_PORT", "# as usual", 8680],
+    ["SNAPKEEP_DATA", "/nowhere/a#1 # the data", "/nowhere/a#1"],
+    ["SNAPKEEP_DATA", "'/nowhere/a b'", "/nowhere/a b"],
+    ["SNAPKEEP_ARCHIVES", '"~/archives"', "/home/ada/archives"],
+    ["CONSUL_HTTP_TOKEN", "abc\t# of prod", "abc"],
+    ["CONSUL_HTTP_AUTH", "ada:a #b", "ada:a #b"],
+    ["SNAPKEEP_SECRET", `"${"x".repeat(32)}" #`, `"${"x".repeat(32)}" #`],
+  ] as const)("%s=%s means %s", (name, text, value) => {
+    expect(readEnv({ HOME: "/home/ada", [name]: text })[name]).toBe(value);
+  });
+
+  it.each(["~/data", "~ada/data", "$HOME/data", '"/nowhere'])("never creates the folder %s", (text) => {
+    expect(() => readEnv({ SNAPKEEP_DATA: text })).toThrow("SNAPKEEP_DATA: must be a full path");
+  });
+
+  it("keeps the folder with a comment in its name that an installation already has", () => {
+    const parent = makeTempFolder("snapkeep-odd-");
+    const source = { SNAPKEEP_DATA: path.join(parent, "data # the data") };
+    mkdirSync(source.SNAPKEEP_DATA);
+    expect(readEnv(source)).toMatchObject(source);
+    expect(keptOddPaths(source)).toEqual(["SNAPKEEP_DATA"]);
+    removeTempFolder(parent);
+  });
+});
+
 describe("a secret of the environment", () => {
   const names = [
     "SNAPKEEP_SECRET",
@@ -186,10 +215,15 @@ describe("a secret of the environment", () => {
 
   it.each(names)("%s_FILE that can't be used is refused by its name", (name) => {
     const variable = `${name}_FILE`;
-    expect(() => readEnv({ [variable]: at("none") })).toThrow(
-      `${variable}: can't read ${at("none")}: ENOENT.`,
-    );
-    expect(() => readEnv({ [variable]: at("empty") })).toThrow(`${variable}: ${at("empty")} is empty.`);
+    expect(() => readEnv({ [variable]: at("none") })).toThrow(`${variable}: can't read the file: ENOENT`);
+    expect(() => readEnv({ [variable]: at("empty") })).toThrow(`${variable}: the file is empty.`);
+  });
+
+  it("loses its quotes and its encoding, except for the instance key, which must stay what it was", () => {
+    writeFileSync(at("odd"), Buffer.from(`\ufeff"${inFile}"\r\n`, "utf16le"));
+    expect(readEnv({ CONSUL_HTTP_AUTH_FILE: at("odd") }).CONSUL_HTTP_AUTH).toBe(inFile);
+    writeFileSync(at("quoted"), `"${inFile}"\n`);
+    expect(readEnv({ SNAPKEEP_SECRET_FILE: at("quoted") }).SNAPKEEP_SECRET).toBe(`"${inFile}"`);
   });
 
   it("that is too short for a key is refused without being repeated", () => {

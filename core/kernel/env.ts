@@ -1,6 +1,8 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
-import { unquoted } from "./typed-text.ts";
+import { AppError } from "./errors.ts";
+import { readSecretFile } from "./secret-file.ts";
+import { isOddPath, settingText } from "./setting-text.ts";
 
 const text = z.string().trim().optional();
 /** Consul reads booleans like Go's ParseBool. */
@@ -72,21 +74,24 @@ export function serviceLinks(source: Source = process.env): string[] {
     .map(([name]) => name);
 }
 
-/**
- * Compose files set a missing variable to an empty text, which would be 0 as a number. Env files can leave
- * quotes around Consul's values, and no address or token works with them.
- */
-function withoutBlanks(source: Source): Source {
+/** Compose files set a missing variable to an empty text, which would be 0 as a number. */
+function tidy(source: Source): Record<string, string> {
   return Object.fromEntries(
     Object.entries(source)
       .filter((entry) => !isServiceLink(entry))
-      .map(([name, value]) => [
-        name,
-        /^CONSUL_|_PROXY$/i.test(name) && value !== undefined ? unquoted(value) : value,
-      ])
-      .filter(([, value]) => value?.trim() !== ""),
+      .map(([name, value = ""]) => [name, settingText(name, value, source.HOME)] as const)
+      .filter(([, value]) => value.trim() !== ""),
   );
 }
+
+const oddPaths = (source: Source) =>
+  Object.entries(tidy(source)).filter(([name, value]) => name in schema.shape && isOddPath(name, value));
+
+/** Paths that are probably not what was meant, but exist and are therefore used as they are written. */
+export const keptOddPaths = (source: Source = process.env): string[] =>
+  oddPaths(source)
+    .filter(([, value]) => existsSync(value.trim()))
+    .map(([name]) => name);
 
 /**
  * Secrets that can come from a file: NAME_FILE is its path, and NAME wins. Consul's token isn't in this list,
@@ -100,26 +105,16 @@ const fileSecrets = [
   "CONSUL_HTTP_AUTH",
 ] as const;
 
-/** @throws Error with the variable and the file. */
+/** @throws AppError with the variable and the file. */
 function withFileSecrets(source: Source): Source {
   const found = fileSecrets.flatMap((name) => {
-    const file = source[`${name}_FILE`];
-    return file === undefined || source[name] !== undefined
-      ? []
-      : [[name, readSecret(`${name}_FILE`, file.trim())]];
+    const file = source[`${name}_FILE`]?.trim();
+    if (file === undefined || source[name] !== undefined) return [];
+    const secret = readSecretFile(`${name}_FILE`, file);
+    // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
+    return [[name, name === "SNAPKEEP_SECRET" ? readFileSync(file, "utf8") : secret]];
   });
   return { ...source, ...Object.fromEntries(found) };
-}
-
-function readSecret(variable: string, file: string): string {
-  let text: string;
-  try {
-    text = readFileSync(file, "utf8").trim();
-  } catch (cause) {
-    throw new Error(`${variable}: can't read ${file}: ${(cause as NodeJS.ErrnoException).code}.`, { cause });
-  }
-  if (text === "") throw new Error(`${variable}: ${file} is empty.`);
-  return text;
 }
 
 const schema = z.object({
@@ -266,11 +261,23 @@ export function unknownVariables(source: Source = process.env): string[] {
 /**
  * The only function that reads the process environment. Consul's own variables mean the same as for Consul's
  * command line.
- * @throws Error with one sentence per invalid variable.
+ * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
 export function readEnv(source: Source = process.env): Env {
-  const result = schema.safeParse(withFileSecrets(withoutBlanks(source)));
+  const refuse = (lines: string[]) =>
+    new AppError({
+      code: "invalid_input",
+      userMessage: `Invalid environment variables: ${lines.join("; ")}.`,
+    });
+  // Snapkeep would create these folders. Other paths fail where they are read.
+  const odd = oddPaths(source).filter(
+    ([name, value]) => /_(?:DATA|ARCHIVES)$/.test(name) && !existsSync(value.trim()),
+  );
+  if (odd.length > 0)
+    throw refuse(
+      odd.map(([name]) => `${name}: must be a full path, without ~, variables, quotes or a comment`),
+    );
+  const result = schema.safeParse(withFileSecrets(tidy(source)));
   if (result.success) return result.data;
-  const lines = result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`);
-  throw new Error(`Invalid environment variables: ${lines.join("; ")}.`);
+  throw refuse(result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`));
 }

@@ -6,12 +6,16 @@ export type Managed = ReturnType<typeof createManagedSettings>;
 export function createManagedSettings() {
   let held: ReadonlySet<string> = new Set();
   let words = "";
+  let doubt: string | null = null;
   const why = (id: string): string | null => (held.has(id) ? words : null);
   return {
-    hold(file: string, ids: Iterable<string>): void {
+    /** @param doubts what the file says in vain. */
+    hold(file: string, ids: Iterable<string>, doubts: readonly string[] = []): void {
+      doubt = doubts.length === 0 ? null : `In ${file}, ${doubts.join("; ")}.`;
       held = new Set(ids);
       words = `This is managed in ${file}. Change it there and restart Snapkeep.`;
     },
+    doubt: (): string | null => doubt,
     /** Returns the reason why the object can't be changed, or null. */
     why,
     /** @throws AppError `conflict` */

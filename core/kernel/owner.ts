@@ -1,5 +1,6 @@
 import { chownSync, statSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
+import { userInfo } from "node:os";
 import path from "node:path";
 import { AppError } from "./errors.ts";
 
@@ -21,6 +22,15 @@ export function ownAsFolder(file: string): void {
       userMessage: `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
       cause,
     });
+  }
+}
+
+/** The user of this process. Containers often run under a UID that has no name. */
+export function userName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return `UID ${process.geteuid?.()}`;
   }
 }
 

@@ -3,6 +3,7 @@ import type { Severity } from "#core/channels/names.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { Destination } from "#core/copies/contract.ts";
 import type { DrillStore } from "#core/drills/index.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { RestoreStore } from "#core/restore/index.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -18,6 +19,7 @@ export type Known = SystemStatus & {
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. */
     backups: () => Promise<readonly ({ id: string; name: string } & Destination["backup"])[]>;
+    managed: Pick<Managed, "doubt">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */
     isChecked: () => boolean;

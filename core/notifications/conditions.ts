@@ -412,6 +412,20 @@ export const conditions = {
     find: ({ own, nowMs }) =>
       endings(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
   },
+  settings: {
+    label: "Settings file",
+    seenWith: "cluster.manage",
+    find: ({ ask }) => {
+      const doubt = ask.managed.doubt();
+      const said = {
+        severity: "warning",
+        title: "A part of the settings file has no effect.",
+        detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
+        action: link("Schedules", "/schedules"),
+      } as const;
+      return doubt === null ? [] : [{ said }];
+    },
+  },
   proxy: {
     label: "Untrusted proxy",
     worst: "notice",

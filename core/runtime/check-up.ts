@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import path from "node:path";
 import { checkDatabase, damagedWords } from "#core/db/index.ts";
-import { type Env, unknownVariables } from "#core/kernel/env.ts";
+import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
@@ -31,6 +31,12 @@ export async function* checkUp({
       name: "settings",
       result: "warning",
       text: `Unknown setting ${name}. Check the spelling.`,
+    };
+  for (const name of keptOddPaths())
+    yield {
+      name: "settings",
+      result: "warning",
+      text: `The path in ${name} contains a comment, quotes, ~ or a variable. It exists, so it is used as it is written.`,
     };
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   yield await found("data folder", async () => {

@@ -4,6 +4,7 @@ import type { AuditService } from "#core/audit/index.ts";
 import type { ActContext, Database, Tx } from "#core/db/index.ts";
 import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
+import { parseInput } from "#core/kernel/input-words.ts";
 import type { Limits } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import {
@@ -134,7 +135,7 @@ async function perform(
     return refuse(deps, call, raw, `${somewhere.reason}.`);
   }
 
-  const input: unknown = parseInput(operation, raw);
+  const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
   const giveBack = operation.uses === undefined ? null : deps.limits.take(operation.uses, sharesAs(caller));
   const going: unknown[] = [];
@@ -211,19 +212,6 @@ function pickChanges(fields: readonly string[], before: object | null, after: ob
           fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
         );
   return { before: pick(before), after: pick(after) };
-}
-
-function parseInput(operation: AnyOperation, raw: unknown): unknown {
-  const parsed = operation.input.safeParse(raw);
-  if (parsed.success) return parsed.data;
-  const issue = parsed.error.issues[0];
-  const field = issue?.path.join(".");
-  const isMissing = issue?.code === "invalid_type" && issue.message.endsWith("received undefined");
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: isMissing ? `"${field}" is required.` : (issue?.message ?? "Invalid input."),
-    ...(field === undefined || field === "" ? {} : { field }),
-  });
 }
 
 async function runAudited(

@@ -38,6 +38,7 @@ export function createLocalPlans({
   archivesFolder,
   box,
   clock,
+  onReduction = () => undefined,
 }: {
   db: Database;
   env: Env;
@@ -46,6 +47,8 @@ export function createLocalPlans({
   archivesFolder: string;
   box: SecretBox;
   clock: SeenClock;
+  /** Gets the words for each change that would need approval on the pages. */
+  onReduction?: (text: string) => void;
 }) {
   const health = {
     refresh: async () => undefined,
@@ -56,7 +59,12 @@ export function createLocalPlans({
   };
   const snapshots = { get: nobody, placeOf: nobody, keptOf: nobody, places: async () => [] };
   // A user with access to the host needs no approval.
-  const approvals = { hold: async () => null };
+  const approvals = {
+    async hold(_: unknown, { text }: { text: string | null }) {
+      if (text !== null) onReduction(text);
+      return null;
+    },
+  };
   const common = { clusters, managed, clock };
   const schedules = createScheduleService({ ...common, store: createScheduleStore(db), health });
   const retention = createRetentionService({

@@ -1,4 +1,4 @@
-import { userInfo } from "node:os";
+import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { z } from "zod";
 import { createPeopleOperations } from "#core/access/index.ts";
@@ -19,11 +19,11 @@ import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { createImporter, type Imported, type ImportOptions } from "#core/snapshots/index.ts";
+import { userName } from "#core/kernel/owner.ts";
+import { createImporter, type Imported, type ImportOptions, snapshotPlaces } from "#core/snapshots/index.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
 import { createTokenOperations } from "#core/tokens/index.ts";
 import { version } from "../../package.json";
-import { allOrNone } from "./all-or-none.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
 import { createLocalPlans } from "./local-plans.ts";
@@ -33,12 +33,15 @@ import { openBesideServer } from "./open-records.ts";
 import type { Operations } from "./operations.ts";
 import { untrustedProxy } from "./proxy-watch.ts";
 import { createRecords } from "./records.ts";
-import { applySettings } from "./settings-file/apply.ts";
-import type { Settings } from "./settings-file/form.ts";
+import { createTakeOver } from "./settings-file/take-over.ts";
 
 export type LocalRuntime = Awaited<ReturnType<typeof openLocal>>;
 
-type ImportFile = (file: Omit<ImportOptions, "byName" | "requestId" | "correlationId">) => Promise<Imported>;
+/** @param content an archive from inside of the file. */
+type ImportFile = (
+  file: Omit<ImportOptions, "byName" | "requestId" | "correlationId" | "isScratch">,
+  content?: AsyncIterable<Buffer>,
+) => Promise<Imported>;
 
 type Options = { env: Env; log: Logger; migrationsFolder: string; clock?: Clock; mayMigrate?: boolean };
 
@@ -94,27 +97,30 @@ export async function openLocal({
     limits: createLimits(),
   };
   const run = createExecute(executing);
-  const planned = createLocalPlans({ db, env, records, deletion, archivesFolder, box, clock });
+  const planning = { db, env, records, deletion, archivesFolder, box, clock };
+  const planned = createLocalPlans(planning);
   const requestHere = () => ({
     requestId: newRequestId(),
     address: "local",
     userAgent: null,
     door: "cli" as const,
   });
-  const caller: Caller = { kind: "system", name: `command line (${userInfo().username})` };
+  const caller: Caller = { kind: "system", name: `command line (${userName()})` };
 
   return {
     clusters: records.clusters,
-    /**
-     * Applies clusters, schedules and retention from settings: all or none. A running server uses them within a minute.
-     */
-    applySettings: (settings: Settings) =>
-      allOrNone(executing, (together) =>
-        applySettings(settings, {
-          clusters: records.clusters,
-          execute: (name, input) => together((planned as Operations)[name], caller, input, requestHere()),
-        }),
-      ),
+    applySettings: createTakeOver({ executing, planning, caller, requestHere }),
+    /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
+    async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
+      if (name === undefined) return;
+      const all = [...(await records.evidence.datacenters()), ...(await snapshotPlaces(db))];
+      const known = new Set(
+        all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
+      );
+      if (known.has(name.trim())) return;
+      const userMessage = `No datacenter named ${name}. Datacenters: ${[...known].sort().join(", ") || "none yet"}.`;
+      throw new AppError({ code: "not_found", userMessage });
+    },
     /** Clusters, schedules, retention and destinations. */
     plan: <Name extends keyof typeof planned>(
       name: Name,
@@ -132,6 +138,7 @@ export async function openLocal({
      */
     async importing<T>(work: (importFile: ImportFile) => Promise<T>): Promise<T> {
       const letGo = lockImport(path.join(dataFolder, "import.lock"));
+      const scratch = path.join(dataFolder, "import.partial");
       try {
         const importer = createImporter({
           db,
@@ -140,21 +147,30 @@ export async function openLocal({
           audit: records.audit,
           clock,
           fingerprintKey,
+          log,
+          mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true,
         });
         if (isAlone) await importer.sweep();
-        return await work((file) => {
+        return await work(async (file, content) => {
+          // The last one can be a second name of a stored archive, so it is never written to again.
+          await rm(scratch, { force: true });
+          if (content !== undefined) await writeFile(scratch, content, { flag: "wx", mode: 0o600 });
+          const from =
+            content === undefined
+              ? { isScratch: false }
+              : { file: scratch, isInStore: false, isScratch: true };
           const { requestId, correlationId } = {
             requestId: newRequestId(),
             correlationId: newCorrelationId(),
           };
           const request = { ...requestHere(), requestId };
           return importer.importFile(
-            { ...file, byName: caller.name, requestId, correlationId },
+            { ...file, ...from, byName: caller.name, requestId, correlationId },
             { action: "snapshot.import", caller, request, reason: null, correlationId },
           );
         });
       } finally {
-        letGo();
+        await rm(scratch, { force: true }).finally(letGo);
       }
     },
     /** A backup contains all secrets, so its creator is recorded. */

@@ -1,4 +1,3 @@
-import type { z } from "zod";
 import {
   nextPath,
   type PasskeySignInInput,
@@ -14,8 +13,9 @@ import {
 import type { AccessService, SignedIn, SignInAnswer } from "#core/access/index.ts";
 import type { AuditService } from "#core/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
+import { parseInput } from "#core/kernel/input-words.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
 
@@ -77,7 +77,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     offer: access.offer,
 
     async signIn(raw: SignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
-      const input = parsed(signInInput, raw);
+      const input = parseInput(signInInput, raw);
       const { username } = input;
       const userId = await access.knownAccount(username);
       // An unknown username may be a password typed into the wrong field.
@@ -91,7 +91,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       headers: Headers,
       request: RequestContext,
     ): Promise<SignInAnswer> {
-      const input = parsed(secondFactorInput, raw);
+      const input = parseInput(secondFactorInput, raw);
       const waiting = await access.pendingSecondFactor(headers);
       const about = {
         action: "session.second_factor",
@@ -106,7 +106,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     beginPasskey: access.beginPasskeySignIn,
 
     async passkey(raw: PasskeySignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
-      const { response } = parsed(passkeySignInInput, raw);
+      const { response } = parseInput(passkeySignInInput, raw);
       const about = { action: "session.sign_in", label: "passkey", userId: null, words: "" };
       return audited(about, request, () => access.passkeySignIn(response, headers, request.address));
     },
@@ -141,7 +141,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     },
 
     createFirstAdmin(raw: SetupInput, headers: Headers, request: RequestContext): Promise<SignedIn> {
-      const input = parsed(setupInput, raw);
+      const input = parseInput(setupInput, raw);
       const about = { action: "setup.first_admin", label: input.username, userId: null, words: "" };
       return audited(about, request, () => access.createFirstAdmin(input, headers, request.address));
     },
@@ -156,16 +156,4 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       return cookies;
     },
   };
-}
-
-/** @throws AppError `invalid_input` that names the field. */
-function parsed<Schema extends z.ZodType>(schema: Schema, raw: unknown): z.output<Schema> {
-  const result = schema.safeParse(raw);
-  if (result.success) return result.data;
-  const issue = result.error.issues[0];
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: issue?.message ?? "Invalid input.",
-    field: String(issue?.path[0] ?? ""),
-  });
 }

@@ -9,8 +9,10 @@ import { createSettle } from "#core/jobs/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, snapshotIdOf } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
+import { createMountCheck } from "./mount-check.ts";
 import { createOutcomes } from "./outcomes.ts";
 import { createSnapshotStore } from "./store.ts";
 import { storeArchive } from "./store-archive.ts";
@@ -20,6 +22,10 @@ import { noArchive, withArchiveWriter } from "./without-archive.ts";
 export type ImportOptions = {
   /** An absolute path. */
   readonly file: string;
+  /** How the history names it. */
+  readonly name: string;
+  /** Whether nothing else writes to the file, so that it can be linked instead of copied. */
+  readonly isScratch: boolean;
   /** Whether the file is already in the archive folder and can stay there. */
   readonly isInStore: boolean;
   readonly clusterId: string | null;
@@ -42,10 +48,18 @@ type Deps = {
   audit: AuditService;
   clock: SeenClock;
   fingerprintKey: string;
+  log: Logger;
+  /** Whether the archive folder can be without the archives of the history. */
+  mayBeNew: boolean;
 };
 
 const readBytes = 1024 * 1024;
 const idPattern = /^s-[0-9a-hjkmnp-tv-z]{12}$/;
+
+function idIn(name: string): string | null {
+  const id = path.basename(name, ".snap");
+  return idPattern.test(id) ? id : null;
+}
 
 /**
  * Adds existing archive files to the history. The row is written last, in one transaction with its audit entry, and the
@@ -55,12 +69,12 @@ export function createImporter(deps: Deps) {
   const { db, archives, audit, clock, fingerprintKey } = deps;
   const store = createSnapshotStore(db);
   const outcomes = createOutcomes({ store, clock });
+  const mountCheck = createMountCheck({ ...deps, store, mayBeNew: false });
   const settle = createSettle({ db, audit });
 
   /** Uses the ID in the file name if it is free. */
-  async function choosePlace({ file, isInStore }: ImportOptions, sha256: string) {
-    const name = path.basename(file, ".snap");
-    const named = idPattern.test(name) ? name : null;
+  async function choosePlace({ name, isInStore }: ImportOptions, sha256: string) {
+    const named = idIn(name);
     for (const id of [named, snapshotIdOf(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
       if (isInStore && id === named) return { id, isThere: true };
@@ -71,12 +85,14 @@ export function createImporter(deps: Deps) {
     return { id: newSnapshotId() as string, isThere: false };
   }
 
-  async function openWriter(id: string, isThere: boolean, file: string) {
+  async function openWriter(id: string, isThere: boolean, { file, name, isScratch }: ImportOptions) {
     if (isThere) return { how: "left" as const, writer: noArchive };
     // No row has this ID, so an existing file comes from an interrupted import.
     await deps.deletion.removeStray(id);
-    const linked = await archives.link(id, file);
-    if (linked !== null) return { how: "linked" as const, writer: linked };
+    // A script can write its next snapshot into the same file, which would replace a linked archive. Snapkeep never does.
+    const linked = isScratch || idIn(name) !== null ? await archives.link(id, file) : null;
+    if (linked !== null)
+      return { how: isScratch ? ("copied" as const) : ("linked" as const), writer: linked };
     return { how: "copied" as const, writer: await archives.create(id) };
   }
 
@@ -90,10 +106,17 @@ export function createImporter(deps: Deps) {
       const { file, onBytes } = options;
       const open = () => createReadStream(file, { highWaterMark: readBytes });
       const sha256 = await digestOf(open());
-      const known = await store.goodBySha256(sha256);
+      const known = await store.ownBySha256(sha256);
+      if (known?.awayAt === null && (await archives.stat(known.id)) === null)
+        throw new AppError({
+          code: "conflict",
+          userMessage: `It is in the history as ${known.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${known.id}.snap.`,
+        });
       if (known !== null) return { kind: "known", id: known.id };
+      // A server that uses another folder would never find the archive.
+      if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
       const { id, isThere } = await choosePlace(options, sha256);
-      const { how, writer: own } = await openWriter(id, isThere, file);
+      const { how, writer: own } = await openWriter(id, isThere, options);
       const startedMs = clock.monotonicMs();
       const { report, inspection, writer } = await storeArchive({
         id,
@@ -124,7 +147,7 @@ export function createImporter(deps: Deps) {
         datacenter,
         durationMs: Math.round(clock.monotonicMs() - startedMs),
       };
-      const about = { ...subject, target: { id, label: path.basename(file) } };
+      const about = { ...subject, target: { id, label: options.name } };
       const row = rowOf(options, id, clock, datacenter);
       await settle(outcomes.imported(row, { report, facts, subject: about }));
       return { kind: "imported", id, how };
@@ -139,9 +162,8 @@ export function createImporter(deps: Deps) {
 }
 
 function rowOf(options: ImportOptions, id: string, clock: SeenClock, datacenter: string | null) {
-  const { clusterId, clusterName, byName, requestId, correlationId, file } = options;
+  const { clusterId, clusterName, byName, requestId, correlationId, name } = options;
   const now = new Date(clock.nowMs());
-  const name = path.basename(file);
   return {
     id,
     // Replaced in the same transaction by the final state.

@@ -110,6 +110,13 @@ export function createSnapshotStore(db: Database) {
         select: { id: true },
       }),
 
+    /** The same without those that only another program stores. */
+    ownBySha256: (archiveSha256: string) =>
+      prisma.snapshot.findFirst({
+        where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
+        select: { id: true, awayAt: true },
+      }),
+
     setting: (key: string) => readSetting(prisma, key),
     putSetting: (key: string, value: string) => writeSetting(prisma, key, value),
 
@@ -368,3 +375,7 @@ function parseCursor(text: string): Cursor {
   }
   return { direction, takenAt, id };
 }
+
+/** All datacenters with a row. */
+export const snapshotPlaces = (db: Database): Promise<Datacenter[]> =>
+  createSnapshotStore(db).datacenters(null);

@@ -1,6 +1,6 @@
 // npm replaces an installed package while its server is running, but the server loads pages and threads on demand. It
 // therefore runs from a copy in its data folder.
-import { constants, cpSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
 import { driverWorks } from "./driver.mjs";
@@ -22,6 +22,8 @@ export function copyToRun(app, dataFolder) {
   const inPlace = { folder: app, remove: () => {} };
   // The first process of a container: an image is replaced as a whole.
   if (process.pid === 1) return inPlace;
+  // The server removes these from a path that doesn't exist. Creating the folder here would make them a part of it.
+  if (/^["'`~#]|\s#|\$/.test(dataFolder) && !existsSync(dataFolder)) return inPlace;
   let folder = "";
   const remove = () => folder !== "" && rmSync(folder, { recursive: true, force: true });
   try {

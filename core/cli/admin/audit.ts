@@ -1,5 +1,5 @@
 import type { ChainReport } from "#core/audit/contract.ts";
-import { oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
@@ -17,7 +17,7 @@ async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode>
   const { values, positionals } = parseArguments(args, { format: { type: "string" } });
   const format = oneOf("format", values.format, ["text", "json"], "text");
   return withRecords(async (local) => {
-    if (positionals.length > 0) return verifyFiles(local, positionals, io);
+    if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
     await io.out.write(format === "json" ? `${JSON.stringify(report)}\n` : `${wordsOf(report)}\n`);
     return report.state === "broken" ? exitCodes.found : exitCodes.fine;
@@ -26,7 +26,12 @@ async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode>
 
 type Local = Parameters<Parameters<typeof withRecords>[0]>[0];
 
-async function verifyFiles(local: Local, files: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function verifyFiles(
+  local: Local,
+  files: readonly string[],
+  format: "text" | "json",
+  io: CommandIo,
+): Promise<ExitCode> {
   let code: ExitCode = exitCodes.fine;
   for (const file of files) {
     const { header, broken } = await local.verifyAuditArchive(file);
@@ -36,7 +41,9 @@ async function verifyFiles(local: Local, files: readonly string[], io: CommandIo
       broken === null
         ? "intact"
         : `broken${broken.entry === null ? "" : ` at entry ${broken.entry}`}: ${broken.words}`;
-    await io.out.write(`${visible(file)}: ${range}${found}\n`);
+    const line =
+      format === "json" ? JSON.stringify({ file, header, broken }) : `${visible(file)}: ${range}${found}`;
+    await io.out.write(`${line}\n`);
   }
   return code;
 }
@@ -56,7 +63,8 @@ function wordsOf(report: ChainReport): string {
 }
 
 async function archive(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, { "keep-days": { type: "string" } });
+  const { values, positionals } = parseArguments(args, { "keep-days": { type: "string" } });
+  names(positionals, 0, 0, "only --keep-days N");
   const keepDays = wholeNumber("keep-days", values["keep-days"]);
   if (keepDays === undefined)
     throw new UsageError("--keep-days is required: the number of days to keep in the log.");

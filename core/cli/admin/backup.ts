@@ -1,8 +1,8 @@
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import path from "node:path";
-import { decodeText } from "#core/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
@@ -31,20 +31,20 @@ const flags = {
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, flags);
   const [file = ""] = names(positionals, 1, 1, "one FILE");
+  if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const env = readEnvOf(readEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
   const options = { env, file, withArchives, onBytes };
   const hasSecret = env.SNAPKEEP_SECRET !== undefined;
   try {
-    const place = values.restore === true ? placeNamed(file) : null;
     const identities = keysIn(values["recovery-key"]);
+    if (values.restore !== true) return await write(options, io);
+    const place = placeNamed(file);
     const lines =
       place !== null
         ? placeLines(await restoreFromPlace({ env, config: place, identities, onBytes }), hasSecret)
-        : values.restore === true
-          ? restoredLines(await restoreBackup(options), withArchives, hasSecret)
-          : await write(options);
+        : restoredLines(await restoreBackup(options), withArchives, hasSecret);
     io.progress.hide();
     await io.out.write(`${lines.join("\n")}\n`);
     return exitCodes.fine;
@@ -65,12 +65,7 @@ function placeNamed(name: string): PlaceConfig | null {
 /** Reads the key of a recovery kit from a file as `age` does: comments and lower case are allowed. */
 function keysIn(file: string | undefined): string[] {
   if (file === undefined) return [];
-  let text: string;
-  try {
-    text = decodeText(readFileSync(file));
-  } catch (error) {
-    throw new UsageError(`Can't read the --recovery-key file: ${visible(String((error as Error).message))}.`);
-  }
+  const text = readSecretFile("--recovery-key", file);
   const keys = text.toUpperCase().match(/AGE-SECRET-KEY-1[0-9A-Z]+/g) ?? [];
   if (keys.length === 0)
     throw new UsageError(`${file} has no key of a recovery kit. The key starts with AGE-SECRET-KEY-1.`);
@@ -96,18 +91,20 @@ function placeLines(done: PlaceRestore, hasSecret: boolean): string[] {
   ];
 }
 
-async function write(options: BackupOptions): Promise<string[]> {
+async function write(options: BackupOptions, io: CommandIo): Promise<ExitCode> {
   const done = await writeBackup(options);
   const lines = writtenLines(visible(options.file), done, options.withArchives);
   try {
     const what = `database and ${countOf(done.archives, "archive")}`;
     await withRecords((local) => local.noteBackup(what), { mayMigrate: false });
-    return lines;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // The backup succeeded, which matters more: the database may already be damaged.
-    return [...lines, `Could not write the audit log entry. ${error.message}`];
+    lines.push(`Could not write the audit log entry. ${error.message}`);
   }
+  io.progress.hide();
+  await io.out.write(`${lines.join("\n")}\n`);
+  return done.missing > 0 ? exitCodes.found : exitCodes.fine;
 }
 
 type Written = Awaited<ReturnType<typeof writeBackup>>;
@@ -119,6 +116,14 @@ function writtenLines(file: string, done: Written, withArchives: boolean): strin
     : "database without archives";
   return [
     `${file}: ${what}, ${formatBytes(done.bytes)}. It contains secrets. Store it where only you can read it.`,
+    ...(done.missing === 0
+      ? []
+      : [
+          `It is incomplete: the archive folder doesn't have ${countOf(done.missing, "archive")} of the history.`,
+        ]),
+    ...(done.away === 0
+      ? []
+      : [`It doesn't include ${countOf(done.away, "archive")} that only destinations have.`]),
     ...(done.hasKey
       ? []
       : [

@@ -1,5 +1,5 @@
 import type { MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
-import { oneOf, parseArguments } from "../arguments.ts";
+import { names, oneOf, parseArguments } from "../arguments.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
@@ -8,15 +8,17 @@ import { withRecords } from "./with-records.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, {
+  const { values, positionals } = parseArguments(args, {
     since: { type: "string" },
     datacenter: { type: "string" },
     "exit-code": { type: "boolean" },
     format: { type: "string" },
   });
+  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = oneOf("format", values.format, ["text", "json"], "text");
   const { since = "24h", datacenter } = values;
   return withRecords(async (local) => {
+    await local.assertDatacenter(datacenter);
     const rows: SnapshotChange[] = [];
     let waiting = 0;
     let cursor: string | undefined;

@@ -1,12 +1,13 @@
 import { evidenceInput } from "#core/evidence/contract.ts";
-import { oneOf, parseArguments } from "../arguments.ts";
+import { readInput } from "#core/kernel/input-words.ts";
+import { names, oneOf, parseArguments } from "../arguments.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, {
+  const { values, positionals } = parseArguments(args, {
     from: { type: "string" },
     to: { type: "string" },
     cluster: { type: "string" },
@@ -15,18 +16,18 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     note: { type: "string" },
     format: { type: "string" },
   });
+  names(positionals, 0, 0, "only flags, such as --cluster NAME");
   const format = oneOf("format", values.format, ["html", "json"], "html");
   const { cluster, ...rest } = values;
   return withRecords(async (local) => {
     const found = (await local.clusters.list()).find(({ id, name }) => id === cluster || name === cluster);
     if (cluster !== undefined && found === undefined)
       throw new UsageError(`No cluster is called ${cluster}.`);
-    const { data, error } = evidenceInput.safeParse({ ...rest, format, clusterId: found?.id });
-    if (data === undefined) {
-      const [issue] = error.issues;
-      throw new UsageError(`--${String(issue?.path[0] ?? "from")}: ${issue?.message}.`);
-    }
-    const { content, sha256 } = await local.execute("evidence.report", data);
+    const input = readInput(evidenceInput, { ...rest, format, clusterId: found?.id });
+    if (input.fault !== null)
+      throw new UsageError(`--${input.fault.path[0] ?? "from"}: ${input.fault.words}.`);
+    await local.assertDatacenter(rest.datacenter, found?.id);
+    const { content, sha256 } = await local.execute("evidence.report", input.data);
     await io.out.write(content);
     await io.errors.write(`SHA-256 ${sha256}\n`);
     return exitCodes.fine;

@@ -1,28 +1,46 @@
 import { readAgentFile } from "#core/runtime/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import { withRecords } from "./with-records.ts";
 
-type Options = { cluster: string; isDry: boolean; format: "text" | "json" };
+type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "text" | "json" };
 
 /** snapkeep import agent.json: the configuration of Consul Enterprise's snapshot agent, taken over. */
-export async function importAgent(
-  file: string,
-  { cluster, isDry, format }: Options,
-  { out }: CommandIo,
-): Promise<ExitCode> {
+export async function importAgent(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
+  const { isDry, mayReduce, format } = options;
+  const say = (json: object, text: string) =>
+    io.out.write(`${format === "json" ? JSON.stringify(json) : visible(text)}\n`);
   return withRecords(async (local) => {
-    const { settings, lines } = readAgentFile(file, cluster);
-    if (format === "json") for (const line of lines) await out.write(`${JSON.stringify(line)}\n`);
-    else
-      for (const { key, verdict, text } of lines)
-        await out.write(`${visible(key)}: ${verdict}. ${visible(text)}\n`);
-    if (!isDry) await local.applySettings(settings);
+    const known = (await local.clusters.list()).find(({ id, name }) => [id, name].includes(options.cluster));
+    const cluster = known?.name ?? options.cluster;
+    const { settings, lines, leftOut } = readAgentFile(file, cluster, known);
+    for (const line of lines) await say(line, `${line.key}: ${line.verdict}. ${line.text}`);
+    // A new cluster has no backups that its first rules could reduce.
+    const isAllowed = (reductions: readonly string[]) =>
+      mayReduce || known === undefined || reductions.length === 0;
+    const { changes, reductions } = await local.applySettings(
+      settings,
+      (found) => !isDry && isAllowed(found.reductions),
+    );
+    for (const { setting, before, after } of changes) {
+      const text = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
+      await say({ key: setting, verdict: "replaced", text, before, after }, `${setting}: ${text}`);
+    }
+    if (!isAllowed(reductions)) {
+      const effect = `The import would ${reductions.join("; ")}.`;
+      await complain(io, visible(`Nothing was changed. ${effect} To do that, add --reduce-backups.`));
+      return exitCodes.found;
+    }
     const { addresses = [] } = settings.clusters[0] ?? {};
     const cron = settings.schedules[0]?.cron;
     const what = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
-    if (format === "text") await out.write(`${isDry ? "Would set" : "Set"}: ${visible(what)}.\n`);
-    return exitCodes.fine;
+    if (format === "text") await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(what)}.\n`);
+    if (leftOut.length === 0) return exitCodes.fine;
+    await complain(
+      io,
+      `Not taken over: ${visible(leftOut.join(", "))}. Set that up before you stop the agent.`,
+    );
+    return exitCodes.found;
   });
 }

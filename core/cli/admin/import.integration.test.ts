@@ -4,6 +4,8 @@ import {
   copyFileSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
+  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -12,7 +14,9 @@ import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import { writeTar } from "#testing/archive-writer.ts";
 import { archiveCases } from "#testing/broken-archives.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { seedWorld } from "#testing/consul-seed-world.ts";
@@ -71,7 +75,7 @@ async function newRecords(env: Record<string, string> = {}): Promise<string> {
 
 const archiveOf = (at: number) => path.join(oldArchives, `${taken[at]?.id}.snap`);
 const importFolder = (dataFolder: string, args: string[], env: Record<string, string> = {}) =>
-  startRecordsCommand(dataFolder, ["import", ...args], env).then(({ ended }) => ended);
+  runInProcess(dataFolder, ["import", ...args], env);
 
 async function rowsOf(dataFolder: string, env: Record<string, string> = {}) {
   const snapkeep = await startSnapkeep(dataFolder, env);
@@ -121,7 +125,7 @@ describe("a folder of good, bad, doubled and foreign files", () => {
     const { code, out } = await importFolder(dataFolder, [folder, "--cluster", "prod-eu"]);
     expect({ code, out }).toMatchObject({ code: 1 });
     expect(out).toContain(`${taken[0]?.id}.snap: imported as ${taken[0]?.id}, linked\n`);
-    expect(out).toMatch(/^2020-04-03_01:02:03\.bak: imported as s-[0-9a-z]{12}, linked$/m);
+    expect(out).toMatch(/^2020-04-03_01:02:03\.bak: imported as s-[0-9a-z]{12}, copied$/m);
     expect(out).toMatch(/^monday(-again\.tgz|\.snap): imported as s-[0-9a-z]{12}, copied$/m);
     expect(out).toMatch(/^monday(-again\.tgz|\.snap): skipped, already in the history as s-/m);
     expect(out).toMatch(/^one-byte-short\.snap: skipped, invalid archive\. GZIP_TRUNCATED: /m);
@@ -131,9 +135,8 @@ describe("a folder of good, bad, doubled and foreign files", () => {
     expect(out).toMatch(/^vault\.snap: skipped, .+ This is a Vault snapshot, not a Consul snapshot\./m);
     expect(out).toMatch(/^README\.txt: ignored\. This isn't a Consul snapshot\.$/m);
     expect(out).toMatch(/^logs\.gz: ignored\. This gzip file isn't a Consul snapshot/m);
-    expect(out).toMatch(/^folder\.snap: ignored\. This is a folder/m);
     expect(out).toMatch(
-      /3 archives imported, 1 already in the history, 4 invalid, 1 unreadable, 3 ignored\.\n$/,
+      /3 archives imported, 1 already in the history, 4 invalid, 1 unreadable, 2 ignored\.\n$/,
     );
   });
 
@@ -189,12 +192,89 @@ describe("a folder of good, bad, doubled and foreign files", () => {
       .split("\n")
       .map((line) => (JSON.parse(line) as { outcome: string }).outcome);
     const count = (wanted: string) => outcomes.filter((one) => one === wanted).length;
-    expect([count("bad"), count("known"), count("unreadable"), count("other")]).toEqual([4, 4, 1, 3]);
-    expect(outcomes).toHaveLength(12);
+    expect([count("bad"), count("known"), count("unreadable"), count("other")]).toEqual([4, 4, 1, 2]);
+    expect(outcomes).toHaveLength(11);
     const after = await rowsOf(dataFolder);
     expect(after.files).toEqual(before.files);
     expect(after.details.map(({ id }) => id)).toEqual(before.details.map(({ id }) => id));
     expect(after.audit.filter(({ action }) => action === "snapshot.import")).toHaveLength(3);
+  });
+});
+
+describe("exit code 0 means that every archive is safe", () => {
+  let dataFolder: string;
+  beforeAll(async () => {
+    dataFolder = await newRecords();
+  });
+  const bytesOf = (at: number) => readFileSync(archiveOf(at));
+  function folderOf(files: Record<string, Buffer | string>): string {
+    const folder = newFolder();
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+      writeFileSync(path.join(folder, name), content, { mode: 0o600 });
+    }
+    return folder;
+  }
+  const tarOf = (...contents: Buffer[]) =>
+    writeTar({ members: () => contents.map((content, at) => ({ name: `${at}.snapshot`, content })) });
+
+  it("in subfolders and wrappers, also if a script later overwrites its file", async () => {
+    const folder = folderOf({
+      "2026/monday/consul": bytesOf(0),
+      "week.tar.gz": gzipSync(tarOf(Buffer.from("notes"), bytesOf(1), gzipSync(bytesOf(2)))),
+    });
+    symlinkSync(folder, path.join(folder, "2026", "circle"));
+    const { code, out } = await importFolder(dataFolder, [folder]);
+    expect(out).toMatch(/^2026\/monday\/consul: imported as /m);
+    expect(out).toMatch(/^week\.tar\.gz\/2\.snapshot: imported as /m);
+    expect(out).toMatch(/^3 archives imported\.$/m);
+    expect(code).toBe(0);
+    writeFileSync(path.join(folder, "2026/monday/consul"), "the next snapshot");
+    const stored = [...out.matchAll(/imported as (\S+),/g)].map(([, id]) =>
+      readFileSync(path.join(dataFolder, "archives", `${id}.snap`)),
+    );
+    expect(stored.sort(Buffer.compare)).toEqual([0, 1, 2].map(bytesOf).sort(Buffer.compare));
+    expect(readdirSync(dataFolder)).not.toContain("import.partial");
+  });
+
+  it.each<[string, () => Record<string, Buffer | string>, string, string]>([
+    ["no archive", () => ({ "README.txt": "x" }), "", "No Consul snapshot found in"],
+    [
+      "a zip file",
+      () => ({ a: bytesOf(0), b: Buffer.from("504b0304", "hex") }),
+      "",
+      "b: skipped. This is a zip file",
+    ],
+    ["half a tar file", () => ({ a: tarOf(bytesOf(0)).subarray(0, -1_024) }), "a", "damaged or incomplete"],
+    ["exported keys", () => ({ "kv.json": '[{"key":"a"}]' }), "kv.json", "the output of consul kv export"],
+  ])("and not for %s", async (_, files, name, words) => {
+    const { code, out, errors } = await importFolder(dataFolder, [path.join(folderOf(files()), name)]);
+    expect(out + errors).toContain(words);
+    expect(code).toBe(1);
+  });
+
+  it("and not if the archive folder isn't the server's, or has lost an archive", async () => {
+    const other = { SNAPKEEP_ARCHIVES: newFolder() };
+    const fresh = await importFolder(dataFolder, [folderOf({ a: gzipSync(writeTar()) })], other);
+    expect(fresh).toMatchObject({ code: 2, errors: expect.stringContaining("contains none of the stored") });
+    const file = path.join(newFolder(), "backup.tar");
+    expect((await runInProcess(dataFolder, ["backup", file], other)).errors).toContain(
+      "has none of the archives",
+    );
+    expect(readdirSync(path.dirname(file))).toEqual([]);
+
+    const archives = path.join(dataFolder, "archives");
+    rmSync(path.join(archives, readdirSync(archives).find((name) => name.endsWith(".snap")) ?? ""));
+    const again = await importFolder(dataFolder, [oldArchives]);
+    expect(again).toMatchObject({
+      code: 1,
+      out: expect.stringContaining("the archive folder doesn't have it"),
+    });
+    const backup = await runInProcess(dataFolder, ["backup", file]);
+    expect(backup).toMatchObject({
+      code: 1,
+      out: expect.stringContaining("doesn't have 1 archive of the history"),
+    });
   });
 });
 

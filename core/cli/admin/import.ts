@@ -1,112 +1,84 @@
-import { open, readdir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import path from "node:path";
-import { kindOfFile, startBytes } from "#core/archive/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { kindOfFile } from "#core/archive/index.ts";
+import { decodeText } from "#core/kernel/text-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
+import { unreadable as toUsageError } from "../archive-file.ts";
 import { names, oneOf, parseArguments } from "../arguments.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
+import { filesToImport } from "./files-to-import.ts";
 import { importAgent } from "./import-agent.ts";
+import { type FileImport, importFile, readStart } from "./import-file.ts";
 import { withRecords } from "./with-records.ts";
 
 const flags = {
   cluster: { type: "string" },
   "dry-run": { type: "boolean" },
+  "reduce-backups": { type: "boolean" },
   format: { type: "string" },
   json: { type: "boolean" },
 } as const;
 
-/** The result for one file, as printed by `--format json`. */
-type FileImport =
-  | { readonly file: string; readonly outcome: "imported"; readonly id: string; readonly how: string }
-  | { readonly file: string; readonly outcome: "known"; readonly id: string }
-  | {
-      readonly file: string;
-      readonly outcome: "bad";
-      readonly codes: readonly string[];
-      readonly text: string;
-    }
-  | { readonly file: string; readonly outcome: "unreadable"; readonly text: string }
-  /** Not an archive, whatever its name. It is listed so that no archive is missed, but the exit code stays 0. */
-  | { readonly file: string; readonly outcome: "other"; readonly text: string };
-
-/** snapkeep import FOLDER, or snapkeep import agent.json */
+/** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, flags);
   const format = oneOf("format", values.format, ["text", "json"], values.json === true ? "json" : "text");
-  const [folder = ""] = names(positionals, 1, 1, "one FOLDER, or the agent's configuration");
-  const isFile = (await stat(folder).catch(() => null))?.isFile() ?? false;
-  if (isFile && folder.toLowerCase().endsWith(".json"))
-    return importAgent(
-      folder,
-      { cluster: values.cluster ?? "consul", isDry: values["dry-run"] === true, format },
-      io,
-    );
-  if (values["dry-run"] === true) throw new UsageError("--dry-run only works with an agent configuration.");
-  const files = await archivesIn(folder);
-  return withRecords((local) =>
-    local.importing(async (importFile) => {
-      const cluster = await clusterOf(local, values.cluster);
-      const isInStore = await isSameFolder(folder, local.archivesFolder);
-      const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
-      for (const { name, file, bytes, isFolder } of files) {
-        const onBytes = (more: number) => io.progress.add(name, more, bytes);
-        const one = await importOne(name, async () => {
-          const foreign = isFolder ? "This is a folder. Import it separately." : await foreignTo(name, file);
-          return foreign ?? (await importFile({ file, isInStore, ...cluster, onBytes }));
-        });
+  const [source = ""] = names(positionals, 1, 1, "one FOLDER or FILE, or the agent's configuration");
+  const { cluster, "dry-run": isDry = false, "reduce-backups": mayReduce = false } = values;
+  if (cluster?.trim() === "") throw new UsageError("--cluster needs a name.");
+  if (await isConfiguration(source).catch((error: unknown) => Promise.reject(toUsageError(source, error))))
+    return importAgent(source, { cluster: cluster ?? "consul", isDry, mayReduce, format }, io);
+  if (isDry || mayReduce)
+    throw new UsageError(`--${isDry ? "dry-run" : "reduce-backups"} only works with an agent configuration.`);
+  return withRecords((local) => importArchives(local, { source, cluster, format }, io));
+}
+
+/** A list in JSON is something else, such as exported keys. */
+async function isConfiguration(source: string): Promise<boolean> {
+  if (!(await stat(source)).isFile()) return false;
+  const start = await readStart(source);
+  const found = kindOfFile(start);
+  const text = decodeText(start).trimStart();
+  if (found.kind !== "other" || found.inside !== "nothing" || text.startsWith("[")) return false;
+  return /\.(?:json|hcl)$/i.test(source) || text.includes("snapshot_agent");
+}
+
+type Wanted = { source: string; cluster: string | undefined; format: "text" | "json" };
+
+async function importArchives(local: LocalRuntime, wanted: Wanted, io: CommandIo): Promise<ExitCode> {
+  const files = await filesToImport(wanted.source);
+  const cluster = await clusterOf(local, wanted.cluster);
+  const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
+  await local.importing(async (store) => {
+    for (const found of files) {
+      const { file } = found;
+      const isInStore = await isSameFolder(path.dirname(file), local.archivesFolder);
+      const onBytes = (more: number) => io.progress.add(found.name, more, found.bytes);
+      const results = importFile(found, (name, content) =>
+        store({ file, name, isInStore, ...cluster, onBytes }, content),
+      );
+      for await (const one of results) {
         io.progress.hide();
         counts[one.outcome] += 1;
-        await (format === "json" ? io.out.write(`${JSON.stringify(one)}\n`) : tell(io, one));
+        await (wanted.format === "json" ? io.out.write(`${JSON.stringify(one)}\n`) : tell(io, one));
         // Flush after each file, because the next one can be large.
         await io.out.flush();
       }
-      if (format === "text") await io.out.write(`${sumUp(counts)}\n`);
-      return counts.bad + counts.unreadable > 0 ? exitCodes.found : exitCodes.fine;
-    }),
-  );
-}
-
-type ArchiveInFolder = { name: string; file: string; bytes: number; changedMs: number; isFolder: boolean };
-
-/** Oldest first according to the files, so that each archive can be compared with the previous one. */
-async function archivesIn(folder: string): Promise<ArchiveInFolder[]> {
-  const found = await readdir(folder).catch((error: unknown) => {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new UsageError(`Can't read folder ${visible(folder)}: ${visible(why)}.`);
+    }
   });
-  const files: ArchiveInFolder[] = [];
-  /** Other files in an archive folder. */
-  const isOfStore = (name: string) =>
-    name === ".snapkeep-archives" ||
-    (name.endsWith(".contents") && found.includes(name.replace(/\.contents$/, ".snap")));
-  for (const name of found.filter((each) => !isOfStore(each))) {
-    const file = path.resolve(folder, name);
-    const facts = await stat(file).catch(() => null);
-    const isFolder = facts?.isDirectory() ?? false;
-    if (facts === null || facts.isFile() || isFolder)
-      files.push({ name, file, bytes: facts?.size ?? 0, changedMs: facts?.mtimeMs ?? 0, isFolder });
-  }
-  return files.sort((a, b) => a.changedMs - b.changedMs || (a.name < b.name ? -1 : 1));
-}
-
-/**
- * Recognizes files that need no verification. Archives can be named .tgz, .snapshot or .bak; a .snap file always counts
- * as an archive.
- */
-async function foreignTo(name: string, file: string): Promise<string | null> {
-  if (name.endsWith(".snap")) return null;
-  if (name.endsWith("partial")) return "The file is still being written, or the write was interrupted.";
-  const handle = await open(file, "r");
-  try {
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(startBytes), 0, startBytes, 0);
-    const found = kindOfFile(buffer.subarray(0, bytesRead));
-    return found.kind === "other" ? found.text : null;
-  } finally {
-    await handle.close();
-  }
+  if (wanted.format === "text") await io.out.write(`${sumUp(counts)}\n`);
+  if (counts.imported > 0 && cluster.clusterId === null && wanted.cluster !== undefined)
+    await complain(
+      io,
+      `No cluster is named ${visible(wanted.cluster)}. The snapshots have only its name, so no cluster's retention or destinations apply to them.`,
+    );
+  if (counts.bad + counts.unreadable > 0) return exitCodes.found;
+  if (counts.imported + counts.known > 0) return exitCodes.fine;
+  await complain(io, `No Consul snapshot found in ${visible(wanted.source)}.`);
+  return exitCodes.found;
 }
 
 /** Compares inodes, so that links and mounts don't matter. */
@@ -120,34 +92,6 @@ async function clusterOf(local: LocalRuntime, wanted: string | undefined) {
   const known = await local.clusters.list();
   const found = known.find(({ id, name }) => name === wanted || id === wanted);
   return { clusterId: found?.id ?? null, clusterName: found?.name ?? wanted ?? "imported" };
-}
-
-type Import = Awaited<ReturnType<Parameters<Parameters<LocalRuntime["importing"]>[0]>[0]>>;
-
-/** An unreadable file doesn't stop the import, but a store that can't be written does. */
-async function importOne(file: string, work: () => Promise<Import | string>): Promise<FileImport> {
-  try {
-    const done = await work();
-    if (typeof done === "string") return { file, outcome: "other", text: done };
-    switch (done.kind) {
-      case "imported":
-        return { file, outcome: "imported", id: done.id, how: done.how };
-      case "known":
-        return { file, outcome: "known", id: done.id };
-      case "bad": {
-        const codes = done.findings.map(({ code }) => code);
-        return { file, outcome: "bad", codes, text: done.findings[0]?.text ?? "The archive is invalid." };
-      }
-      default:
-        return done satisfies never;
-    }
-  } catch (error) {
-    if (isAppError(error) && error.code === "conflict")
-      return { file, outcome: "unreadable", text: error.userMessage };
-    if (error instanceof Error && "syscall" in error)
-      return { file, outcome: "unreadable", text: `Can't read the file: ${error.message}.` };
-    throw error;
-  }
 }
 
 async function tell({ out }: CommandIo, one: FileImport): Promise<void> {

@@ -1,4 +1,4 @@
-import type { TokenView } from "#core/tokens/contract.ts";
+import { lifeDaysMax, type TokenView } from "#core/tokens/contract.ts";
 import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -18,19 +18,21 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, {
+  const { values, positionals } = parseArguments(args, {
     ...grantFlags,
     name: { type: "string" },
     days: { type: "string" },
     never: { type: "boolean" },
     format: { type: "string" },
   });
+  names(positionals, 0, 0, "only flags, such as --cluster NAME");
   const { name } = values;
   if (name === undefined) throw new UsageError("--name is required: what the token is for.");
   const format = oneOf("format", values.format, ["text", "json"], "text");
   if (values.never === true && values.days !== undefined)
     throw new UsageError("Use either --days or --never, not both.");
-  const lifeDays = values.never === true ? null : (wholeNumber("days", values.days) ?? lifeDaysDefault);
+  const lifeDays =
+    values.never === true ? null : (wholeNumber("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
   return withRecords(async (local) => {
     const grants = [await readGrant(local, values)];
     const created = await local.execute("tokens.create", { name, grants, lifeDays });

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { type LocalRuntime, openLocal } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
@@ -38,7 +39,9 @@ export async function withRecords<T>(
       await local.close();
     }
   } catch (error) {
-    if (isAppError(error)) throw new UsageError(error.userMessage);
-    throw error;
+    if (!isAppError(error)) throw error;
+    const { field, userMessage } = error;
+    const isUnnamed = field !== undefined && !userMessage.includes(`"${field}"`);
+    throw new UsageError(`${isUnnamed ? `${field}: ` : ""}${sentence(userMessage)}`);
   }
 }

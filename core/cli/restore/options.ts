@@ -1,8 +1,7 @@
-import { readFileSync } from "node:fs";
+import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { names, oneOf, parseArguments } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
 import { UsageError } from "../exit.ts";
-import { visible } from "../visible-text.ts";
 
 export type RestoreOptions = {
   readonly name: string;
@@ -34,7 +33,7 @@ const flags = {
   json: { type: "boolean" },
 } as const;
 
-/** @throws UsageError before anything is read or requested */
+/** @throws UsageError or AppError before anything is read or requested */
 export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   // Accepts a single dash, like Consul's own command line.
   const known = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
@@ -42,6 +41,8 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   const format = oneOf("format", values.format, ["pretty", "json"], values.json === true ? "json" : "pretty");
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
+  if (values.dc !== undefined && values.dc !== (values.datacenter ?? values.dc))
+    throw new UsageError("Use either --datacenter or --dc, not both.");
   const confirm = values.confirm ?? null;
   const afterwards = values["repair-nodes"] === true ? "afterwards" : "no";
   const repair = values["repair-only"] === true ? "only" : afterwards;
@@ -65,21 +66,10 @@ export function readRestoreOptions(args: readonly string[]): RestoreOptions {
     confirm,
     withoutSafety,
     safetyFile: values["safety-out"] ?? null,
-    tokenAfter: tokenFile === undefined ? null : readToken(tokenFile),
+    tokenAfter:
+      tokenFile === undefined ? null : readSecretFile("--token-after", tokenFile, { isToken: true }),
     repair,
     endSessions,
     format,
   };
-}
-
-function readToken(file: string): string {
-  let text: string;
-  try {
-    text = readFileSync(file, "utf8").trim();
-  } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new UsageError(`Can't read the --token-after file: ${visible(why)}.`);
-  }
-  if (/^\S+$/.test(text)) return text;
-  throw new UsageError(`The --token-after file must contain only a token: ${file}.`);
 }

@@ -25,7 +25,14 @@ export type BackupOptions = {
   withArchives: boolean;
   onBytes: (bytes: number) => void;
 };
-export type BackupReport = { bytes: number; archives: number; hasKey: boolean };
+export type BackupReport = {
+  bytes: number;
+  archives: number;
+  /** Archives of the history that aren't included: those that should be in the folder, and those in destinations. */
+  missing: number;
+  away: number;
+  hasKey: boolean;
+};
 
 /**
  * Writes a complete backup of a running Snapkeep into one file. The file has a temporary name until the last byte is on
@@ -90,9 +97,17 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
     if (now.every((id) => missing.includes(id))) break;
     missing = now;
   }
-  const { keyMark, lastEntry, stored } = factsOfCopy(copy);
+  const { keyMark, lastEntry, stored, away } = factsOfCopy(copy);
   await archives?.forgetDeleted(stored);
   const count = [...tar.sums.keys()].filter(isArchive).length;
+  const absent = archives?.missing(stored) ?? [];
+  const lost = absent.filter((id) => !away.has(id)).length;
+  // Usually a job without the server's variables. Its file would replace a backup that has the archives.
+  if (lost > 0 && count === 0)
+    throw new AppError({
+      code: "not_found",
+      userMessage: `${folder} has none of the archives of the history. Set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
+    });
 
   const hasKey = keyMark === null ? existsSync(keyFileOf(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
   if (hasKey) await tar.addBytes(keyName, await readFile(keyFileOf(dataFolder)));
@@ -106,7 +121,7 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   await tar.addFile(databaseName, copy);
   const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
   await tar.addBytes(sumsName, Buffer.from(sums));
-  return { archives: count, hasKey };
+  return { archives: count, missing: lost, away: absent.length - lost, hasKey };
 }
 
 const isArchive = (name: string): boolean => name.endsWith(".snap");

@@ -1,5 +1,6 @@
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
+import { readInput } from "#core/kernel/input-words.ts";
 import { type PlaceConfig, placeConfig } from "#core/storage/contract.ts";
 
 /** The agent's storage locations. Each becomes a destination. */
@@ -85,11 +86,11 @@ export function placeOfAgent(kind: string, found: Record<string, string>): Place
     Object.entries(knownKeys[kind] ?? {}).flatMap(([key, name]) => (found[key] ? [[name, found[key]]] : [])),
   );
   const read = (config: object): PlaceConfig => {
-    const { data, error } = placeConfig.safeParse(config);
-    if (data !== undefined) return data;
-    const [issue] = error.issues;
-    const key = Object.entries(knownKeys[kind] ?? {}).find(([, name]) => name === issue?.path[0])?.[0];
-    const userMessage = `${[kind, key].filter(Boolean).join(".")}: ${issue?.message}.`;
+    const parsed = readInput(placeConfig, config);
+    if (parsed.fault === null) return parsed.data;
+    const { fault } = parsed;
+    const key = Object.entries(knownKeys[kind] ?? {}).find(([, name]) => name === fault.path[0])?.[0];
+    const userMessage = `${[kind, key].filter(Boolean).join(".")}: ${fault.words}.`;
     throw new AppError({ code: "invalid_input", userMessage });
   };
   switch (kind) {

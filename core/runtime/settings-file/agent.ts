@@ -12,7 +12,7 @@ import {
 } from "./agent-places.ts";
 import { countOf, type Found, flagOf, isObject, isUnset, minutesOf, textOf } from "./agent-values.ts";
 import type { Settings } from "./form.ts";
-import { readJson } from "./read-json.ts";
+import { type JsonFile, readJson } from "./read-json.ts";
 
 /** The result for one key of the file. No key is ignored silently. */
 export type AgentLine = {
@@ -20,6 +20,14 @@ export type AgentLine = {
   verdict: "taken over" | "not needed" | "not supported" | "unknown";
   text: string;
 };
+
+/** `leftOut`: the keys of storage and credentials that the agent uses and Snapkeep doesn't get. */
+type AgentFile = { settings: Settings; lines: AgentLine[]; leftOut: string[] };
+/** An existing cluster keeps these if the file doesn't set them. */
+type KnownCluster = Pick<
+  Settings["clusters"][number],
+  "addresses" | "tlsServerName" | "tlsVerify" | "objectiveMinutes"
+>;
 
 /** Treats `consul_snapshot` and `consul-snapshot` as equal, because it isn't documented which one some flags use. */
 const plain = (key: string): string => key.replaceAll("-", "_").toLowerCase();
@@ -44,20 +52,36 @@ const notNeeded: Record<string, string> = {
  * Converts the configuration of Consul Enterprise's snapshot agent to settings of Snapkeep.
  * @throws AppError `invalid_input` if the file isn't one, or if a value has the wrong type.
  */
-export function readAgentFile(file: string, name: string): { settings: Settings; lines: AgentLine[] } {
+export function readAgentFile(file: string, name: string, known?: KnownCluster): AgentFile {
   const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
-  let root: unknown;
+  let json: JsonFile;
   try {
-    root = readJson(file);
+    json = readJson(file);
   } catch (error) {
     throw refuse(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
   }
-  const agent = isObject(root) ? root.snapshot_agent : undefined;
+  const { snapshot_agent: agent, ...others } = isObject(json.value) ? json.value : {};
   if (!isObject(agent)) throw refuse("has no snapshot_agent object.");
   try {
-    const translation = new Translation(name);
+    const translation = new Translation(name, known);
     for (const [key, value] of entriesOf(agent)) translation.read(key, value);
-    return { settings: translation.settings(), lines: translation.lines };
+    const lines: AgentLine[] = [
+      ...translation.lines,
+      ...Object.keys(others).map(
+        (key) => ({ key, verdict: "unknown", text: "It is outside of snapshot_agent." }) as const,
+      ),
+      ...json.repeats.map(
+        (text) =>
+          ({
+            key: text.split(" ")[0] ?? "",
+            verdict: "not needed",
+            text: `${text}. The last one counts.`,
+          }) as const,
+      ),
+    ];
+    const isNeeded = ({ key, verdict }: AgentLine) =>
+      verdict === "not supported" && (agentPlaces.includes(key) || key === "login.auth_method");
+    return { settings: translation.settings(), lines, leftOut: lines.filter(isNeeded).map(({ key }) => key) };
   } catch (error) {
     throw isAppError(error) ? refuse(`can't be taken over: ${error.userMessage}`) : error;
   }
@@ -85,14 +109,14 @@ class Translation {
   #last = 30;
   readonly #destinations: Settings["destinations"] = [];
 
-  constructor(name: string) {
-    this.#cluster = {
-      name,
-      addresses: ["127.0.0.1:8500"],
-      tlsServerName: "",
-      tlsVerify: true,
-      objectiveMinutes: 120,
-    };
+  constructor(name: string, known: Partial<KnownCluster> = {}) {
+    const {
+      addresses = ["127.0.0.1:8500"],
+      tlsServerName = "",
+      tlsVerify = true,
+      objectiveMinutes = 120,
+    } = known;
+    this.#cluster = { name, addresses, tlsServerName, tlsVerify, objectiveMinutes };
   }
 
   read(key: string, value: unknown): void {

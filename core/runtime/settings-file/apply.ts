@@ -6,7 +6,9 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { Operations } from "../operations.ts";
-import { readSettings, type Settings } from "./form.ts";
+import { type Entry, subjectOf } from "./doubts.ts";
+import { invalidSettings, readSettings, type Settings } from "./form.ts";
+import { readLastApplied, writeLastApplied } from "./last-applied.ts";
 
 /** Runs the operations that apply the file, each with its audit entry. */
 export type ApplyDeps = {
@@ -38,10 +40,12 @@ export async function applySettingsFile(
   const { db, managed, box, clusters } = deps;
   const before = await readSetting(db.prisma, noted);
   if (file === null) {
-    if (before !== null) await writeSetting(db.prisma, noted, "");
+    if (before === null) return;
+    await writeSetting(db.prisma, noted, "");
+    await writeLastApplied(db.prisma, null);
     return;
   }
-  const { settings, text } = readSettings(file);
+  const { settings, written, text, doubts } = readSettings(file);
   // Entries contain secrets, which could be guessed from a plain hash.
   const markOf = (kind: string, entry: object) =>
     box.sign("settings-file", `${kind} ${JSON.stringify(entry)}`);
@@ -49,7 +53,12 @@ export async function applySettingsFile(
     entries.map((entry) => markOf(kind, entry)),
   );
   const known = knownMarks(before, text, marks);
-  const isNew = (kind: keyof Settings) => (entry: object) => !known.has(markOf(kind, entry));
+  const textMark = box.sign("settings-file", written);
+  const applied = await readLastApplied(db.prisma);
+  const hasRun = applied === null ? hasRunBeforeUpgrade(before, marks) : applied.textMark === textMark;
+  if (doubts.length > 0 && !hasRun) throw invalidSettings(file, doubts.join("; "));
+  const isNew = (kind: keyof Settings) => (entry: Entry, at: number, all: readonly Entry[]) =>
+    !known.has(markOf(kind, entry)) && all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
   const changed: Settings = {
     clusters: settings.clusters.filter(isNew("clusters")),
     schedules: settings.schedules.filter(isNew("schedules")),
@@ -59,9 +68,20 @@ export async function applySettingsFile(
   };
   await deps.together(async (execute) => {
     await applySettings(changed, { clusters, execute });
-    managed.hold(file, await idsOf(settings, { clusters, execute }));
+    const ids = await idsOf(settings, { clusters, execute });
+    managed.hold(file, ids, doubts);
+    await writeLastApplied(db.prisma, { file, textMark, ids });
     await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
+}
+
+/**
+ * Earlier versions stored nothing about the file's own text. Their marks change with a renewed secret or a new field,
+ * so only their number is compared.
+ */
+function hasRunBeforeUpgrade(before: string | null, marks: readonly string[]): boolean {
+  if (before?.startsWith("[")) return (JSON.parse(before) as string[]).length === marks.length;
+  return before !== null && before !== "";
 }
 
 /** Earlier versions stored one hash of the whole file. */

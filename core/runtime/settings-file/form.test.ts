@@ -22,3 +22,48 @@ it("a secret is read from its file, and a CA file stays the path that it is", ()
     caFile: "/etc/ssl/company.pem",
   });
 });
+
+function doubtsOf(text: string): string[] {
+  const file = path.join(folder, "settings.json");
+  writeFileSync(path.join(folder, "empty"), "\n");
+  writeFileSync(path.join(folder, "json"), '{"SecretID":"hunter2"}');
+  writeFileSync(file, text.replaceAll("FOLDER", folder));
+  return readSettings(file).doubts;
+}
+const prod = 'name: "prod", addresses: ["a:8500"]';
+
+it.each([
+  [
+    '{ schedules: [\n{ cluster: "prod", cron: "@daily" },\n/* a, {\n */ { cluster: "prod", cron: "@hourly" }] }',
+    "schedules has two entries for prod, in lines 2 and 4",
+  ],
+  [
+    '{ retention: [{ cluster: "a", datacenter: "dc1" },\r\n{ cluster: "a" },\r\n{ cluster: "a", datacenter: "dc1" }] }',
+    "retention has two entries for dc1 in a, in lines 1 and 3",
+  ],
+  [`{ clusters: [{ ${prod} }, { ${prod} }] }`, "clusters has two entries for prod, in lines 1 and 1"],
+  ['{ "schedules": [], // "x": 1\n\n schedules: [] }', "schedules is set twice, in lines 1 and 3"],
+  [
+    `{ retention: [{ cluster: "a,\\"}", daily: 30,\n'daily': 3 }] }`,
+    "retention.0.daily is set twice, in lines 1 and 2",
+  ],
+  [
+    '{ destinations: [{ name: "a",\nrules: { last: 1, montly: 12 } }] }',
+    "destinations.0.rules.montly in line 2 is an unknown field",
+  ],
+  [`{ clusters: [{ ${prod}, tokenFile: "FOLDER/empty" }] }`, "the file of clusters.0.tokenFile is empty"],
+  [
+    `{ clusters: [{ ${prod}, tokenFile: "FOLDER/json" }] }`,
+    "the file of clusters.0.tokenFile must contain only a token",
+  ],
+  [
+    `{ clusters: [{ ${prod}, httpAuth: "a:b", httpAuthFile: "FOLDER/json" }] }`,
+    "clusters.0.httpAuthFile and httpAuth set the same value",
+  ],
+])("nothing is dropped silently from %j", (text, doubt) => {
+  expect(doubtsOf(text)).toEqual([doubt]);
+});
+
+it("HCL is named as what it is", () => {
+  expect(() => doubtsOf('# nightly\nsnapshot_agent {\n  token = "hunter2"\n}')).toThrow(/: it is HCL, /);
+});

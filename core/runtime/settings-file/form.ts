@@ -1,12 +1,14 @@
-import { readFileSync } from "node:fs";
 import { z } from "zod";
 import { clusterInput } from "#core/clusters/contract.ts";
-import { decodeText } from "#core/consul/index.ts";
 import { saveDestinationInput } from "#core/copies/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { readInput } from "#core/kernel/input-words.ts";
+import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/notifications/contract.ts";
 import { saveRetentionInput } from "#core/retention/contract.ts";
 import { saveScheduleInput } from "#core/schedules/contract.ts";
+import { droppedFields, repeatedEntries } from "./doubts.ts";
 import { readJson } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
@@ -40,23 +42,35 @@ const settings = z.strictObject({
 });
 export type Settings = z.output<typeof settings>;
 
+type SettingsFile = {
+  settings: Settings;
+  /** As it is written, and as JSON with its secrets. */
+  written: string;
+  text: string;
+  /** What would be lost or ignored, as parts of sentences. Earlier versions accepted it. */
+  doubts: string[];
+};
+
+export const invalidSettings = (file: string, why: string): AppError =>
+  new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${sentence(why)}` });
+
 /**
  * Reads settings from a file. A field whose name ends in `File` contains the path of a file with the value, so that
  * secrets can be stored separately.
  * @throws AppError `invalid_input` with the file, the position and the problem.
  */
-export function readSettings(file: string): { settings: Settings; text: string } {
-  const refuse = (why: string) =>
-    new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${why}` });
+export function readSettings(file: string): SettingsFile {
   try {
-    const given = withFiles(readJson(file));
-    const read = settings.safeParse(given);
-    if (read.success) return { settings: read.data, text: JSON.stringify(given) };
-    const [issue] = read.error.issues;
-    throw refuse(`${issue?.path.join(".") || "the whole"}: ${issue?.message ?? "it has another form"}.`);
+    const { value, text: written, lines, repeats } = readJson(file);
+    const doubts = [...repeats];
+    const given = withFiles(value, doubts);
+    const read = readInput(settings, given);
+    if (read.fault !== null)
+      throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
+    doubts.push(...repeatedEntries(read.data, lines), ...droppedFields(given, read.data, lines));
+    return { settings: read.data, written, text: JSON.stringify(given), doubts };
   } catch (error) {
-    if (error instanceof AppError) throw error;
-    throw refuse(`${error instanceof Error ? error.message : String(error)}.`);
+    throw invalidSettings(file, error instanceof Error ? error.message : String(error));
   }
 }
 
@@ -64,20 +78,22 @@ export function readSettings(file: string): { settings: Settings; text: string }
 const paths: readonly string[] = ["caFile"];
 
 /** @param at the position of the value, for errors */
-function withFiles(value: unknown, at: readonly string[] = []): unknown {
-  if (Array.isArray(value)) return value.map((inner, index) => withFiles(inner, [...at, String(index)]));
+function withFiles(value: unknown, doubts: string[], at: readonly string[] = []): unknown {
+  if (Array.isArray(value))
+    return value.map((inner, index) => withFiles(inner, doubts, [...at, String(index)]));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => {
       const here = [...at, name];
       const isFile = name.endsWith("File") && !paths.includes(name);
-      if (!isFile || typeof inner !== "string") return [name, withFiles(inner, here)];
-      try {
-        return [name.slice(0, -"File".length), decodeText(readFileSync(inner)).trim()];
-      } catch (cause) {
-        const why = cause instanceof Error ? cause.message : String(cause);
-        throw new Error(`${here.join(".")}: can't read the file: ${why}`, { cause });
-      }
+      if (!isFile || typeof inner !== "string") return [name, withFiles(inner, doubts, here)];
+      const [setting, field] = [here.join("."), name.slice(0, -"File".length)];
+      const secret = readSecretFile(setting, inner, { mayBeEmpty: true });
+      if (secret === "") doubts.push(`the file of ${setting} is empty`);
+      if (field === "token" && !isToken(secret))
+        doubts.push(`the file of ${setting} must contain only a token`);
+      if (field in value) doubts.push(`${setting} and ${field} set the same value`);
+      return [field, secret];
     }),
   );
 }

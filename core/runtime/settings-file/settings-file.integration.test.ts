@@ -1,9 +1,10 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
+import Sqlite from "better-sqlite3";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { startRecordsCommand } from "#testing/records-command.ts";
 import { newDataFolder, startRuntime, type TestRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -101,6 +102,13 @@ it("a file configures clusters, schedules, retention and channels once, and user
 
 it.each([
   [{ schedules: [{ cluster: "nobody", cron: "0 * * * *" }] }, /unknown cluster: nobody/],
+  [
+    {
+      clusters: [{ name: "a", addresses: ["x"] }],
+      schedules: [{ cluster: "a", cron: "@daily", timeZone: "BST" }],
+    },
+    /BST can mean several time zones/,
+  ],
   [{ schedule: [] }, /Invalid settings in .*settings\.json: .*schedule/],
   [{ clusters: [{ name: "a b", addresses: ["x"] }] }, /clusters\.0\.name: Use letters/],
 ])("%j is refused at the start, by its place", async (settings, words) => {
@@ -173,11 +181,14 @@ it("the configuration of the Enterprise agent is taken over by the command, besi
     licence: "x",
   };
   const file = write("agent.json", JSON.stringify({ snapshot_agent: agent }));
-  const command = async (...args: string[]) =>
-    (await startRecordsCommand(dataFolder, ["import", file, ...args])).ended;
+  const command = (...args: string[]) => runInProcess(dataFolder, ["import", file, ...args]);
   const bad = { ...agent, snapshot: { interval: "30m", retain: 10_000 } };
   writeFileSync(file, JSON.stringify({ snapshot_agent: bad }));
-  expect((await command("--cluster", "prod")).code).toBe(2);
+  for (const more of [[], ["--dry-run"]])
+    expect(await command("--cluster", "prod", ...more)).toMatchObject({
+      code: 2,
+      errors: expect.stringContaining('"last" must be at most 9999.'),
+    });
   expect((await running.execute("clusters.list", {})).clusters).toHaveLength(1);
   writeFileSync(file, JSON.stringify({ snapshot_agent: agent }));
   const dry = await command("--dry-run", "--cluster", "prod");
@@ -189,4 +200,74 @@ it("the configuration of the Enterprise agent is taken over by the command, besi
     { clusterName: "prod", cron: "*/30 * * * *" },
   ]);
   expect((await running.execute("retention.list", {})).retentions).toMatchObject([{ last: 10 }]);
+  expect((await command("--cluster", "prod")).code).toBe(0);
+});
+
+it("the agent's configuration reduces the backups of a cluster only with a flag, and shows old and new", async () => {
+  const running = await start({ clusters: [{ name: "fixed", addresses: ["127.0.0.1:1"] }] });
+  const addresses = [consul.server.httpAddress];
+  const { id: clusterId } = await running.execute("clusters.create", {
+    name: "prod",
+    addresses,
+    tlsVerify: false,
+  });
+  await running.execute("schedules.save", { clusterId, cron: "*/10 * * * *" });
+  await running.execute("retention.save", { clusterId, monthly: 12 });
+  const command = (agent: object, ...args: string[]) =>
+    runInProcess(dataFolder, [
+      "import",
+      write("agent.json", JSON.stringify({ snapshot_agent: agent })),
+      ...args,
+    ]);
+  const rules = async () => (await running.execute("retention.list", {})).retentions;
+  const entries = (await running.auditRows()).length;
+  for (const more of [[], ["--dry-run"]]) {
+    const { code, out, errors } = await command({ http_addr: "127.0.0.1:2" }, "--cluster", "prod", ...more);
+    expect(out).toContain('schedule.cron: "*/10 * * * *" → "0 * * * *"\n');
+    expect(out).toContain("retention.monthly: 12 → 0\n");
+    expect(errors).toMatch(
+      /less often.+monthly 0 instead of 12; replace the addresses.+ add --reduce-backups/,
+    );
+    expect(code).toBe(1);
+  }
+  expect((await command({}, "--cluster", "prod", "--reduce-backups", "--dry-run")).code).toBe(0);
+  expect(await rules()).toMatchObject([{ last: 0, monthly: 12 }]);
+  expect(await running.auditRows()).toHaveLength(entries);
+
+  expect((await command({}, "--cluster", "prod", "--reduce-backups")).code).toBe(0);
+  expect(await rules()).toMatchObject([{ last: 30, monthly: 0 }]);
+  const { clusters } = await running.execute("clusters.list", {});
+  expect(clusters.find(({ id }) => id === clusterId)).toMatchObject({ addresses, tlsVerify: false });
+  expect((await command({}, "--cluster", "fixed", "--reduce-backups")).errors).toContain(
+    "This is managed in",
+  );
+  expect(await command({ google_storage: { bucket: "b" } }, "--cluster", "prod")).toMatchObject({
+    code: 1,
+    errors: expect.stringContaining("Not taken over: google_storage."),
+  });
+});
+
+it("a file with two entries for a cluster is refused, unless the installation already runs with it", async () => {
+  const clusters = [{ name: "prod", addresses: ["127.0.0.1:1"], tokenFile: write("token", "first") }];
+  const entry = (datacenter: string, monthly: number) => ({ cluster: "prod", datacenter, monthly });
+  const twice = { clusters, retention: [entry("dc1", 1), entry("dc1", 12)] };
+  const words = /retention has two entries for dc1 in prod, in lines 1 and 1/;
+  await expect(start(twice)).rejects.toThrow(words);
+  await start({ clusters, retention: [entry("dc2", 1), entry("dc1", 12)] });
+  await expect(start(twice)).rejects.toThrow(words);
+
+  // As an earlier version has left it.
+  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"));
+  records.exec(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied'`);
+  records.close();
+  for (const token of ["first", "renewed"]) {
+    write("token", token);
+    const running = await start(twice);
+    await running.runtime.watch();
+    const { alarms } = await running.execute("alerts.list", {});
+    expect(alarms.find(({ condition }) => condition === "settings")?.detail).toMatch(words);
+    const { retentions } = await running.execute("retention.list", {});
+    expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({ monthly: 12 });
+  }
+  await expect(start({ ...twice, channels: [] })).rejects.toThrow(words);
 });

@@ -1,0 +1,101 @@
+import { createReadStream } from "node:fs";
+import { buffer } from "node:stream/consumers";
+import {
+  ArchiveFormatError,
+  type FileKind,
+  kindOfFile,
+  mayWrap,
+  startBytes,
+  unwrap,
+} from "#core/archive/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Imported } from "#core/snapshots/index.ts";
+import type { FileToImport } from "./files-to-import.ts";
+
+/** The result for one file, as printed by `--format json`. */
+export type FileImport = { readonly file: string } & (
+  | { readonly outcome: "imported"; readonly id: string; readonly how: string }
+  | { readonly outcome: "known"; readonly id: string }
+  | { readonly outcome: "bad"; readonly codes: readonly string[]; readonly text: string }
+  /** It may be or contain an archive. */
+  | { readonly outcome: "unreadable"; readonly text: string }
+  /** Not an archive, whatever its name. It is listed so that no archive is missed. */
+  | { readonly outcome: "other"; readonly text: string }
+);
+
+/** Stores a file, or else `content`, which comes from inside of it. */
+type Store = (name: string, content?: AsyncIterable<Buffer>) => Promise<Imported>;
+
+export const readStart = (file: string): Promise<Buffer> =>
+  buffer(createReadStream(file, { end: startBytes - 1 }));
+
+/**
+ * Imports a file, or each archive in it. An unreadable file doesn't stop the import, but a store that can't be written
+ * does.
+ */
+export async function* importFile({ name, file }: FileToImport, store: Store): AsyncGenerator<FileImport> {
+  try {
+    if (name.endsWith("partial")) {
+      yield {
+        file: name,
+        outcome: "other",
+        text: "The file is still being written, or the write was interrupted.",
+      };
+      return;
+    }
+    const found = kindOfFile(await readStart(file));
+    if (mayWrap(found)) yield* importWrapped(name, file, store);
+    else yield passedOver(name, found) ?? resultOf(name, await store(name));
+  } catch (error) {
+    yield { file: name, outcome: "unreadable", text: faultOf(error) };
+  }
+}
+
+async function* importWrapped(outer: string, file: string, store: Store): AsyncGenerator<FileImport> {
+  const source = createReadStream(file, { highWaterMark: 1024 * 1024 });
+  let isEmpty = true;
+  try {
+    for await (const { name: inner, found, content } of unwrap(source)) {
+      const name = inner === "" ? outer : `${outer}/${inner}`;
+      const one = passedOver(name, found) ?? resultOf(name, await store(name, content));
+      if (one.outcome === "other") continue;
+      isEmpty = false;
+      yield one;
+    }
+  } finally {
+    source.destroy();
+  }
+  const outcome = outer.endsWith(".snap") ? "unreadable" : "other";
+  if (isEmpty) yield { file: outer, outcome, text: "This tar file contains no Consul snapshot." };
+}
+
+/** Returns null for a file that needs a verification. One named .snap always does, unless macOS has added it. */
+function passedOver(file: string, found: FileKind): FileImport | null {
+  if (found.kind !== "other" || /(?:^|\/)(?!\._)[^/]*\.snap$/.test(file)) return null;
+  return { file, outcome: found.inside === "nothing" ? "other" : "unreadable", text: found.text };
+}
+
+function resultOf(file: string, done: Imported): FileImport {
+  switch (done.kind) {
+    case "imported":
+      return { file, outcome: "imported", id: done.id, how: done.how };
+    case "known":
+      return { file, outcome: "known", id: done.id };
+    case "bad": {
+      const codes = done.findings.map(({ code }) => code);
+      return { file, outcome: "bad", codes, text: done.findings[0]?.text ?? "The archive is invalid." };
+    }
+    default:
+      return done satisfies never;
+  }
+}
+
+/** @throws an error that isn't about this file. */
+function faultOf(error: unknown): string {
+  if (isAppError(error) && error.code === "conflict") return error.userMessage;
+  if (!(error instanceof Error)) throw error;
+  if ("syscall" in error) return `Can't read the file: ${error.message}.`;
+  if (error instanceof ArchiveFormatError || ("code" in error && String(error.code).startsWith("Z_")))
+    return "The gzip or tar file is damaged or incomplete, so it may have had more snapshots.";
+  throw error;
+}

@@ -1,0 +1,17 @@
+import { z } from "zod";
+import { readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+
+const key = "settings-file-applied";
+
+/** `textMark`: a signature of the file's own text, which a renewed secret doesn't change. `ids`: what it manages. */
+const lastApplied = z.object({ file: z.string(), textMark: z.string(), ids: z.array(z.string()) });
+type LastApplied = z.infer<typeof lastApplied>;
+
+/** The settings file of the server's last start. null: it had none, or was an older version. */
+export async function readLastApplied(tx: Tx): Promise<LastApplied | null> {
+  const stored = await readSetting(tx, key);
+  return stored === null ? null : (lastApplied.safeParse(JSON.parse(stored)).data ?? null);
+}
+
+export const writeLastApplied = (tx: Tx, applied: LastApplied | null) =>
+  writeSetting(tx, key, JSON.stringify(applied));

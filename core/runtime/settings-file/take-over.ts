@@ -1,0 +1,78 @@
+import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
+import { allOrNone } from "../all-or-none.ts";
+import { createLocalPlans } from "../local-plans.ts";
+import type { Operations } from "../operations.ts";
+import { applySettings } from "./apply.ts";
+import type { Settings } from "./form.ts";
+import { readLastApplied } from "./last-applied.ts";
+
+/** A setting that an import replaces. */
+type SettingChange = { setting: string; before: unknown; after: unknown };
+/** `reductions`: how the changes reduce backups, as parts of a sentence. */
+type TakeOver = { changes: SettingChange[]; reductions: string[] };
+
+type Deps = {
+  executing: Parameters<typeof allOrNone>[0];
+  planning: Parameters<typeof createLocalPlans>[0];
+  caller: Caller;
+  requestHere: () => RequestContext;
+};
+
+const rolledBack = new Error("The settings were only tried.");
+
+/**
+ * Applies settings from the command line: all or none. A running server uses them within a minute. They are always
+ * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
+ */
+export function createTakeOver({ executing, planning, caller, requestHere }: Deps) {
+  const { clusters, managed } = planning.records;
+  /** @param isWanted decides whether the changes stay. */
+  return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
+    // The server applies only changed entries of its file, so it would never revert such a change.
+    const applied = await readLastApplied(planning.db.prisma);
+    if (applied !== null) managed.hold(applied.file, applied.ids);
+    const changes: SettingChange[] = [];
+    const texts: string[] = [];
+    const found = () => ({ changes, reductions: [...new Set([...texts, ...lossesIn(changes)])] });
+    const planned = createLocalPlans({ ...planning, onReduction: (text) => texts.push(text) }) as Operations;
+    const { audit } = executing;
+    const write: typeof audit.write = (subject, outcome, ...rest) => {
+      if (outcome === "ok") changes.push(...replacedBy(subject));
+      return audit.write(subject, outcome, ...rest);
+    };
+    await allOrNone({ ...executing, audit: { ...audit, write } }, async (run) => {
+      await applySettings(settings, {
+        clusters,
+        execute: (name, input) => run(planned[name], caller, input, requestHere()),
+      });
+      if (!isWanted(found())) throw rolledBack;
+    }).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
+    return found();
+  };
+}
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+/** The values that an operation has replaced, from its audit entry, which has no secrets. */
+function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">): SettingChange[] {
+  const { before, after } = changes ?? {};
+  if (!before || !after) return [];
+  const [kind] = action.split(".");
+  return Object.keys(after)
+    .filter((field) => !isSame(before[field], after[field]))
+    .map((field) => ({ setting: `${kind}.${field}`, before: before[field], after: after[field] }));
+}
+
+/** Changes that need no approval on the pages, but that nobody expects of an import. */
+function lossesIn(changes: readonly SettingChange[]): string[] {
+  return changes.flatMap(({ setting, before, after }) => {
+    if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))
+      return before.every((address) => after.includes(address))
+        ? []
+        : ["replace the addresses of the cluster"];
+    if (setting === "cluster.objectiveMinutes")
+      return Number(after) > Number(before) ? ["alert later if snapshots stop"] : [];
+    const isOfCopies = setting.startsWith("destination.") && setting !== "destination.adopts";
+    return isOfCopies ? ["replace the settings of a destination"] : [];
+  });
+}
