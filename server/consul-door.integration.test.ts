@@ -179,7 +179,9 @@ describe("a request that is refused", () => {
       ["/v1/acl/info/b1gs33cr3t", "GET /v1/acl/info/…"],
       ["/v1/agent/members?wan=1", "GET /v1/agent/members with these parameters"],
       ["/v1/__proto__", "GET /v1/…"],
-      ["/consul/prod", "GET without /v1/"],
+      ["/consul/prod", "GET outside of /consul/CLUSTER/v1/"],
+      ["/prod/v1/kv/", "GET outside of /consul/CLUSTER/v1/"],
+      ["//v1/kv/", "GET /v1/kv/…"],
     ] as const)
       expect(await ask(url)).toEqual({
         status: 501,

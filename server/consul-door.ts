@@ -16,8 +16,12 @@ import { sendSnapshot } from "./consul-snapshot.ts";
 /** How long a client can send a body that is ignored. */
 const discardMsMax = 30 * 60_000;
 
-/** Whether a request uses an address for `CONSUL_HTTP_ADDR`. */
-export const isForConsul = (req: IncomingMessage): boolean => /^\/(?:consul|v1)\//.test(req.url ?? "");
+/**
+ * Whether a request uses an address for `CONSUL_HTTP_ADDR`, also a mistyped one. The pages would respond to those with
+ * 404, or with a redirect that curl saves as the archive.
+ */
+export const isForConsul = (req: IncomingMessage): boolean =>
+  /^\/+(?:consul\/|(?!api\/)(?:[^/?]+\/+)?v1\/)/.test(req.url ?? "");
 
 /**
  * Responds to `consul snapshot save` and other clients of `/v1/snapshot` like Consul. Only accepts the token in the

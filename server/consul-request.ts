@@ -3,7 +3,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { bearerIn } from "#core/runtime/index.ts";
 
 /** An optional cluster in the path, followed by the path of Consul's own API. */
-const consulPath = /^(?:\/consul\/([^/]+))?\/+v1\/(.*)$/;
+const consulPath = /^(?:\/+consul\/([^/]+))?\/+v1\/(.*)$/;
 /** They have no effect on the response, or Snapkeep reads them itself. It never waits for a change. */
 const ownParameters = ["token", "dc", "datacenter", "pretty", "index", "wait", "cached"];
 
@@ -11,7 +11,7 @@ export type ConsulRequest = ReturnType<typeof parseConsulRequest>;
 
 /** Reads a request in the same way as Consul's agent. */
 export function parseConsulRequest({ url = "/", headers }: Pick<IncomingMessage, "url" | "headers">) {
-  const { pathname, search, searchParams: query } = new URL(url, "http://any");
+  const { pathname, search, searchParams: query } = new URL(`http://any${url}`);
   const [, cluster = null, path = null] = consulPath.exec(pathname) ?? [];
   const header = [headers["x-consul-token"] ?? []].flat()[0];
   return {
@@ -38,7 +38,7 @@ export const malformedQuery = () =>
 
 /** A request for logs and pages. The rest of a path can be the name of a key, or an ACL token. */
 export function requestWords(method: string, path: string | null): string {
-  if (path === null) return `${method} without /v1/`;
+  if (path === null) return `${method} outside of /consul/CLUSTER/v1/`;
   const [known = ""] = /^kv\b|^[a-z-]{1,20}(?:\/[a-z-]{1,20})?(?=\/|$)/.exec(path) ?? [];
   return `${method} /v1/${known}${known === path ? "" : known === "" ? "…" : "/…"}`;
 }
