@@ -23,31 +23,31 @@ export function NextDeletionsPanel() {
   const { data } = useQuery(outlookQuery(isAll));
   if (data === undefined) return null;
   const { rows, count, places } = data;
+  const isOn = places.some((place) => place.isOn);
   return (
     <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
         {...(count === 0 ? {} : { sub: `by retention, ${formatCount(count, "snapshot")} within 24 h` })}
         actions={
-          (isAll || rows.length < count) && (
-            <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>
-              {isAll ? "Show less" : "Show all"}
-            </Button>
+          !isOn ? (
+            <GuardedButton permission="schedule.manage" size="xs" href="/schedules/retention">
+              Set retention
+            </GuardedButton>
+          ) : (
+            (isAll || rows.length < count) && (
+              <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>
+                {isAll ? "Show less" : "Show all"}
+              </Button>
+            )
           )
         }
       />
       {rows.length === 0 ? (
         <PanelBody className="t2">
-          {places.some(({ isOn }) => isOn) ? (
-            "Retention deletes nothing in the next 24 hours."
-          ) : (
-            <>
-              No snapshots are deleted automatically.{" "}
-              <Link href="/schedules/retention" prefetch={false}>
-                Set retention
-              </Link>
-            </>
-          )}
+          {isOn
+            ? "Retention deletes nothing in the next 24 hours."
+            : "No snapshots are deleted automatically."}
         </PanelBody>
       ) : (
         <ul className={`lines ${css.list}`} aria-label="Snapshots that expire next">

@@ -14,14 +14,14 @@ export function rulesAt(list: RetentionList | undefined, target: Target | null):
   return holdsFor(list.retentions, { clusterId, datacenter: datacenter ?? "" });
 }
 
-/** The schedule for a preview of rules. Without a cron expression, it covers only the existing snapshots. */
+/** The schedule for a preview of rules. Without a valid cron expression, it covers only the existing snapshots. */
 export function timetableAt(
   list: ScheduleList | undefined,
   { clusterId, datacenter }: Target,
   timeZone: string,
 ) {
   const schedule = holdsFor(list?.schedules ?? [], { clusterId, datacenter: datacenter ?? "" });
-  return { cron: schedule?.enabled ? schedule.cron : "", timeZone };
+  return { cron: schedule?.enabled ? schedule.cron : "none", timeZone };
 }
 
 /** The initial values of the form. */
