@@ -1,6 +1,6 @@
 import type { RetentionList } from "#core/retention/contract.ts";
 import type { ScheduleList } from "#core/schedules/contract.ts";
-import { stored } from "./support/acts.ts";
+import { send, stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a schedule is shown before it is saved, refused where it makes no sense, changed and removed", async ({
@@ -74,11 +74,12 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await expect(page.getByRole("table", { name: "Schedules" })).toContainText("No schedule");
   expect(await rules()).toMatchObject([{ datacenter: "dc1", enabled: true, daily: 7 }]);
 
-  await page.getByRole("button", { name: /^Actions for / }).click();
+  await page.getByRole("button", { name: "Actions for dc1" }).click();
   await page.getByRole("menuitem", { name: "Set retention" }).click();
   await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect.poll(rules).toMatchObject([{ enabled: false }]);
   expect((await stored<ScheduleList>(page, "/api/v1/schedules")).schedules).toEqual([]);
+  await send(page, "delete", `/retention/${(await rules())[0]?.id}`, {});
 });

@@ -61,7 +61,12 @@ export async function stored<T>(page: Page, path: string): Promise<T> {
 }
 
 /** Sends a change to the API, for what a test needs but doesn't check in the browser. */
-export async function send<T>(page: Page, method: "post" | "put", path: string, data: object): Promise<T> {
+export async function send<T>(
+  page: Page,
+  method: "post" | "put" | "delete",
+  path: string,
+  data: object,
+): Promise<T> {
   // The page may not have opened an address yet.
   const headers = { origin: new URL((await page.request.get("/healthz")).url()).origin };
   const answer = await page.request[method](`/api/v1${path}`, { headers, data });

@@ -358,7 +358,8 @@ describe("a fresh cluster whose bootstrap token is not in the snapshot", () => {
   });
 
   it("is compared with --token-after, and is unproven without", async () => {
-    await room.write("old-token", `${server.managementToken}\n`);
+    // As PowerShell writes it.
+    await room.write("old-token", Buffer.from(`\ufeff"${server.managementToken}"\r\n`, "utf16le"));
     const args = ["restore", "a.snap", "--confirm", "dc1", "--json"];
     const bootstrap = fresh.managementToken ?? "";
     const without = await room.run(args, { env: freshEnv() });
