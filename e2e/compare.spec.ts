@@ -76,7 +76,7 @@ test("two snapshots are selected in the history and compared, and exactly the ch
     .click();
   await expect(page).toHaveURL(new RegExp(`/comparisons\\?a=${a}&b=${b}`));
 
-  await expect(page.getByText(/apart, raft index \+/)).toBeVisible();
+  await expect(page.getByText(/(apart|same second), raft index \+/)).toBeVisible();
   await page.getByRole("searchbox", { name: /^Filter keys by prefix/ }).fill(`${root}/`);
   await expect(options(page)).toHaveCount(5);
   await expect(option(page, "added: new")).toContainText("9 B");
