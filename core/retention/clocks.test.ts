@@ -60,6 +60,11 @@ const stepsWith = (wrong: fc.Arbitrary<number>, off: fc.Arbitrary<number> = fc.c
       ),
     );
 
+/** A clock that is set ahead looks like a pause. After more than two, the calendar rules believe the clock. */
+const hasFewLeaps = (steps: readonly Step[]): boolean =>
+  steps.filter(({ wrongMs, offHours }, at) => at > 0 && (offHours > 0 || wrongMs !== steps[at - 1]?.wrongMs))
+    .length <= 2;
+
 const rules = fc.record({
   last: fc.nat(6),
   hourly: fc.nat(30),
@@ -67,10 +72,10 @@ const rules = fc.record({
   leastDays: fc.nat(4),
 });
 
-it("a clock that is set by days, ahead or back, for a while or for good, deletes nothing that would have stayed", () => {
+it("a clock that is set by days, for a while or for good, and set again, deletes nothing that would have stayed", () => {
   const days = fc.integer({ min: -4_000, max: 4_000 }).map((count) => count * dayMs);
   fc.assert(
-    fc.property(stepsWith(days), rules, (steps, some) => {
+    fc.property(stepsWith(days).filter(hasFewLeaps), rules, (steps, some) => {
       const all = { ...noRules, ...some };
       const left = live(steps, all);
       const right = live(
@@ -83,7 +88,7 @@ it("a clock that is set by days, ahead or back, for a while or for good, deletes
   );
 });
 
-it("the latest and recent snapshots stay, and one for each past day, regardless of clock changes and downtime", () => {
+it("the latest and recent snapshots stay regardless of clock changes and downtime, and after a few, one for each day", () => {
   const any = fc.integer({ min: -400 * 24 * 60, max: 400 * 24 * 60 }).map((minutes) => minutes * 60_000);
   const off = fc.oneof({ weight: 3, arbitrary: fc.constant(0) }, fc.nat(400));
   fc.assert(
@@ -97,7 +102,7 @@ it("the latest and recent snapshots stay, and one for each past day, regardless 
         for (const one of taken.slice(-Math.max(1, some.last))) expect(kept).toContain(one);
         for (const one of taken) if (now - one < some.leastDays * dayMs) expect(kept).toContain(one);
         // The clock decides when a day starts, so one day may be split.
-        for (const one of taken)
+        for (const one of hasFewLeaps(steps.slice(0, index + 1)) ? taken : [])
           if (now - one < (some.daily - 1) * dayMs)
             expect([...kept].some((other) => other >= one && other - one < dayMs)).toBe(true);
       }
@@ -114,3 +119,12 @@ it("a clock that was wrong once keeps nothing for ever", () => {
   }));
   expect(live(steps, { ...noRules, daily: 7, leastDays: 2 }).at(-1)?.length).toBeLessThanOrEqual(7 + 2 * 4);
 });
+
+it.each([1, 4, 12])(
+  "on a host that runs %i hours a day, calendar rules go by the snapshots' times",
+  (hours) => {
+    const steps = Array.from({ length: 90 }, () => ({ hours, wrongMs: 0, offHours: 24 - hours }));
+    expect(live(steps, { ...noRules, daily: 7 }).at(-1)).toHaveLength(7 + 2);
+    expect(live(steps, { ...noRules, weekly: 4 }).at(-1)).toHaveLength(4 + 2);
+  },
+);

@@ -150,9 +150,13 @@ function keepLast(verified: readonly Candidate[], most: number, keep: Keep): voi
   }
 }
 
+/** How many periods a wrong clock is assumed to have added. Each time that it was set back, it may have added as many. */
+const wrongPeriods = 2;
+
 /**
- * Keeps the latest verified snapshot of each of the last periods, or the latest stale one if there is none. If a
- * changed clock has split a period in two, both parts keep theirs, without displacing an older one.
+ * Keeps the latest verified snapshot of each of the last periods, or the latest stale one if there is none. Periods go
+ * by the snapshots' own times. A changed clock splits a period in two, and so does a pause of Snapkeep, which looks the
+ * same. So a few periods that the running time doesn't confirm displace no older one.
  */
 function keepPeriods(
   counted: readonly Candidate[],
@@ -162,8 +166,10 @@ function keepPeriods(
   const { of, begin, longestMs } = periods[rule];
   const numberOf = (utc: number): number => of(zone.toLocal(utc));
   const ageOf = ({ takenAt, ownNow = now }: Candidate): number => ownNow - takenAt;
-  /** The periods with a kept snapshot, by the current clock. */
+  /** The periods with a kept snapshot, by the running time. */
   const kept = new Set<number>();
+  let count = 0;
+  const setBacks = counted.reduce((most, one) => Math.max(most, eraOf(one)), 0);
   let oldestMs = 0;
   let best: Candidate | null = null;
   let period = Number.NaN;
@@ -171,7 +177,9 @@ function keepPeriods(
     if (best === null) return;
     const its = numberOf(now - ageOf(best));
     if (kept.size >= most && !kept.has(its)) return;
+    if (count >= most + wrongPeriods * (1 + setBacks)) return;
     kept.add(its);
+    count += 1;
     oldestMs = Math.max(oldestMs, ageOf(best));
     const open = numberOf((best.ownNow ?? now) - lateMs);
     keep(best, rule, zone.toUtc(begin(period + most)), period < open);
