@@ -10,7 +10,7 @@ const onBoth = [
   "core/audit/{hosts,odd-texts,pages,segments,service,verify}",
   "core/changes/{changes,removals}",
   "core/clusters/seen",
-  "core/copies/{away,copies,coverage,rules}",
+  "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
   "core/retention/{holds,retention}",
   "core/runtime/{limited-roles,never-lose}",
   "core/schedules/schedules",

@@ -1,7 +1,16 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { CopyPage, DestinationList } from "#core/copies/contract.ts";
+import { writeArchive } from "#testing/archive-writer.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -138,5 +147,53 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
   } finally {
     rmSync(folder, { recursive: true, force: true });
     rmSync(aside, { recursive: true, force: true });
+  }
+});
+
+test("snapshots that another instance may need wait for an administrator's decision", async ({ page }) => {
+  const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-unknown-"));
+  try {
+    mkdirSync(path.join(folder, "lost", "dc1"), { recursive: true });
+    writeFileSync(
+      path.join(folder, "lost", "dc1", "2026-03-01T12-00-00Z-s-0123456789ab.snap"),
+      writeArchive({}),
+    );
+    await take(page, { datacenter: "dc1" });
+    await page.goto("/destinations");
+    await page.getByRole("button", { name: "Add destination…" }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Name").fill("old disk");
+    await dialog.getByLabel("Folder").last().fill(folder);
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
+    const places = page.getByRole("table", { name: "Destinations" });
+    await expect(places).toContainText("1 unknown snapshot found here.");
+    await places.getByRole("button", { name: "Accept…" }).click();
+    await dialog.getByRole("button", { name: "Accept 1 snapshot" }).click();
+    await expect(places).not.toContainText("unknown snapshot");
+
+    // The marker of a rehearsal that has run for a while.
+    const marker = path.join(folder, "snapkeep-destination.json");
+    const own = JSON.parse(readFileSync(marker, "utf8"));
+    writeFileSync(
+      marker,
+      JSON.stringify({ ...own, number: "99/rehearsal", home: "elsewhere", isCopy: true }),
+    );
+    await page.goto("/schedules");
+    const note = page.getByText("Another instance has used a destination");
+    await expect(note).toBeVisible();
+    await page.getByRole("button", { name: "Release…" }).click();
+    await dialog.getByRole("button", { name: "Release", exact: true }).click();
+    await expect(note).toBeHidden();
+
+    const headers = { origin: new URL(page.url()).origin };
+    await page.request.delete("/api/v1/snapshots/s-0123456789ab", { headers });
+    await page.goto("/destinations");
+    await page.getByRole("button", { name: "Actions for old disk" }).click();
+    await page.getByRole("menuitem", { name: "Remove…" }).click();
+    await dialog.getByRole("button", { name: "Remove old disk" }).click();
+    await expect(page.getByText("No destinations yet")).toBeVisible();
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 });

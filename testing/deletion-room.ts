@@ -42,8 +42,17 @@ export function prepareDeletionRooms(): () => Promise<DeletionRoom> {
   afterAll(() => db.close());
   return async () => {
     await db.transaction(async (tx) => {
-      for (const table of ["Copy", "Deletion", "Destination", "Snapshot", "Retention", "RetentionRun", "Cluster"])
+      for (const table of [
+        "Copy",
+        "Deletion",
+        "Destination",
+        "Snapshot",
+        "Retention",
+        "RetentionRun",
+        "Cluster",
+      ])
         await tx.$executeRawUnsafe(`DELETE FROM "${table}"`);
+      await tx.setting.deleteMany({ where: { key: "database.old" } });
     });
     const files = path.join(folder, "files");
     rmSync(files, { recursive: true, force: true });

@@ -8,6 +8,7 @@ export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCop
   datacenter: "dc1",
   state: "good",
   hasFailed: false,
+  hasFile: false,
   hasSource: true,
   isStale: false,
   isProven: false,

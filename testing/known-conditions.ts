@@ -5,6 +5,7 @@ export const nobodyAsked: Known["ask"] = {
   approvals: { list: async () => [] },
   clusters: { list: async () => [] },
   drills: { newestEnded: async () => null },
+  oldDatabase: { view: async () => null },
   restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
   backups: async () => [],
   managed: { doubt: () => null },

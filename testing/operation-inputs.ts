@@ -116,6 +116,8 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "copies.saveDestination": { name: "second disk", config: { kind: "folder", path: "/mnt/nowhere" } },
     "copies.preview": { id: "e-nothing", last: 9 },
     "copies.removeDestination": { id: "e-nothing" },
+    "retention.release": {},
+    "copies.accept": { id: "e-nothing" },
     "copies.confirmDestination": { id: "e-nothing" },
     "copies.copyOlder": { id: "e-nothing" },
     "copies.beginKeys": { id: "e-nothing" },

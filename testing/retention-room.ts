@@ -7,6 +7,7 @@ import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { noRules } from "#core/retention/names.ts";
+import { createOldDatabase } from "#core/retention/old-database.ts";
 import { createRetentionService, type Full } from "#core/retention/service.ts";
 import { createRetentionStore, type RetentionRecord } from "#core/retention/store.ts";
 import { createSnapshotService } from "#core/snapshots/service.ts";
@@ -48,6 +49,8 @@ export function withRetention(room: DeletionRoom) {
   });
   /** What the features above retention report. The sets have datacenters by `keyOf`. */
   const emptied = new Set<string>();
+  /** Until when these datacenters had their records. */
+  const removal = { fullUntil: Number.POSITIVE_INFINITY };
   const full: Full = { latest: null, before: new Set() };
   const store = createRetentionStore(db);
   const fullOf = async () => full;
@@ -61,7 +64,9 @@ export function withRetention(room: DeletionRoom) {
     store,
     emptied,
     full,
-    emptiedPlaces: async () => emptied,
+    removal,
+    fullUntil: async () => new Map([...emptied].map((key) => [key, removal.fullUntil])),
+    oldDatabase: createOldDatabase({ store, clock, log }),
     copies: createCopyStore(db),
     retention: createRetentionService({ store, clusters, snapshots, managed, clock, fullOf }),
     addCluster: (id: string) =>

@@ -97,12 +97,13 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
   const [health] = (await snapkeep.execute("clusters.datacenters", {})).datacenters;
   expect(health?.removal).toMatchObject({ lost: "120 of 120 keys", lastFull: { id: full } });
 
-  // Retention deletes nothing, and users can't delete the needed snapshot.
+  // Retention only deletes snapshots from after the removal, and users can't delete the needed snapshot.
   passedMs += 2 * 60 * minuteMs;
   await snapkeep.runtime.sweep();
-  expect(await snapkeep.listRows()).toHaveLength(5);
+  const days = (await snapkeep.listRows()).map(({ takenAt }) => takenAt < "2027-03-04T13");
+  expect(days).toEqual([false, true, true, true]);
   expect((await snapkeep.execute("retention.list", {})).places[0]?.lastRun?.text).toContain(
-    "Nothing is deleted",
+    "The snapshots from before are kept",
   );
   expect(await refusal(snapkeep.execute("snapshots.delete", { id: full }))).toContain(
     "this is the last snapshot that has them",
@@ -194,4 +195,39 @@ it("checks a watched folder separately, and nothing if it is turned off", async 
   await empty();
   await take(60 * minuteMs);
   expect(await removal()).toBeNull();
+});
+
+it("ends the alert and the hold when the alert is turned off, and keeps the last full snapshot", async () => {
+  await snapkeep.execute("retention.save", { clusterId, last: 1 });
+  await empty();
+  await take(60 * minuteMs);
+  await checkRemovals();
+  const addresses = [proxy.address];
+  await snapkeep.execute("clusters.update", { id: clusterId, name: "default", addresses, removalPercent: 0 });
+  expect((await alerts()).open).not.toContain("removal");
+  const latest = await take(2 * 60 * minuteMs);
+  await snapkeep.runtime.sweep();
+  expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual([latest, full]);
+  expect(await states()).toEqual(["confirmed"]);
+});
+
+it("stops a heartbeat only if that monitors no other datacenter", async () => {
+  const config = { kind: "heartbeat", url: `${consul.server.httpAddress}/v1/status/leader` } as const;
+  const other = await snapkeep.execute("clusters.create", {
+    name: "other",
+    addresses: [proxy.address],
+    removalPercent: 0,
+  });
+  await snapkeep.execute("alerts.saveChannel", { name: "all", config });
+  await snapkeep.execute("alerts.saveChannel", { name: "one", clusterId, config });
+  await empty();
+  await take(60 * minuteMs);
+  await checkRemovals();
+  await snapkeep.take({ clusterId: other.id });
+  await alerts();
+  const { channels } = await snapkeep.execute("alerts.channels", {});
+  expect(channels).toMatchObject([
+    { name: "all", last: { state: "sent" } },
+    { name: "one", last: { text: expect.stringContaining("has lost 120 of 120 keys") } },
+  ]);
 });

@@ -58,11 +58,12 @@ const nothing: Verdict = async () => null;
 export function createRemovals(deps: RemovalDeps) {
   const { store, clusters, contents, clock, log, removalCheckMs } = deps;
 
-  /** Open removals in existing clusters. */
+  /** Open removals in existing clusters whose alert is on. */
   async function standing(): Promise<RemovalRecord[]> {
     const all = await store.standing();
     if (all.length === 0) return [];
-    const ids = new Set((await clusters.list()).map(({ id }) => id));
+    const watched = (await clusters.list()).filter(({ removalPercent }) => removalPercent > 0);
+    const ids = new Set(watched.map(({ id }) => id));
     return all.filter(({ clusterId }) => ids.has(clusterId));
   }
 
@@ -174,6 +175,18 @@ export function createRemovals(deps: RemovalDeps) {
     };
   }
 
+  async function confirm(row: RemovalRecord, by: { name: string; reason: string }, tx: Tx): Promise<void> {
+    const confirmed = {
+      state: "confirmed",
+      confirmedBy: by.name,
+      reason: by.reason,
+      confirmedAt: new Date(clock.nowMs()),
+      confirmedSeen: new Date(clock.seenMs()),
+    } as const;
+    await store.put({ ...row, ...confirmed }, tx);
+    await store.countAgain(row.id, tx);
+  }
+
   return {
     /** Judges the latest snapshot of a datacenter. */
     async judge(one: Judged): Promise<Verdict> {
@@ -182,6 +195,11 @@ export function createRemovals(deps: RemovalDeps) {
       if (cluster === null) return nothing;
       const [standing] = await store.standing({ ...one, reach: null });
       if (standing === undefined) return begin(one, cluster.removalPercent, cluster.name);
+      if (cluster.removalPercent === 0)
+        return async (tx) => {
+          await confirm(standing, { name: "snapkeep", reason: "The alert was turned off." }, tx);
+          return null;
+        };
       if (standing.snapshotId === one.id) return async () => standing.id;
       return goOn(standing, one, cluster.removalPercent);
     },
@@ -194,8 +212,15 @@ export function createRemovals(deps: RemovalDeps) {
     },
     find,
 
-    /** The datacenters where retention must not delete anything, by `keyOf`. */
-    emptiedPlaces: async (): Promise<ReadonlySet<string>> => new Set((await standing()).map(keyOf)),
+    /** For each datacenter with a removal, by `keyOf`: the last time at which it may have had the records. */
+    fullUntil: async (): Promise<ReadonlyMap<string, number>> =>
+      new Map(
+        (await standing()).map((row) => [
+          keyOf(row),
+          // The previous snapshot has the later time if the clock was set back in between.
+          Math.max(row.startedAt.getTime() - 1, row.beforeAt?.getTime() ?? 0),
+        ]),
+      ),
 
     /** Why a snapshot can't be deleted, or null. */
     async whyNeeded(snapshotId: string): Promise<string | null> {
@@ -228,15 +253,7 @@ export function createRemovals(deps: RemovalDeps) {
       if (row.state === "over") throw conflict("The records are back. There is nothing to confirm.");
       if (row.state === "confirmed")
         throw conflict(`${row.confirmedBy ?? "Somebody"} has already confirmed this.`);
-      const confirmed = {
-        state: "confirmed",
-        confirmedBy: by.name,
-        reason: by.reason,
-        confirmedAt: new Date(clock.nowMs()),
-        confirmedSeen: new Date(clock.seenMs()),
-      } as const;
-      await store.put({ ...row, ...confirmed }, tx);
-      await store.countAgain(id, tx);
+      await confirm(row, by, tx);
     },
 
     /**

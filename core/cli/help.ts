@@ -204,8 +204,8 @@ const destinationHelp = `snapkeep destination list [--format text|json]
 snapkeep destination confirm NAME
 
 A destination is on hold when Snapkeep finds something unexpected there: an empty folder where copies were, another
-installation, or signs that this database is an old one or a copy. Nothing is written or deleted there until you confirm
-the location.
+installation, or another running instance. Nothing is written or deleted there until that ends or you confirm the
+location.
 
   snapkeep destination confirm offsite
 

@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import type { Fault } from "#testing/fault-types.ts";
@@ -120,6 +120,51 @@ describe.skipIf(!hasS3)("a bucket in trouble", () => {
     await snapkeep.runtime.copy();
     expect((await snapkeep.execute("snapshots.get", { id: taken.id })).state).toBe("corrupt");
     expect(existsSync(snapkeep.archivePath(taken.id))).toBe(false);
+  });
+
+  it("that keeps refusing a copy stops counting it, and an alert names the cause until it can be read", async () => {
+    const { id } = await snapkeep.take();
+    await copies();
+    const titles = async () => {
+      await snapkeep.runtime.watch();
+      const { alarms } = await snapkeep.execute("alerts.list", {});
+      return alarms.filter(({ condition, endedAt }) => condition === "copies" && endedAt === null);
+    };
+    await proxy.use(refusal(403, "InvalidObjectState"), { method: "GET", path: new RegExp(id) });
+    nowMs += 30 * dayMs + 1;
+    expect(await copies()).toMatchObject([{ state: "good" }]);
+    nowMs += hourMs;
+    expect(await copies()).toMatchObject([{ state: "unreadable" }]);
+    expect(await titles()).toMatchObject([
+      {
+        title: "A copy of dc1 in default can't be read.",
+        detail: expect.stringContaining("such as Glacier"),
+      },
+    ]);
+    await proxy.clear();
+    nowMs += dayMs;
+    expect(await copies()).toMatchObject([{ state: "good", text: null }]);
+    expect(await titles()).toEqual([]);
+  });
+
+  it("that can't be listed still gets copies, and an alert says that nothing is deleted", async () => {
+    await proxy.use(refusal(403, "AccessDenied"), { method: "GET", path: /\/far-away\/(\?|$)/ });
+    await snapkeep.take();
+    expect(await copies()).toMatchObject([{ state: "good" }]);
+    nowMs += dayMs;
+    await copies();
+    nowMs += hourMs;
+    await snapkeep.runtime.watch();
+    const { alarms } = await snapkeep.execute("alerts.list", {});
+    expect(alarms.map(({ title }) => title)).toContain("The files in far can't be listed.");
+  });
+
+  it("whose address answers everything with a page is put on hold", async () => {
+    await proxy.use({ kind: "answer-at-once", status: 200, text: "<html>Sign in</html>", headers: {} });
+    await snapkeep.take();
+    expect(await copies()).toMatchObject([
+      { state: "waiting", text: expect.stringContaining("marker file") },
+    ]);
   });
 
   it("that fails for one copy is still used for the others", async () => {

@@ -76,13 +76,15 @@ export const destination = z.object({
     .nullable(),
   /** Matching snapshots from before the destination was added. They are only copied on request. */
   older: z.number(),
+  /** Snapshots with Snapkeep's names that were found there. No rule applies to them until they are accepted. */
+  unaccepted: z.number(),
   /** When the latest copy was made. */
   copiedAt: z.string().nullable(),
   /** When the copy was read back that has waited longest. */
   checkedAt: z.string().nullable(),
   /** The latest end of all locks. */
   lockedUntil: z.string().nullable(),
-  /** Why the destination isn't used until an administrator confirms its location. null: it is in use. */
+  /** Why Snapkeep writes nothing there, and its copies don't count. null: it is in use. */
   hold: z.object({ reason: z.enum(heldReasons), text: z.string(), since: z.string() }).nullable(),
   /** The last unresolved error. */
   fault: z.string().nullable(),
@@ -195,7 +197,7 @@ export const copyListInput = z.object({
   destinationId: z.string().max(60).optional(),
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),
-  /** Only damaged or missing copies. */
+  /** Only damaged, missing or unreadable copies. */
   bad: z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),

@@ -1,125 +1,99 @@
-import type { Readable } from "node:stream";
-import type { Deletion, Found } from "#core/deletion/index.ts";
+import type { Deletion } from "#core/deletion/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
-import type { Logger } from "#core/kernel/logger.ts";
+import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { RetentionService } from "#core/retention/index.ts";
+import type { RetentionService, SharedHoldDeps } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type CopyPlace, type Stored, sealedSuffix } from "#core/storage/index.ts";
-import { type CopyRetentionDeps, createCopyRetention } from "./copy-retention.ts";
+import { type CopyPlace, sealedSuffix } from "#core/storage/index.ts";
+import { createChecks } from "./checks.ts";
+import { createCopyRetention } from "./copy-retention.ts";
+import { copyRow } from "./copy-row.ts";
 import { createFromCopies } from "./from-copies.ts";
-import { createLeftovers } from "./leftovers.ts";
+import { createListing, type ListingDeps } from "./listing.ts";
 import { createLocks } from "./locks.ts";
 import { objectNameOf } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
 import type { Places } from "./places.ts";
-import { copyRow } from "./recognize.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
-import { copyTo, removeBefore } from "./transfer.ts";
+import { createCopyWriter } from "./write-copy.ts";
 
 const checkEveryMs = 15_000;
-const mendEveryMs = 60 * minuteMs;
-const unreadableWaitMs = 60 * minuteMs;
-/** After that, an unreachable destination is tried twice a day, without an end. */
-const waitsMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
+const mendEveryMs = hourMs;
 
-export type CopierDeps = {
-  store: CopyStore;
-  places: Places;
-  ownership: Ownership;
-  deletion: Deletion;
-  snapshots: Pick<
-    SnapshotService,
-    | "get"
-    | "newestAttempt"
-    | "openArchive"
-    | "addChangeGuard"
-    | "replaceArchive"
-    | "fetchWith"
-    | "leaveTo"
-    | "fetch"
-    | "markUnavailable"
-  >;
-  retention: Pick<RetentionService, "judge" | "rulesAt">;
-  emptiedPlaces: CopyRetentionDeps["emptiedPlaces"];
-  clock: SeenClock;
-  log: Logger;
-};
+export type CopierDeps = ListingDeps &
+  SharedHoldDeps & {
+    store: CopyStore;
+    places: Places;
+    ownership: Ownership;
+    deletion: Deletion;
+    snapshots: SnapshotService;
+    retention: Pick<RetentionService, "judge" | "rulesAt">;
+    clock: SeenClock;
+  };
 
-const badTexts = {
-  gone: "The copy is missing.",
-  damaged: "The copy was changed.",
-  sealed: "Snapkeep no longer has the key of this copy. Decrypt it with its recovery kit.",
-} as const;
-
-/**
- * Keeps all destinations complete: copies missing archives, verifies copies again, and repairs a damaged copy from the
- * archive or the archive from a good copy. One operation at a time per destination.
- */
+/** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
 export function createCopier(deps: CopierDeps) {
-  const { store, places, ownership, deletion, snapshots, clock, log } = deps;
-  const locks = createLocks(deps);
-  const retention = createCopyRetention({ ...deps, locks, readOther });
-  const removeLeftovers = createLeftovers(deps);
+  const { store, places, ownership, listingTimes, deletion, snapshots, clock, log } = deps;
   const stopping = new AbortController();
-  /** Snapshots that are currently read, and the destination that reads them. */
-  const busy = new Map<string, string>();
-  const working = new Map<string, Promise<void>>();
+  const locks = createLocks(deps);
+  const checks = createChecks({ ...deps, locks });
+  const fromCopies = createFromCopies({ ...deps, signal: stopping.signal, check: checkSuspect });
+  const writer = createCopyWriter({ ...deps, checks, locks, fromCopies });
+  const listing = createListing(deps);
+  const retention = createCopyRetention({ ...deps, locks, readOther });
+  const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.check });
+  const lanes = createKeyedQueue();
   const fetchedMs = new Map<string, number>();
   let looking: Promise<void> = Promise.resolve();
   const now = (): Date => new Date(clock.nowMs());
-  const fromCopies = createFromCopies({ store, places, signal: stopping.signal, log, check: checkSuspect });
-  const { restoreLocalArchives, removeLocalArchives } = createLocalArchiveRemoval({
-    ...deps,
-    check: checkOne,
-  });
-
   snapshots.fetchWith(fromCopies);
-  snapshots.addChangeGuard(async (id) => {
-    const name = busy.get(id);
-    return name === undefined ? null : `It is currently being copied to ${name}. Try again in a moment.`;
-  });
+
+  async function work(destination: DestinationRecord): Promise<void> {
+    await plan(destination);
+    const place = await places.open(destination, stopping.signal).catch(async (error: unknown) => {
+      throw await noteUnreachable(destination, toAppError(error));
+    });
+    try {
+      if (!(await isUsable(destination, place))) return;
+      await listing.run(destination, place, async () => {
+        await plan(destination);
+        await copyWaiting(destination, place);
+      });
+      await copyWaiting(destination, place);
+      // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
+      if (stopping.signal.aborted || !(await isUsable(destination, place))) return;
+      if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
+      const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
+      const unread = await store.longestUnread(destination.id, before, now());
+      if (unread !== null) await checks.check(destination, place, unread);
+      await localArchives.restoreLocalArchives(destination.id, place.signal);
+      if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
+      await localArchives.removeLocalArchives(destination, place);
+      await retention.deleteExpired(destination, place);
+    } finally {
+      place.close();
+    }
+  }
 
   async function plan(destination: DestinationRecord): Promise<void> {
     const rows: Parameters<CopyStore["create"]>[0] = [];
-    const isSealed = places.isSealed(destination);
+    const suffix = places.isSealed(destination) ? sealedSuffix : "";
     for (const { id } of await store.missing(destination)) {
       const found = await snapshots.get(id);
-      const objectName = `${objectNameOf(found)}${isSealed ? sealedSuffix : ""}`;
-      rows.push({ ...copyRow(destination.id, found), objectName });
+      rows.push(copyRow(destination.id, found, `${objectNameOf(found)}${suffix}`));
     }
     if (rows.length > 0) await store.create(rows);
   }
 
-  /** Does everything that is due, latest copies first. */
-  async function work(destination: DestinationRecord): Promise<void> {
-    const place = await places.open(destination, stopping.signal);
-    try {
-      if (!(await isUsable(destination, place))) return;
-      await retention.planCopies(destination);
-      for (;;) {
-        const next = await store.nextWaiting(destination.id, now());
-        if (next === null || stopping.signal.aborted) break;
-        // An unreachable destination isn't tried again for every copy.
-        if (!(await copyOne(destination, place, next))) break;
-      }
-      // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      if (!(await isUsable(destination, place))) return;
-      const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
-      const unread = stopping.signal.aborted
-        ? null
-        : await store.longestUnread(destination.id, before, now());
-      if (unread !== null) await checkOne(place, unread);
-      await restoreLocalArchives(destination.id, place.signal);
-      if (!ownership.mayDelete(destination)) return;
-      await removeLocalArchives(destination, place);
-      await retention.deleteExpired(destination, place);
-      await removeLeftovers(destination, place);
-    } finally {
-      place.close();
+  /** Latest first. An unreachable destination isn't tried again for every copy. */
+  async function copyWaiting(destination: DestinationRecord, place: CopyPlace): Promise<void> {
+    await retention.planCopies(destination);
+    while (!stopping.signal.aborted) {
+      const next = await store.nextWaiting(destination.id, now());
+      if (next === null || !(await writer.copyOne(destination, place, next))) return;
     }
   }
 
@@ -133,184 +107,48 @@ export function createCopier(deps: CopierDeps) {
       if (text !== null && next !== null) await store.update(next.id, { text });
       return text === null;
     } catch (error) {
-      if (next === null) throw error;
-      await noteFailure(destination, next, toAppError(error));
+      const failure = await noteUnreachable(destination, toAppError(error));
+      if (next === null) throw failure;
+      await writer.noteFailure(destination, place, next, failure);
       return false;
     }
   }
 
-  /** A copy can take hours, but another instance that claims the location only waits for minutes. */
-  async function showPresence(destination: DestinationRecord): Promise<void> {
-    const place = await places.open(destination, stopping.signal).catch(() => null);
-    await (place && ownership.whyHeld(destination, place, { atOnce: false }).catch(() => null));
-    place?.close();
+  /** After a day in which a destination can't be read, its copies stop counting. */
+  async function noteUnreachable(destination: DestinationRecord, failure: AppError): Promise<AppError> {
+    const { id, heldFor, failingSince } = destination;
+    if (stopping.signal.aborted || heldFor !== null) return failure;
+    if (failingSince === null) await store.noteFailing(id, now());
+    else if (clock.nowMs() - failingSince.getTime() > dayMs)
+      await store.hold(destination, "unreachable", failure.userMessage, failingSince);
+    return failure;
   }
 
-  async function noteFailure(
-    { id, name }: DestinationRecord,
-    copy: CopyRecord,
-    failure: AppError,
-  ): Promise<void> {
-    const { userMessage: text, said } = failure;
-    const again = { state: "waiting", text, said } as const;
-    // A stop says nothing about the destination.
-    if (stopping.signal.aborted) return void (await store.update(copy.id, { ...again, nextTryAt: now() }));
-    log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
-    const waitMs = waitsMs[Math.min(copy.attempts, waitsMs.length - 1)] ?? dayMs;
-    const nextTryAt = new Date(clock.nowMs() + waitMs);
-    await store.update(copy.id, { ...again, attempts: copy.attempts + 1, nextTryAt });
-    await store.noteFailing(id, now());
-  }
-
-  /**
-   * Writes a copy from the archive, or from another copy if there is no local archive. @returns the stored object, or
-   * null if there is no source.
-   */
-  async function write(
-    destination: DestinationRecord,
-    place: CopyPlace,
-    copy: CopyRecord,
-  ): Promise<Stored | null> {
-    const mayBeThere = destination.placedAt !== null && copy.takenAt <= destination.placedAt;
-    const found = mayBeThere ? await deletion.readCopy(place, copy).catch(() => null) : null;
-    if (found === "good")
-      return { version: copy.version, lockedUntil: null, ...(await locks.read(place, copy)) };
-    const options = await locks.first(destination, copy);
-    let stored: Stored = { version: null, lockedUntil: null };
-    const put = async (source: Readable): Promise<void> => {
-      // If the destination refuses immediately, the source is still open.
-      stored = await copyTo(deletion, place, copy, source, options).finally(() => source.destroy());
-    };
-    const archive = await snapshots.openArchive(copy.snapshotId);
-    if (archive.isAway && found !== null && !(await mayBeElsewhere(copy))) {
-      await noteBad(copy, found);
-      return null;
-    }
-    if (archive.isAway) await fromCopies(copy.snapshotId, put);
-    else await put(await archive.open());
-    await removeBefore(deletion, place, copy, stored);
-    return stored.lockedUntil === null
-      ? stored
-      : { ...stored, ...(await locks.read(place, { ...copy, ...stored })) };
-  }
-
-  /** @returns whether the destination worked. */
-  async function copyOne(
-    destination: DestinationRecord,
-    place: CopyPlace,
-    copy: CopyRecord,
-  ): Promise<boolean> {
-    const { name } = destination;
-    const { id, snapshotId } = copy;
-    busy.set(snapshotId, name);
-    await store.update(id, { state: "copying" });
-    try {
-      const stored = await write(destination, place, copy);
-      if (stored === null) return true;
-      // If the disk was unmounted since the last check, this copy is in the folder below it, not on the disk.
-      const isDisk = destination.kind === "folder";
-      const held = isDisk ? await ownership.whyHeld(destination, place, { atOnce: true }) : null;
-      if (held !== null) {
-        await store.update(id, { state: "waiting", text: held });
-        return false;
-      }
-      const at = now();
-      await store.update(id, {
-        state: "good",
-        attempts: 0,
-        nextTryAt: null,
-        copiedAt: at,
-        ...stored,
-        checkedAt: at,
-        text: null,
-      });
-      await store.noteStored(destination.id);
-      log.info({ snapshotId, destination: name }, "copy stored and verified");
-      return true;
-    } catch (error) {
-      const failure = toAppError(error);
-      const isGone =
-        failure.code === "not_found" && (await snapshots.get(snapshotId).catch(() => null)) === null;
-      if (isGone) {
-        await store.remove(id);
-        return true;
-      }
-      await noteFailure(destination, copy, failure);
-      return false;
-    } finally {
-      busy.delete(snapshotId);
-    }
-  }
-
-  /** Reads a whole copy and saves the result. @returns whether it is good. */
-  async function checkOne(place: CopyPlace, copy: CopyRecord): Promise<boolean> {
-    let found: Awaited<ReturnType<typeof deletion.readCopy>>;
-    let lock = {};
-    try {
-      found = await deletion.readCopy(place, copy);
-      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(place, copy);
-    } catch (error) {
-      if (stopping.signal.aborted) return false;
-      // An error of the destination says nothing about the copy, and must not prevent others from being checked.
-      const nextTryAt = new Date(clock.nowMs() + unreadableWaitMs);
-      const { userMessage: text, said } = toAppError(error);
-      await store.update(copy.id, { text, said, nextTryAt });
-      return false;
-    }
-    if (found === "good") {
-      await store.update(copy.id, { state: "good", checkedAt: now(), text: null, nextTryAt: null, ...lock });
-      return true;
-    }
-    await noteBad(copy, found);
-    return false;
-  }
-
-  /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
-  async function noteBad(copy: CopyRecord, found: Exclude<Found, "good">): Promise<void> {
-    const text = badTexts[found];
-    if (copy.state === "good") log.error({ copy: copy.id, text }, "copy is missing or damaged");
-    const state = found === "gone" ? "gone" : "damaged";
-    // An administrator may put it back.
-    await store.update(copy.id, { state, text, nextTryAt: new Date(clock.nowMs() + dayMs) });
-    if (await mayBeElsewhere(copy)) return;
-    const why = found === "sealed" ? "can be decrypted here" : "is intact";
-    await snapshots.markUnavailable(
-      copy.snapshotId,
-      `The archive was stored only at its destinations, and no copy ${why}. ${text}`,
-      { isDamaged: found === "damaged" },
-    );
-  }
-
-  /** Whether another copy is good or was not tried yet. */
-  async function mayBeElsewhere({ id, snapshotId }: CopyRecord): Promise<boolean> {
-    const isOpen = ({ state, attempts }: CopyRecord): boolean =>
-      state === "good" || ((state === "waiting" || state === "copying") && attempts === 0);
-    return (await store.of(snapshotId)).some((other) => other.id !== id && isOpen(other));
+  async function withPlace(destination: DestinationRecord, use: (place: CopyPlace) => Promise<unknown>) {
+    const place = await places.open(destination, stopping.signal);
+    await use(place).finally(() => place.close());
   }
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
   async function checkSuspect(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) {
-    if ((await ownership.whyHeld(destination, place, { atOnce: true })) === null) await checkOne(place, copy);
+    if ((await ownership.whyHeld(destination, place, { atOnce: true })) === null)
+      await checks.check(destination, place, copy);
   }
 
+  /** The marker is read in any case: if two destinations have come to share a location, both rows name one file. */
   async function readOther(copy: CopyRecord): Promise<void> {
     const destination = await store.findDestination(copy.destinationId);
     if (destination === null) return;
-    const place = await places.open(destination, stopping.signal);
-    try {
-      await checkSuspect(destination, place, copy);
-    } finally {
-      place.close();
-    }
+    await withPlace(destination, (place) =>
+      deletion.isFresh(copy.id)
+        ? ownership.whyHeld(destination, place, { atOnce: true })
+        : checkSuspect(destination, place, copy),
+    );
   }
 
   /** A bad copy of a good archive is written anew; a bad archive with a good copy is fetched. */
   async function mend(): Promise<void> {
-    for (const copy of await store.bad()) {
-      const snapshot = await snapshots.get(copy.snapshotId).catch(() => null);
-      if (snapshot?.state === "verified" || snapshot?.state === "stale")
-        await store.update(copy.id, { state: "waiting", nextTryAt: null });
-    }
+    await store.replaceBad();
     for (const { id } of await store.mendable()) {
       // Limits how often an archive that can't be repaired is downloaded.
       if (clock.monotonicMs() - (fetchedMs.get(id) ?? Number.NEGATIVE_INFINITY) < mendEveryMs) continue;
@@ -327,22 +165,20 @@ export function createCopier(deps: CopierDeps) {
       await store.update(id, { leftAt: now(), leftSeenAt: new Date(clock.seenMs()) });
     if (left.length > 0) retention.lookSoon();
     await mend();
+    await listing.dropLost();
     for (const destination of await store.destinations()) {
       if (!destination.enabled || stopping.signal.aborted) continue;
-      if (working.has(destination.id)) {
-        if (!ownership.isFresh(destination)) void showPresence(destination);
-        continue;
-      }
-      const work_ = plan(destination)
-        .then(() => work(destination))
-        .catch((error: unknown) =>
-          log.warn(
-            { destination: destination.name, reason: fullText(toAppError(error)) },
-            "destination unavailable",
-          ),
-        )
-        .finally(() => working.delete(destination.id));
-      working.set(destination.id, work_);
+      const warn = (error: unknown): void =>
+        log.warn(
+          { destination: destination.name, reason: fullText(toAppError(error)) },
+          "destination unavailable",
+        );
+      // A copy can take hours, but another instance that claims the location only waits for minutes.
+      if (lanes.isBusy(destination.id) && !ownership.isFresh(destination))
+        withPlace(destination, (place) => ownership.whyHeld(destination, place, { atOnce: false })).catch(
+          warn,
+        );
+      void lanes.begin(destination.id, () => work(destination).catch(warn));
     }
   }
 
@@ -362,13 +198,13 @@ export function createCopier(deps: CopierDeps) {
   return {
     runRound,
     /** Resolves when nothing is being copied. */
-    idle: async (): Promise<void> => void (await Promise.all(working.values())),
+    idle: (): Promise<void> => looking.then(lanes.idle),
     recover: () => store.resumeInterrupted(),
     start: () => rounds.start({ atOnce: true }),
     async stop(): Promise<void> {
       stopping.abort();
       await rounds.stop();
-      await Promise.all(working.values());
+      await lanes.idle();
     },
   };
 }

@@ -139,7 +139,7 @@ describe("a folder", () => {
     const { archiveSha256 } = await snapkeep.take();
     await snapkeep.runtime.copy();
     const file = onlyFile(folder);
-    writeFileSync(file, Buffer.alloc(100));
+    writeFileSync(file, readFileSync(file).reverse());
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ state: "good" }]);
     nowMs += 31 * dayMs;
@@ -186,7 +186,7 @@ describe("a folder", () => {
     expect((await copies()).filter((one) => one.snapshotId === id)).toEqual([]);
   });
 
-  it("gets no half copy when it vanishes in the middle of a thought", async () => {
+  it("gets its copy again if that was renamed", async () => {
     await add({ kind: "folder", path: folder });
     await snapkeep.take();
     await snapkeep.runtime.copy();
@@ -194,9 +194,8 @@ describe("a folder", () => {
     renameSync(file, `${file}.moved`);
     nowMs += 31 * dayMs;
     await snapkeep.runtime.copy();
-    expect(await copies()).toMatchObject([{ state: "gone" }]);
-    await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ state: "good" }]);
+    expect(readFileSync(file)).toEqual(readFileSync(`${file}.moved`));
   });
 });
 

@@ -74,6 +74,7 @@ const edit =
   (r) =>
     r.setDestination("a", { updatedAt: ago(ms), seenAt: ago(ms) });
 const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
+const outdate: Step<Room> = (r) => r.oldDatabase.note("rolled back");
 const fail: Step<Room> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
 const refuse =
   (...names: string[]): Step<Room> =>
@@ -83,6 +84,8 @@ const refuse =
 
 describe("the copy of a snapshot that was deleted 30 days ago", () => {
   const damaged = old({ state: "damaged" });
+  const unreadable = old({ state: "unreadable" });
+  const keepTwo: Step<Room> = (r) => r.setDestination("a", keepLast(2));
   const lookBefore = (ms: number) =>
     inTurn<Room>(
       empty,
@@ -98,6 +101,12 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["the destination was edited an hour ago", edit(hourMs)],
     ["the destination is new", inTurn(edit(0), (r) => r.setDestination("a", { createdAt: ago(0) }))],
     ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
+    [
+      "it was taken after many records were removed",
+      inTurn(empty, (r) => Object.assign(r.removal, { fullUntil: daysAgo(30).getTime() - 1 })),
+    ],
+    ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
+    ["it can't be read, and the destination's own rules wouldn't keep it", inTurn(ownRules, unreadable)],
     ["its datacenter has no snapshots left", (r) => r.db.prisma.snapshot.deleteMany()],
     ["the last check was ten minutes ago", lookBefore(10 * minuteMs)],
     ["the clock was set back since the last check", inTurn(lookBefore(0), (r) => r.setClock(-hourMs))],
@@ -118,6 +127,15 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ],
     ["the destination keeps copies for longer", (r) => r.setDestination("a", { outliveDays: 31 })],
     ["the destination's own rules keep it", (r) => r.setDestination("a", keepLast(2))],
+    ["they would keep it, but it can't be read", inTurn(keepTwo, unreadable)],
+    ["they would keep it, but it is missing", inTurn(keepTwo, old({ state: "gone" }))],
+    ["they may keep it, and it wasn't read yet", inTurn(ownRules, old({ state: "waiting" }))],
+    [
+      "a newer copy that can't be read would replace it",
+      inTurn(ownRules, (r) => r.setCopy("new@a", { state: "unreadable" })),
+    ],
+    ["the database may be outdated", outdate],
+    ["the database may be outdated, and it is damaged", inTurn(outdate, damaged)],
     ["it is the latest good copy", (r) => r.setCopy("new@a", { state: "damaged" })],
     ["it is the latest copy of its datacenter", old({ datacenter: "dc2" })],
     ["it is locked", old({ lockedUntil: ago(-1) })],
@@ -170,19 +188,21 @@ describe("a copy of a listed snapshot", () => {
     ["the local archive is damaged", inTurn(listed, ownRules, damageArchive)],
     ["the only other copy is damaged", inTurn(away, second, ownRules, (r) => r.damage(r.copyFile("old@b")))],
     ["many records of its datacenter are gone", inTurn(listed, ownRules, empty)],
-    [
-      "its deletion was interrupted, and the archive was damaged since",
-      inTurn(listed, interrupted, damageArchive),
-    ],
+    ["the database may be outdated", inTurn(listed, ownRules, outdate)],
   ])("stays good if %s", async (_, change) => {
     const room = await swept({ "old@a": {} }, change);
     expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
     expect(await room.copy("old@a")).toMatchObject({ state: "good" });
   });
 
-  it("is verified at once if an interrupted deletion is cancelled, because it may be gone", async () => {
-    const room = await swept({ "old@a": {} }, inTurn(away, interrupted));
-    expect(await room.copies.longestUnread("a", daysAgo(99), ago(0))).toMatchObject({ id: "old@a" });
+  it.each<Row>([
+    ["the archive was damaged since", inTurn(listed, damageArchive)],
+    ["the archive was removed since", away],
+    ["the database may be outdated", inTurn(listed, outdate)],
+  ])("is read again after an interrupted deletion, because it may be gone, if %s", async (_, change) => {
+    const room = await swept({ "old@a": {} }, inTurn(change, interrupted));
+    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect(await room.copies.nextWaiting("a", ago(0))).toMatchObject({ id: "old@a", copiedAt: daysAgo(30) });
   });
 
   it("is locked for as long as the rules certainly keep it, even just after an edit", async () => {
@@ -252,14 +272,16 @@ describe("a running sweep", () => {
     ["nothing happens", nothing, []],
     ["Snapkeep stops", (r) => r.stop(), ["01@a", "02@a"]],
     ["the destination is put on hold", (r) => r.setDestination("a", { heldFor: "shared" }), ["01@a", "02@a"]],
+    ["many records are removed", empty, ["01@a", "02@a"]],
     ["the next copy is no longer listed", (r) => r.copies.remove("01@a"), ["01@a"]],
     ["the next snapshot is listed again", (r) => r.addSnapshots({ "01": { awayAt: ago(0) } }), ["01@a"]],
   ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
     expect((await swept(many(3), meanwhile(change))).filesIn("a")).toEqual([...left, "new@a"]);
   });
 
-  it("checks the holds again after 50 deletions", async () => {
-    expect((await swept(many(51), meanwhile(empty))).filesIn("a")).toEqual(["50@a", "new@a"]);
+  it("applies the rules again after 50 deletions, because the latest copy may be damaged", async () => {
+    const damage = meanwhile((r) => r.setCopy("new@a", { state: "damaged" }));
+    expect((await swept(many(51), damage)).filesIn("a")).toEqual(["50@a", "new@a"]);
   });
 
   it("continues after 50 copies that must stay", async () => {
@@ -288,6 +310,8 @@ describe("before copying, a missing copy", () => {
   it.each<[string, CopyChange, Step<Room>, string]>([
     ["is skipped if the destination's rules would delete it", waiting, ownRules, "expired"],
     ["is skipped also between two checks", waiting, inTurn(ownRules, justChecked), "expired"],
+    ["is read if its file exists, whatever the rules say", { state: "waiting" }, ownRules, "waiting"],
+    ["isn't encrypted while the database may be outdated", {}, inTurn(encrypt, outdate), "good"],
     ["is created if they keep it", waiting, keepTwo, "waiting"],
     ["is created if there are no such rules", waiting, nothing, "waiting"],
     ["is created again if new rules want it", expired, keepTwo, "waiting"],

@@ -3,7 +3,8 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { Place } from "#core/kernel/permission.ts";
+import { type SharedHoldDeps, sharedHolds } from "#core/retention/index.ts";
 import { graceMs } from "#core/retention/names.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { CopyPlace } from "#core/storage/index.ts";
@@ -20,13 +21,11 @@ const againMs = 3_600_000;
 const atOnce = 50;
 const failuresMost = 5;
 
-export type CopyRetentionDeps = {
+export type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
   locks: Locks;
   places: Pick<Places, "isSealed">;
   snapshots: Pick<SnapshotService, "newestAttempt">;
-  /** Datacenters that seem to have lost a large part of their records, by `keyOf`. */
-  emptiedPlaces: () => Promise<ReadonlySet<string>>;
   deletion: Pick<Deletion, "claimCopy" | "removeCopy">;
   /** Reads a copy in another destination, to prove that it can replace a deleted one. */
   readOther: (copy: CopyRecord) => Promise<void>;
@@ -50,7 +49,10 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function planCopies(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isDue(id) && places.isSealed(destination)) await store.sealAll(id, now);
+    if (isDue(id) && places.isSealed(destination)) {
+      const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
+      await store.sealAll(id, { now, seenAfter });
+    }
     const rules = ownRules(destination);
     if (rules === null || !(isDue(id) || (await store.nextWaiting(id, now)))) return;
     for (const { copies } of await store.held(id, clock)) {
@@ -68,15 +70,15 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     lookedMs.set(id, nowMs);
     for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
-      if (await deletion.claimCopy(copy, readOther)) await deleteClaimed(place, copy);
-      else await store.update(copy.id, { state: "good", nextTryAt: new Date(nowMs) });
+      if (await claim(copy)) await deleteClaimed(place, copy);
+      else await store.update(copy.id, { state: "waiting", nextTryAt: null });
     }
     await store.removeExpired(id);
     // The settings were changed just now. A new destination has nothing to revert.
     const isNew = updatedAt.getTime() === createdAt.getTime();
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
-      await removeAll(place, idsOf(await store.outlived(id, seenBefore, new Date(nowMs))));
+      await removeAll(place, idsOf(await store.outlived(destination, seenBefore, new Date(nowMs))));
       await sweep(destination, place);
     }
     await locks.extend(destination, place);
@@ -91,7 +93,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         const its = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
           (copy) => isFree(copy) && !tried.has(copy.id),
         );
-        if (its.length > 0 && !(await isOnHold(datacenter))) going.push(...its);
+        if (its.length === 0) continue;
+        const holdsOf = await holdsIn(datacenter);
+        going.push(...its.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0));
       }
       const next = idsOf(going.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
       if (next.length === 0 || !(await removeAll(place, next))) return;
@@ -99,11 +103,21 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     }
   }
 
-  /** If no good snapshot succeeds, or the latest ones lack most records, older ones may be the only useful ones. */
-  async function isOnHold(place: Datacenter): Promise<boolean> {
-    if ((await deps.emptiedPlaces()).has(keyOf(place))) return true;
-    const attempt = await snapshots.newestAttempt(place);
-    return attempt !== null && attempt.state !== "verified";
+  async function holdsIn({ clusterId, datacenter }: Place) {
+    const isTaken = clusterId !== null && datacenter !== null;
+    const attempt = isTaken ? await snapshots.newestAttempt({ clusterId, datacenter }) : null;
+    return sharedHolds({ clusterId, datacenter }, attempt, deps);
+  }
+
+  /** Every deletion passes here, and a hold can begin at any time. @returns whether the copy can be deleted. */
+  async function claim(copy: CopyRecord): Promise<boolean> {
+    const takenAt = copy.takenAt.getTime();
+    const dated = {
+      takenAt,
+      cameAt: copy.startedAt?.getTime() ?? takenAt,
+      seenAt: copy.seenAt?.getTime() ?? takenAt,
+    };
+    return (await holdsIn(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);
   }
 
   /** @returns whether the destination worked most of the time. */
@@ -112,7 +126,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     for (const id of ids) {
       if (place.signal.aborted || failures >= failuresMost) return false;
       const copy = await store.find(id);
-      if (copy === null || !(await deletion.claimCopy(copy, readOther))) continue;
+      if (copy === null || !(await claim(copy))) continue;
       if (!(await deleteClaimed(place, copy))) failures += 1;
     }
     return true;

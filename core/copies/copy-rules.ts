@@ -24,7 +24,15 @@ export function copiesToDelete(
   // Without rules, the plan still keeps the latest good copy and those that are needed.
   const reasons = reasonsFor(there, rules ?? noRules, now);
   const hasOutlived = ({ leftAt }: HeldCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
-  return there.filter((copy) => reasons(copy).length === 0 && (rules !== null || hasOutlived(copy)));
+  const going = there.filter((copy) => reasons(copy).length === 0 && (rules !== null || hasOutlived(copy)));
+  // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
+  const bad = copies.filter(
+    ({ state, leftAt }) =>
+      state === "unreadable" || (leftAt !== null && (state === "gone" || state === "damaged")),
+  );
+  if (rules === null || bad.length === 0) return going;
+  const reasonsIfGood = reasonsFor([...there, ...bad], rules, now);
+  return [...going, ...bad.filter((copy) => reasonsIfGood(copy).length === 0)];
 }
 
 /**
@@ -42,7 +50,8 @@ export function copiesToMake(
   const there = copies.filter(({ state }) => state === "good");
   const reasons = reasonsFor([...there, ...waiting, ...expired], rules, now);
   return {
-    spared: waiting.filter((copy) => reasons(copy).length === 0),
+    // A file is read first, and then deleted under the same conditions as any other.
+    spared: waiting.filter((copy) => !copy.hasFile && reasons(copy).length === 0),
     wanted: expired.filter((copy) => reasons(copy).length > 0),
   };
 }
@@ -53,7 +62,7 @@ export function guaranteedUntil(
   rules: Rules,
   now: number,
 ): ReadonlyMap<string, number> {
-  const coming = copies.filter(({ state }) => state !== "expired");
+  const coming = copies.filter(({ state }) => state === "good" || state === "waiting");
   const reasons = reasonsFor(coming, rules, now);
   return new Map(coming.map((copy) => [copy.id, certainUntil(reasons(copy)) ?? 0]));
 }

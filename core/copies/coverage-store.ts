@@ -1,5 +1,5 @@
 import type { Database, Tx } from "#core/db/index.ts";
-import type { CopyState } from "./names.ts";
+import { badCopyStates, type CopyState } from "./names.ts";
 
 type Destination = Place & { id: string; since: Date; createdAt: Date };
 /** A time as plain SQL returns it: text from SQLite, a date from PostgreSQL. Both are compared and read by `new Date()` alike. */
@@ -17,7 +17,7 @@ export type GapRow = { place: bigint; behind: bigint; bad: bigint | null; tried:
 export type TroubleRow = Place & {
   destinationId: string;
   clusterName: string;
-  state: Extract<CopyState, "waiting" | "damaged" | "gone">;
+  state: Extract<CopyState, "waiting" | "damaged" | "gone" | "unreadable">;
   copies: bigint;
   bytes: bigint;
   takenAt: StoredTime;
@@ -57,7 +57,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
     gaps: (gaps: readonly Gap[]) =>
       prisma.$queryRawUnsafe<GapRow[]>(
         `SELECT CAST("g"."value" ->> 'place' AS INTEGER) AS "place", COUNT(*) AS "behind",
-          COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone')) AS "bad",
+          COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone', 'unreadable')) AS "bad",
           COUNT(*) FILTER (WHERE "c"."id" IS NULL OR "c"."attempts" > 0) AS "tried"
         FROM ${words.elements("?", "g")}
         JOIN "Snapshot" AS "s" ON "s"."clusterId" IS NOT DISTINCT FROM "g"."value" ->> 'clusterId'
@@ -75,8 +75,8 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
             ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "place"
           FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
-          WHERE "leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
-            OR ("state" = 'waiting' AND ("attempts" > 0 OR "d"."failingSince" IS NOT NULL)))
+          WHERE "state" = 'unreadable' OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
+            OR ("state" = 'waiting' AND ("attempts" > 0 OR "d"."failingSince" IS NOT NULL))))
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
         WHERE "place" = 1 ORDER BY "state", "takenAt" DESC`,
     /** Matching good snapshots from before the destination was added, without a copy there. */
@@ -92,7 +92,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
     /** Makes waiting copies due immediately. */
     retry: (destinationId: string, now: Date, tx: Tx) =>
       tx.copy.updateMany({
-        where: { destinationId, state: { in: ["waiting", "damaged", "gone"] }, nextTryAt: { gt: now } },
+        where: { destinationId, state: { in: ["waiting", ...badCopyStates] }, nextTryAt: { gt: now } },
         data: { nextTryAt: now },
       }),
   };

@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -98,7 +98,8 @@ describe.skipIf(!hasS3)("after the loss of this host", () => {
 
   it("counts a damaged copy as none", async () => {
     const there = path.join(folder, "default", "dc1");
-    for (const name of readdirSync(there)) writeFileSync(path.join(there, name), "not a copy");
+    for (const file of readdirSync(there).map((name) => path.join(there, name)))
+      writeFileSync(file, readFileSync(file).reverse());
     nowMs += 31 * dayMs;
     await snapkeep.runtime.copy();
     const damaged = (await coverage()).troubles.filter(({ state }) => state === "damaged");

@@ -2,7 +2,7 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import { placeWords, shownPlace } from "#core/storage/contract.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import { lostKeysText } from "./keys.ts";
-import type { CopyState, LostWith } from "./names.ts";
+import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
 import { ownRules } from "./own-rules.ts";
 import type { Places } from "./places.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -13,7 +13,7 @@ const lostPlaceText =
 
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
-  store: Pick<CopyStore, "counts" | "newestFault" | "older">;
+  store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted">;
   places: Pick<Places, "isSealed" | "keysOf" | "knownConfigOf">;
   managed: Managed;
   /** For Snapkeep's database. */
@@ -54,11 +54,12 @@ export function createDestinationView(deps: {
       counts: {
         good: isHeld ? 0 : count("good"),
         waiting: count("waiting", "copying") + (isHeld ? count("good") : 0),
-        bad: count("damaged", "gone"),
+        bad: count(...badCopyStates),
       },
       searchedAt: record.searchedAt?.toISOString() ?? null,
       bytes: Number(good?._sum.bytes ?? 0n),
       older: await store.older(record),
+      unaccepted: await store.unaccepted(record.id),
       copiedAt: good?._max.copiedAt?.toISOString() ?? null,
       checkedAt: good?._min.checkedAt?.toISOString() ?? null,
       lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,

@@ -1,19 +1,47 @@
 import type { Database, Tx } from "#core/db/index.ts";
-import type { CopyRecord } from "./store.ts";
+import { copyIdOf } from "./copy-row.ts";
+import type { CopyRecord, DestinationRecord } from "./store.ts";
 
 export type FoundStore = ReturnType<typeof createFoundStore>;
 
 const atOnce = 500;
+const compared = {
+  ...{ id: true, snapshotId: true, objectName: true, version: true },
+  ...{ state: true, bytes: true, copiedAt: true },
+} as const;
+export type KnownObject = Pick<CopyRecord, keyof typeof compared>;
 
-/** The rows of archives that other programs put into a destination. */
+/** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
 export function createFoundStore({ prisma }: Database) {
   return {
     /** All known objects in a destination. */
-    objectsIn: (destinationId: string) =>
-      prisma.copy.findMany({
-        where: { destinationId },
-        select: { id: true, objectName: true, isFound: true, copiedAt: true },
-      }),
+    async *objectsIn(destinationId: string): AsyncGenerator<KnownObject> {
+      for (let after = ""; ; ) {
+        // IDs begin with the destination's, so this reads a range of the primary key.
+        const id = { gt: after || `${destinationId}/`, lt: `${destinationId}0` };
+        const rows = await prisma.copy.findMany({
+          where: { id },
+          orderBy: { id: "asc" },
+          select: compared,
+          take: atOnce,
+        });
+        yield* rows;
+        if (rows.length < atOnce) return;
+        after = rows.at(-1)?.id ?? "";
+      }
+    },
+    /** What the database says about the snapshot that a file is named after. `found`: it isn't accepted yet. */
+    async standingOf(destinationId: string, id: string) {
+      if ((await prisma.copy.count({ where: { id: copyIdOf(destinationId, id) } })) > 0) return "has a row";
+      const row = await prisma.snapshot.findUnique({
+        where: { id },
+        select: { archiveSha256: true, foundIn: true },
+      });
+      if (row?.archiveSha256) return row.foundIn === null ? "in the history" : "found";
+      return (await prisma.deletion.count({ where: { id } })) > 0 ? "deleted" : "unknown";
+    },
+    /** For a snapshot that left the history only because its file or destination did. */
+    forgetDeletion: (id: string) => prisma.deletion.deleteMany({ where: { id } }),
     put: ({ id, ...row }: FoundRow, tx: Tx = prisma) =>
       tx.copy.upsert({ where: { id }, create: { id, ...row }, update: row }),
     async forget(ids: readonly string[]): Promise<void> {
@@ -25,8 +53,11 @@ export function createFoundStore({ prisma }: Database) {
       prisma.$queryRaw<{ id: string; foundIn: string | null }[]>`
         SELECT "id", "foundIn" FROM "Snapshot" WHERE "awayAt" IS NOT NULL AND "state" IN ('verified', 'stale')
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id") LIMIT ${atOnce}`,
-    noteSearch: (id: string, searchedAt: Date, searchText: string | null) =>
-      prisma.destination.updateMany({ where: { id }, data: { searchedAt, searchText } }),
+    noteSearch: ({ id, adopts }: DestinationRecord, at: Date, searchText: string | null) =>
+      prisma.destination.updateMany({
+        where: { id },
+        data: { searchText, ...(adopts && { searchedAt: at }) },
+      }),
   };
 }
 

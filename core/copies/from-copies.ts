@@ -5,8 +5,14 @@ import type { CopyPlace } from "#core/storage/index.ts";
 import type { Places } from "./places.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
+/** @param exceptId the copy that is about to be replaced. */
+export type FromOtherCopies = (...given: [...Parameters<FromCopies>, exceptId?: string]) => Promise<void>;
+
+const rankOf = ({ state }: CopyRecord): number =>
+  state === "good" ? 0 : state === "waiting" || state === "copying" ? 1 : 2;
+
 /**
- * Reads an archive from the first complete copy. Missing or damaged copies are tried last, because they may have been
+ * Reads an archive from the first complete copy: good ones first, then unchecked ones, then bad ones, which may have been
  * repaired. The caller compares the checksum in any case.
  */
 export function createFromCopies(deps: {
@@ -16,14 +22,14 @@ export function createFromCopies(deps: {
   log: Logger;
   /** Saves the state of a copy that could not be read. */
   check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<void>;
-}): FromCopies {
+}): FromOtherCopies {
   const { store, places, signal, log, check } = deps;
-  return async (snapshotId, put) => {
+  return async (snapshotId, put, exceptId) => {
     const faults: string[] = [];
     const copies = (await store.of(snapshotId)).filter(
-      ({ state }) => state === "good" || state === "damaged" || state === "gone",
+      ({ id, state, copiedAt }) => id !== exceptId && state !== "expired" && copiedAt !== null,
     );
-    for (const copy of copies.sort((a, b) => Number(b.state === "good") - Number(a.state === "good"))) {
+    for (const copy of copies.sort((a, b) => rankOf(a) - rankOf(b))) {
       const destination = await store.findDestination(copy.destinationId);
       if (destination === null) continue;
       const { name } = destination;

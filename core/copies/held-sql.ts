@@ -1,4 +1,5 @@
 import type { SqlWords } from "#core/db/index.ts";
+import type { CopyState } from "./names.ts";
 
 /** The data of a copy that retention rules need. Times in ms since 1970. */
 export type HeldCopy = {
@@ -7,7 +8,9 @@ export type HeldCopy = {
   clusterId: string;
   datacenter: string;
   /** `expired`: deleted by the rules, while its snapshot still exists. */
-  state: "good" | "waiting" | "expired";
+  state: Exclude<CopyState, "copying">;
+  /** Whether it has a file, also if that wasn't read yet. */
+  hasFile: boolean;
   /** Whether copying has failed before. */
   hasFailed: boolean;
   /** Whether there is a good archive to copy from. */
@@ -46,6 +49,7 @@ const fields = ({
   clusterId: `"c"."clusterId"`,
   datacenter: `"c"."datacenter"`,
   state: `"c"."state"`,
+  hasFile: flag(`"c"."copiedAt" IS NOT NULL`),
   hasFailed: flag(`"c"."attempts" > 0`),
   hasSource: flag(`"s"."state" IN ('verified', 'stale')`),
   isStale: flag(`"c"."isStale" OR "s"."state" = 'stale'`),
@@ -69,7 +73,7 @@ export const heldSql = (
   words: SqlWords,
 ): string => `SELECT ${words.jsonText(words.jsonObject(fields(words)))} AS "json"
   FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
-  WHERE "c"."destinationId" = ? AND "c"."state" IN ('good', 'waiting', 'expired') AND NOT "c"."isFound"
+  WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
     AND "c"."clusterId" IS NOT NULL AND "c"."datacenter" IS NOT NULL`;
 
 const times = [

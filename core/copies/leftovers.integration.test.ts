@@ -12,26 +12,20 @@ import type { CopyPlace } from "#core/storage/index.ts";
 import { startGuardedPlaces } from "#testing/guarded-places.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { createLeftovers } from "./leftovers.ts";
 import { isCopyName } from "./object-name.ts";
-import type { DestinationRecord } from "./store.ts";
 import { tryPlace } from "./transfer.ts";
-
-const log = { info: () => undefined, warn: () => undefined } as never;
-const destination = { id: "e-1", name: "far" } as DestinationRecord;
 
 describe.skipIf(!hasS3)("leftovers in a bucket", () => {
   let s3: S3Server;
   let client: S3Client;
   let nowMs = Date.now();
-  const clock = { nowMs: () => nowMs, monotonicMs: () => performance.now() };
   let guarded: Awaited<ReturnType<typeof startGuardedPlaces>>;
-  let removeLeftovers: ReturnType<typeof createLeftovers>;
+  const removeLeftovers = (place: CopyPlace) =>
+    guarded.deletion.removeLeftovers(place, { isOwn: isCopyName, before: new Date(nowMs - 25 * hourMs) });
 
   beforeAll(async () => {
     s3 = await startS3Server();
     guarded = await startGuardedPlaces();
-    removeLeftovers = createLeftovers({ deletion: guarded.deletion, clock, log });
     await s3.createBucket("open");
     await s3.createBucket("locked", { isLocked: true, lockDays: 1 });
     const { endpoint, accessKeyId, secretAccessKey } = s3;
@@ -60,10 +54,10 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
     const uploads = async () =>
       (await client.send(new ListMultipartUploadsCommand({ Bucket: "open" }))).Uploads?.map(({ Key }) => Key);
     const place = await open("open");
-    await removeLeftovers(destination, place);
+    await removeLeftovers(place);
     expect(await uploads()).toHaveLength(3);
     nowMs += 26 * hourMs;
-    await removeLeftovers(destination, place);
+    await removeLeftovers(place);
     expect(await uploads()).toEqual(others);
     place.close();
   });
@@ -97,7 +91,7 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
       .poll(
         async () => {
           nowMs += 26 * hourMs;
-          await removeLeftovers(destination, place);
+          await removeLeftovers(place);
           return s3.versions("locked");
         },
         { timeout: 10_000 },

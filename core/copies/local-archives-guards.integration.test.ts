@@ -22,7 +22,7 @@ async function openRoom() {
   const removal = createLocalArchiveRemoval({
     ...room,
     store: room.copies,
-    check: async (place, copy) => (await room.deletion.readCopy(place, copy)) === "good",
+    check: async (_destination, place, copy) => (await room.deletion.readCopy(place, copy)) === "good",
   });
   return {
     ...room,

@@ -4,33 +4,41 @@ import { Readable } from "node:stream";
 import { z } from "zod";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { CopyPlace } from "#core/storage/index.ts";
+import { readStart } from "./read-start.ts";
 
+const markerPrefix = "snapkeep-destination";
 /** In the root of a destination, next to the folders of the clusters. */
-export const markerName = "snapkeep-destination.json";
-/** If objects can't be overwritten, each new marker has the next number. */
-const nameOf = (number: number): string =>
-  number === 1 ? markerName : markerName.replace(".json", `-${number}.json`);
+export const markerName = `${markerPrefix}.json`;
+/** If objects can't be overwritten, each new marker is a file with the next number. */
+const nameOf = (file: number): string => (file === 1 ? markerName : `${markerPrefix}-${file}.json`);
+const numbered = new RegExp(`^${markerPrefix}-(\\d{1,9})\\.json$`);
 const longest = 10_000;
 
 const marker = z.object({
   /** The Snapkeep that uses this location, by the id in its database. */
   installation: z.string(),
   destination: z.string(),
-  /** Changes at every start. A database with another number is a copied or an old one. */
+  /** Changes with every write, and is stored in the database, too. See `nextNumber`. */
   number: z.string(),
-  /** Identifies the last instance that used this location without a conflict. */
+  /** The data folder and the boot of the instance that wrote it. */
   home: z.string().default(""),
-  /**
-   * Set while another instance claims this location: the number that it found. If the instance with that number is
-   * still running or starts again, it takes the location back.
-   */
+  /** Set in a claim, which another running instance can still reject: the number that was there before. */
   replaces: z.string().nullable().default(null),
-  /** An administrator gave this location to this installation. */
+  /** When it was written, in ms since 1970. */
+  atMs: z.number().default(0),
+  /** Its instance knows that its database is a copy or a backup. */
+  isCopy: z.boolean().default(false),
+  /** An administrator gave this location to this instance. Only version 0.1.0 reads it. */
   isTakenOver: z.boolean().default(false),
 });
 export type Marker = z.infer<typeof marker>;
+/** null: there is none. `unreadable`: this version can't read it. */
+export type FoundMarker = Marker | "unreadable" | null;
 
-export const newNumber = (): string => randomUUID();
+/** Numbers count up, so that an earlier marker can be told from another instance's. Those of 0.1.0 are only random. */
+export const countOf = (number: string | null): number => Number(/^(\d+)\//.exec(number ?? "")?.[1] ?? 0);
+export const nextNumber = (...earlier: (string | null)[]): string =>
+  `${Math.max(...earlier.map(countOf)) + 1}/${randomUUID()}`;
 
 /** Distinguishes a data folder from a copy of it, also in a cloned machine. Changes when the machine restarts. */
 export function homeOf(dataFolder: string): string {
@@ -47,45 +55,36 @@ function hostBoot(): string {
   }
 }
 
-type Found = Marker | "unreadable" | null;
-
-/** null: there is none. `unreadable`: this version can't read it. */
-export const readMarker = async (place: CopyPlace): Promise<Found> => (await readLast(place)).found;
-
-async function readLast(place: CopyPlace): Promise<{ number: number; found: Found }> {
-  let last: { number: number; found: Found } = { number: 1, found: null };
-  for (let number = 1; ; number += 1) {
-    const found = await readOne(place, nameOf(number));
-    if (found === null) return last;
-    last = { number, found };
+/** A key without the permission to list can still use the first file. */
+async function lastFileIn(place: CopyPlace): Promise<number> {
+  let last = 1;
+  try {
+    for await (const { name } of place.list(`${markerPrefix}-`))
+      last = Math.max(last, Number(numbered.exec(name)?.[1] ?? 1));
+  } catch {
+    place.signal.throwIfAborted();
   }
+  return last;
 }
 
-async function readOne(place: CopyPlace, name: string): Promise<Found> {
-  const source = await place.open(name);
-  if (source === null) return null;
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of source) {
-    chunks.push(chunk as Buffer);
-    bytes += (chunk as Buffer).length;
-    if (bytes > longest) return "unreadable";
-  }
+export async function readMarker(place: CopyPlace): Promise<FoundMarker> {
+  const content = await readStart(place, nameOf(await lastFileIn(place)), longest);
+  if (content === null) return null;
   try {
-    return marker.parse(JSON.parse(Buffer.concat(chunks).toString("utf8")));
+    return marker.parse(JSON.parse(content.toString("utf8")));
   } catch {
     return "unreadable";
   }
 }
 
-export async function writeMarker(place: CopyPlace, found: Marker): Promise<void> {
+export async function writeMarker(place: CopyPlace, found: z.input<typeof marker>): Promise<void> {
   const about = "Snapkeep uses this location for copies of Consul snapshots. Don't delete this file.";
   const content = Buffer.from(`${JSON.stringify({ about, ...found }, null, 2)}\n`);
-  const write = (number: number) =>
-    place.put(nameOf(number), Readable.from([content]), { bytes: content.length, lock: "none" });
-  const { number } = await readLast(place);
-  await write(number).catch((error: unknown) => {
-    if (isAppError(error) && error.code === "conflict") return write(number + 1);
+  const write = (file: number) =>
+    place.put(nameOf(file), Readable.from([content]), { bytes: content.length, lock: "none" });
+  const last = await lastFileIn(place);
+  await write(last).catch((error: unknown) => {
+    if (isAppError(error) && error.code === "conflict") return write(last + 1);
     throw error;
   });
 }

@@ -2,8 +2,10 @@
 
 import { hourMs } from "#core/kernel/durations.ts";
 
-/** `good`: the whole copy was read back with the archive's checksum. `gone`: it no longer exists. */
-export const listedCopyStates = ["waiting", "copying", "good", "damaged", "gone"] as const;
+/** `gone`: it no longer exists. `unreadable`: it exists, but the destination keeps refusing to return it. */
+export const badCopyStates = ["damaged", "gone", "unreadable"] as const;
+/** `waiting`: it has yet to be written or read. `good`: the whole copy was read back with the archive's checksum. */
+export const listedCopyStates = ["waiting", "copying", "good", ...badCopyStates] as const;
 export type ListedCopyState = (typeof listedCopyStates)[number];
 /** `expired`: deleted by Snapkeep, or about to be. Pages and the API never list such a copy. */
 export const copyStates = [...listedCopyStates, "expired"] as const;
@@ -15,8 +17,8 @@ export type CopyState = (typeof copyStates)[number];
  */
 export const restoreNeeds = ["kit", "secret", "kit and secret", "key"] as const;
 
-/** Why a destination is on hold. `confirmed`: an administrator has confirmed the location. */
-export const heldReasons = ["missing", "foreign", "shared", "outdated"] as const;
+/** Why a destination is on hold. `outdated`: another instance uses it. `confirmed`: an administrator has confirmed the location. */
+export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];
 export type HeldFor = HeldReason | "confirmed";
 

@@ -1,3 +1,7 @@
+/** A cluster or datacenter as a folder's name. */
+export const folderNameOf = (name: string): string =>
+  name.replace(/[^A-Za-z0-9._-]/g, "_").replace(/^\.+/, "_");
+
 /** A readable name, for users who only have the bucket left: `prod/dc1/2026-12-19T18-40-18Z-s-….snap`. */
 export function objectNameOf(found: {
   id: string;
@@ -5,12 +9,22 @@ export function objectNameOf(found: {
   datacenter: string | null;
   takenAt: string;
 }): string {
-  const plain = (text: string) => text.replace(/[^A-Za-z0-9._-]/g, "_").replace(/^\.+/, "_");
   const time = found.takenAt.slice(0, 19).replaceAll(":", "-");
-  return `${plain(found.clusterName)}/${plain(found.datacenter ?? "archive")}/${time}Z-${found.id}.snap`;
+  return `${folderNameOf(found.clusterName)}/${folderNameOf(found.datacenter ?? "archive")}/${time}Z-${found.id}.snap`;
 }
 
-const copyName = /^[\w.-]+\/[\w.-]+\/\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-s-[0-9a-z]{12}\.snap(?:\.age)?$/;
+/** An upload without a cluster has an empty first part, which a file system drops. */
+const copyName =
+  /^(?:([\w.-]*)\/)?([\w.-]+)\/(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z-(s-[0-9a-z]{12})\.snap(?:\.age)?$/;
 
-/** Whether the name is that of a Snapkeep copy, also of another installation. */
-export const isCopyName = (name: string): boolean => copyName.test(name);
+export type CopyName = { cluster: string; datacenter: string; takenAt: Date; snapshotId: string };
+
+/** Reads the name of a Snapkeep copy, also of another installation. @returns null for other names. */
+export function parseCopyName(name: string): CopyName | null {
+  const [, cluster = "", datacenter = "", day, hour, minute, second, snapshotId] = copyName.exec(name) ?? [];
+  const takenAt = new Date(`${day}T${hour}:${minute}:${second}Z`);
+  if (snapshotId === undefined || Number.isNaN(takenAt.getTime())) return null;
+  return { cluster, datacenter, takenAt, snapshotId };
+}
+
+export const isCopyName = (name: string): boolean => parseCopyName(name) !== null;

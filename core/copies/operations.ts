@@ -89,6 +89,8 @@ export function createCopyOperations(deps: {
       auditAction: "destination.set",
       auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
+      // The settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
+      before: async (input, caller) => (caller?.kind === "system" ? undefined : copies.checkMove(input)),
       run: async (context, input) => {
         const effect = await copies.effectOf(input.id, input, context);
         const waiting = await hold(context, "copies.saveDestination", input, effect);
@@ -159,6 +161,21 @@ export function createCopyOperations(deps: {
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
         await copies.confirm(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.accept": operation({
+      api: [
+        "POST /destinations/{id}/accept",
+        "Apply the rules to the snapshots that were found in a destination",
+      ],
+      ...managing,
+      input: destinationRef,
+      audit: "change",
+      auditAction: "destination.accept",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await copies.accept(id, context.tx);
         return { id };
       },
     }),

@@ -20,7 +20,7 @@ export function createLocalArchiveRemoval(deps: {
   snapshots: Pick<SnapshotService, "leaveTo" | "fetch">;
   deletion: Pick<Deletion, "isFresh">;
   /** Verifies a copy again. @returns whether it is good. */
-  check: (place: CopyPlace, copy: CopyRecord) => Promise<boolean>;
+  check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<boolean>;
   clock: Clock;
   log: Logger;
 }) {
@@ -44,7 +44,7 @@ export function createLocalArchiveRemoval(deps: {
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
       for (const copy of await store.givable(id, takenBefore, dayAgo)) {
         if (place.signal.aborted) return;
-        if (!deletion.isFresh(copy.id) && !(await deps.check(place, copy))) continue;
+        if (!deletion.isFresh(copy.id) && !(await deps.check(destination, place, copy))) continue;
         try {
           if (!(await snapshots.leaveTo(copy))) continue;
           triedMs.delete(copy.snapshotId);

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { writeArchive } from "#testing/archive-writer.ts";
@@ -136,10 +137,29 @@ it("an empty folder where there were some is taken for a missing disk, and chang
   mkdirSync(folder);
   await search();
   const [destination] = (await snapkeep.execute("copies.destinations", {})).destinations;
-  expect(destination?.searchText).toMatch(/The folder is empty. Is the disk mounted\?/);
+  expect(destination?.hold?.text).toMatch(/The folder is empty. Is the disk mounted\?/);
   expect(await history()).toEqual(before);
   rmSync(folder, { recursive: true });
   renameSync(`${folder}.aside`, folder);
   await search();
-  expect((await snapkeep.execute("copies.destinations", {})).destinations[0]?.searchText).toBeNull();
+  expect((await snapkeep.execute("copies.destinations", {})).destinations[0]?.hold).toBeNull();
+});
+
+it("archives are recognized by their first bytes, and other files are read only once", async () => {
+  put("nightly.snapshot", archiveOf(500));
+  put("daily/consul.tgz", archiveOf(600));
+  put("backup", archiveOf(700));
+  put("packed.gz", gzipSync(archiveOf(800)));
+  put("snapkeep-database/files/restores/checks/one", archiveOf(900));
+  const notes = path.join(folder, "notes");
+  put("notes", "no archive");
+  utimesSync(notes, 1_000, 1_000);
+  await search();
+  put("notes", archiveOf(1_000));
+  utimesSync(notes, 1_000, 1_000);
+  await search();
+  expect((await history()).map(({ raftIndex }) => raftIndex).sort()).toEqual([100, 301, 400, 500, 600, 700]);
+  expect((await copies()).filter(({ state }) => state !== "good")).toMatchObject([
+    { text: "Not a usable snapshot: packed.gz is packed. Add it with snapkeep import." },
+  ]);
 });

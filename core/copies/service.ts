@@ -10,7 +10,7 @@ import { newDestinationId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type { RetentionService } from "#core/retention/index.ts";
+import type { OldDatabase, RetentionService } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { changedPlace, type PlaceConfig, placeWords, retypedPlace } from "#core/storage/contract.ts";
 import type {
@@ -24,9 +24,10 @@ import { createCoverage } from "./coverage.ts";
 import { createDestinationView } from "./destination-view.ts";
 import { beginKeys, confirmKeys } from "./keys.ts";
 import { createLostWith } from "./lost-with.ts";
+import { assertNothingLeftBehind, onlyThereText } from "./move.ts";
+import { badCopyStates } from "./names.ts";
 import { assertNoOverlap } from "./no-overlap.ts";
 import { createOwnRules } from "./own-rules.ts";
-import type { Ownership } from "./ownership.ts";
 import type { Places } from "./places.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { tryPlace } from "./transfer.ts";
@@ -35,6 +36,7 @@ import { toCopy } from "./views.ts";
 /** Short, because the user waits for the result of a test. */
 const trialMs = 60_000;
 
+type SaveInput = z.output<typeof saveDestinationInput>;
 export type CopyService = ReturnType<typeof createCopyService>;
 
 /** Destinations and their copies, for users and programs. `copier.ts` does the work. */
@@ -43,7 +45,7 @@ export function createCopyService(deps: {
   archivesFolder: string;
   store: CopyStore;
   places: Places;
-  ownership: Pick<Ownership, "forget">;
+  oldDatabase: Pick<OldDatabase, "read">;
   deletion: Pick<Deletion, "readCopy" | "removeTrial">;
   /** For Snapkeep's database. */
   backups: { stateOf(destination: DestinationRecord): Promise<Destination["backup"]> };
@@ -53,7 +55,7 @@ export function createCopyService(deps: {
   managed: Managed;
   clock: SeenClock;
 }) {
-  const { store, places, ownership, clusters, snapshots, managed, clock } = deps;
+  const { store, places, clusters, snapshots, managed, clock } = deps;
   const own = createOwnRules(deps);
   const lostWithPlace = createLostWith(deps.archivesFolder);
   const lostWith = (record: DestinationRecord) => lostWithPlace(record.kind, places.knownConfigOf(record));
@@ -70,13 +72,14 @@ export function createCopyService(deps: {
     return found;
   }
 
-  /** @throws AppError `conflict` if this destination has the only copy of an archive. */
-  async function assertNotAlone(id: string, advice: string): Promise<void> {
-    const count = await store.onlyThere(id);
-    if (count > 0)
-      throw conflict(
-        `The ${count === 1 ? "archive of one snapshot is" : `archives of ${count} snapshots are`} stored only at this destination. ${advice}`,
-      );
+  /** The entered location, if any, and whether it differs from the saved one. */
+  function locationOf({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
+    const known = before === null ? null : places.knownConfigOf(before);
+    const config =
+      before === null || placeChanges === undefined
+        ? typed && retypedPlace(known, typed)
+        : changedPlace(places.configOf(before), placeChanges);
+    return { known, config, isMoved: known !== null && config !== undefined && !isSamePlace(known, config) };
   }
 
   return {
@@ -92,21 +95,28 @@ export function createCopyService(deps: {
     /** Describes how a change reduces copies. `input` null: the destination is removed. */
     effectOf: async (
       id: string | undefined,
-      input: z.output<typeof saveDestinationInput> | null,
+      input: SaveInput | null,
       { caller, tx }: { caller: Caller; tx: Tx },
     ) => own.effectOf(input, id === undefined ? null : await store.findDestination(id, tx), caller),
 
-    async save(input: z.output<typeof saveDestinationInput>, byName: string, tx: Tx) {
+    /** Call it before `save`, outside of the transaction. @throws AppError if a new location lacks needed archives. */
+    async checkMove(input: SaveInput): Promise<void> {
+      const before = input.id === undefined ? null : await find(input.id);
+      const { config, isMoved } = locationOf(input, before);
+      if (before === null || config === undefined || !isMoved) return;
+      await assertNothingLeftBehind(deps, before, {
+        ...before,
+        sealedConfig: places.seal(before.id, config),
+      });
+    },
+
+    async save(input: SaveInput, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findDestination(input.id, tx);
       if (input.id !== undefined && before === null) throw noSuch("destination");
       if (before !== null) managed.assertFree(before.id);
       if (input.clusterId !== null) await clusters.get(input.clusterId);
-      const { config: typed, placeChanges, rules: _, ...rest } = input;
-      const known = before === null ? null : places.knownConfigOf(before);
-      const config =
-        before === null || placeChanges === undefined
-          ? typed && retypedPlace(known, typed)
-          : changedPlace(places.configOf(before), placeChanges);
+      const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
+      const { known, config, isMoved } = locationOf(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : places.seal(id, config);
       if (sealedConfig === undefined)
@@ -115,10 +125,8 @@ export function createCopyService(deps: {
           field: "config",
           userMessage: "Enter the location of the destination.",
         });
-      const isMoved = known !== null && config !== undefined && !isSamePlace(known, config);
       if (config !== undefined && (known === null || isMoved))
         await assertNoOverlap(config, deps.archivesFolder);
-      if (before !== null && isMoved) await assertNotAlone(before.id, "The new location doesn't have them.");
       const now = new Date(clock.nowMs());
       const after: DestinationRecord = {
         ...rest,
@@ -130,7 +138,10 @@ export function createCopyService(deps: {
         searchText: null,
         rulesJson: own.jsonOf(input, before),
         since: before?.since ?? new Date(clock.seenMs()),
-        ...(before === null || isMoved ? unmarked : markerOf(before)),
+        // The new location can be a replica, with the marker of the old one.
+        ...(before === null || isMoved
+          ? { ...unmarked, nextMarker: before?.marker ?? before?.nextMarker ?? null }
+          : markerOf(before)),
         // After a change of the key or address, the time limit for alerts starts again.
         failingSince: null,
         placedAt: before === null || isMoved ? now : before.placedAt,
@@ -142,26 +153,30 @@ export function createCopyService(deps: {
       if (places.locksByRules(after)) await own.assertToLockBy(after);
       await store.putDestination(after, tx);
       if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
-      ownership.forget(id);
       return { before, after };
     },
 
     async remove(id: string, tx: Tx): Promise<DestinationRecord> {
       managed.assertFree(id);
-      await assertNotAlone(
-        id,
-        "Turn off “Remove older local archives” and wait until the archives are back, or delete those snapshots.",
-      );
+      const { length } = await store.onlyThere(id);
+      const advice =
+        "Turn off “Remove older local archives” and wait until the archives are back, or delete those snapshots.";
+      if (length > 0) throw conflict(`${onlyThereText(length)} ${advice}`);
       return store.removeDestination(id, tx);
     },
 
-    /** Confirms the location of a destination on hold. All copies are then verified again. */
+    /** Confirms the location of a destination. All copies are then verified again. A hold may have ended meanwhile. */
     async confirm(id: string, tx: Tx): Promise<void> {
       const record = await find(id);
-      if (record.heldFor === null) throw conflict("The destination isn't on hold.");
       const confirmed = { heldFor: "confirmed", heldText: null, placedAt: new Date(clock.nowMs()) } as const;
       await store.putDestination({ ...record, ...confirmed }, tx);
       await store.readAllAgain(id, { isMoved: false }, tx);
+    },
+
+    /** From now on, the rules apply to the snapshots with Snapkeep's names that were found there. */
+    async accept(id: string, tx: Tx): Promise<void> {
+      if ((await store.accept((await find(id)).id, tx)) === 0)
+        throw conflict("The destination has no snapshots that wait to be accepted.");
     },
 
     /** Makes new keys. @returns the recovery kit's, which is kept nowhere. */
@@ -177,11 +192,11 @@ export function createCopyService(deps: {
       const before = places.keysOf(record);
       const keys = await confirmKeys(before, typed);
       const now = new Date(clock.nowMs());
-      const placedAt = before?.areLost ? now : record.placedAt;
-      await store.putDestination({ ...record, placedAt, sealedKeys: places.sealKeys(id, keys) }, tx);
+      await store.putDestination({ ...record, placedAt: now, sealedKeys: places.sealKeys(id, keys) }, tx);
       // Copies that only the lost keys can decrypt are created again or marked as lost.
       if (before?.areLost) await store.readAllAgain(id, { isMoved: false }, tx);
-      await store.sealAll(id, now, tx);
+      const seenAfter = new Date((await deps.oldDatabase.read(tx))?.seenMs ?? 0);
+      await store.sealAll(id, { now, seenAfter }, tx);
     },
 
     /** Retries waiting copies within seconds. */
@@ -190,7 +205,10 @@ export function createCopyService(deps: {
     },
     /** Also copies all existing snapshots. */
     async copyOlder(id: string, tx: Tx): Promise<void> {
-      await store.putDestination({ ...(await find(id)), since: new Date(0) }, tx);
+      await store.putDestination(
+        { ...(await find(id)), since: new Date(0), placedAt: new Date(clock.nowMs()) },
+        tx,
+      );
     },
 
     /** Writes, reads and deletes a test object. @throws AppError with what the destination doesn't allow. */
@@ -209,7 +227,7 @@ export function createCopyService(deps: {
       const { cursor, limit, bad, ...of } = input;
       const where = {
         ...of,
-        ...(bad === true ? ({ state: { in: ["damaged", "gone"] }, leftAt: null } as const) : {}),
+        ...(bad === true ? { state: { in: [...badCopyStates] }, leftAt: null } : {}),
       };
       const found = await store.page(where, readTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
@@ -266,7 +284,7 @@ export function createCopyService(deps: {
   };
 }
 
-const unmarked = { marker: null, nextMarker: null, heldFor: null, heldText: null, heldSince: null };
+const unmarked = { marker: null, heldFor: null, heldText: null, heldSince: null };
 const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: DestinationRecord) => ({
   marker,
   nextMarker,

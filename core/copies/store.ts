@@ -1,13 +1,14 @@
 import { type Reach, withinReach } from "#core/access/contract.ts";
 import type { Copy, Destination, Prisma } from "#core/db/generated/client.ts";
-import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import type { Database, Tx } from "#core/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { byDatacenter, withClocks } from "./copy-rules.ts";
 import { createCoverageStore } from "./coverage-store.ts";
+import { createDestinationStore } from "./destination-store.ts";
 import { heldSql, toHeldCopy } from "./held-sql.ts";
-import type { CopyState, HeldFor, ListedCopyState } from "./names.ts";
+import { badCopyStates, type CopyState, type ListedCopyState } from "./names.ts";
 
 export type ListedCopy = CopyRecord & { state: ListedCopyState };
 export type CopyRecord = Copy;
@@ -21,63 +22,54 @@ const isDue = (now: Date) => [
   { nextTryAt: { lte: now } },
   { nextTryAt: { gt: new Date(now.getTime() + 2 * dayMs) } },
 ];
-const installationKey = "installation";
 
 export function createCopyStore({ prisma, words }: Database) {
   return {
     ...createCoverageStore({ prisma, words }),
-    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }),
-    findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
-    putDestination: (row: DestinationRecord, tx: Tx) =>
-      tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),
-    /** Deletes only the rows; the copies stay. */
-    async removeDestination(id: string, tx: Tx): Promise<DestinationRecord> {
-      await tx.copy.deleteMany({ where: { destinationId: id } });
-      return tx.destination.delete({ where: { id } });
-    },
+    ...createDestinationStore({ prisma }),
 
-    /** The id of this installation, which its markers carry. */
-    async installation(make: () => string): Promise<string> {
-      const known = await readSetting(prisma, installationKey);
-      if (known !== null) return known;
-      await writeSetting(prisma, installationKey, make());
-      return (await readSetting(prisma, installationKey)) ?? "";
+    /** A few copies that should be in a destination, to recognize it. A rule there may have deleted new or old ones. */
+    async samples(destinationId: string): Promise<Copy[]> {
+      const where: Prisma.CopyWhereInput = {
+        destinationId,
+        state: { in: ["good", "waiting"] },
+        copiedAt: { not: null },
+      };
+      const newest = await prisma.copy.findMany({ where, orderBy: newestFirst, take: 3 });
+      return [...newest, ...(await prisma.copy.findMany({ where, orderBy: { takenAt: "asc" }, take: 2 }))];
     },
-    /** Unless an administrator has confirmed the location since the destination was read. */
-    hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>
-      prisma.destination.updateMany({ where: { id, heldFor }, data: { heldFor: why, heldText, heldSince } }),
-    setMarker: (
-      id: string,
-      data: Partial<Pick<Destination, "marker" | "nextMarker" | "heldText" | "heldSince">> & {
-        heldFor?: null;
-      },
-    ) => prisma.destination.updateMany({ where: { id }, data }),
-    noteFailing: (id: string, failingSince: Date) =>
-      prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
-    noteStored: (id: string) =>
-      prisma.destination.updateMany({
-        where: { id, NOT: { failingSince: null } },
-        data: { failingSince: null },
-      }),
-    /** The latest copies that should be readable in a destination. A few are enough to recognize it. */
-    newestGood: (destinationId: string) =>
-      prisma.copy.findMany({
-        where: { destinationId, state: "good", isFound: false },
-        orderBy: newestFirst,
-        take: 3,
-      }),
     /**
      * Call it after the location of a destination was changed or confirmed: its copies only count again after they were
-     * read. Copies of deleted snapshots stay in the old location.
+     * read. After a move, those of deleted snapshots are forgotten, unless the new location has them.
      */
     async readAllAgain(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
+      const where: Prisma.CopyWhereInput = { destinationId, state: { not: "expired" } };
+      const unread = { state: "waiting", attempts: 0, nextTryAt: null, checkedAt: null, text: null } as const;
+      const data = { ...unread, version: null, lockedUntil: null, isLockFinal: false };
+      await tx.copy.updateMany({ where: { ...where, leftAt: null }, data });
       if (isMoved)
-        await tx.copy.deleteMany({ where: { destinationId, isFound: false, NOT: { leftAt: null } } });
-      const nothing = { attempts: 0, nextTryAt: null, copiedAt: null, checkedAt: null, version: null };
-      await tx.copy.updateMany({
-        where: { destinationId, isFound: false, leftAt: null, state: { in: ["good", "damaged", "gone"] } },
-        data: { ...nothing, state: "waiting", lockedUntil: null, isLockFinal: false, text: null },
-      });
+        await tx.copy.updateMany({
+          where: { ...where, isFound: false, NOT: { leftAt: null } },
+          data: { ...data, copiedAt: null },
+        });
+    },
+    /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
+    async unaccepted(destinationId: string): Promise<number> {
+      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" = ${destinationId}
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = "s"."foundIn" || '/' || "s"."id")`;
+      return Number(found?.count ?? 0n);
+    },
+    /** Makes them Snapkeep's own, with their copies in all destinations. @returns how many there were. */
+    async accept(destinationId: string, tx: Tx): Promise<number> {
+      const count = await tx.$executeRaw`
+        UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" = ${destinationId}
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = "s"."foundIn" || '/' || "s"."id")`;
+      await tx.$executeRaw`
+        UPDATE "Copy" AS "c" SET "isFound" = FALSE, "startedAt" = "s"."startedAt", "seenAt" = "s"."seenAt"
+        FROM "Snapshot" AS "s" WHERE "c"."isFound" AND "s"."id" = "c"."snapshotId" AND "s"."foundIn" IS NULL
+          AND "c"."id" = "c"."destinationId" || '/' || "s"."id"`;
+      return count;
     },
 
     /**
@@ -119,10 +111,6 @@ export function createCopyStore({ prisma, words }: Database) {
         SELECT "id" FROM "Copy" WHERE "leftAt" IS NULL
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${atOnce}`,
 
-    snapshotsIn: async (destinationId: string): Promise<string[]> =>
-      (await prisma.copy.findMany({ where: { destinationId }, select: { snapshotId: true } })).map(
-        ({ snapshotId }) => snapshotId,
-      ),
     async create(rows: Prisma.CopyCreateManyInput[]): Promise<void> {
       const where = { id: { in: rows.map(({ snapshotId }) => snapshotId) } };
       const came = await prisma.snapshot.findMany({
@@ -136,6 +124,10 @@ export function createCopyStore({ prisma, words }: Database) {
     /** A new text also replaces the destination's own message. */
     update: (id: string, data: Prisma.CopyUncheckedUpdateInput) =>
       prisma.copy.update({ where: { id }, data: data.text === undefined ? data : { said: null, ...data } }),
+    /** Only if the row still has the state with which it was read. @returns whether it was changed. */
+    async updateIf({ id, state }: Pick<Copy, "id" | "state">, data: Prisma.CopyUpdateManyMutationInput) {
+      return (await prisma.copy.updateMany({ where: { id, state }, data })).count > 0;
+    },
     remove: (id: string) => prisma.copy.deleteMany({ where: { id } }),
     /** After an interruption, copies in progress start again. */
     resumeInterrupted: () =>
@@ -145,29 +137,27 @@ export function createCopyStore({ prisma, words }: Database) {
         where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...isDue(now)] },
         orderBy: newestFirst,
       }),
-    /** The next copy to verify: a good one after its interval, or a bad one that can't be replaced from here. */
-    longestUnread: (destinationId: string, before: Date, now: Date) =>
-      prisma.copy.findFirst({
-        where: {
-          destinationId,
-          OR: [
-            {
-              state: "good",
-              nextTryAt: null,
-              OR: [{ checkedAt: { lt: before } }, { checkedAt: { gt: now } }],
-            },
-            { state: { in: ["good", "damaged", "gone"] }, OR: isDue(now) },
-          ],
-        },
-        orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
-      }),
+    /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
+    async longestUnread(destinationId: string, before: Date, now: Date): Promise<Copy | null> {
+      const oldest = (where: Prisma.CopyWhereInput) =>
+        prisma.copy.findFirst({
+          where: { destinationId, ...where },
+          orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
+        });
+      const isOld = { nextTryAt: null, OR: [{ checkedAt: { lt: before } }, { checkedAt: { gt: now } }] };
+      return (
+        (await oldest({ state: "good", OR: [isOld, ...isDue(now)] })) ??
+        oldest({ state: { in: [...badCopyStates] }, OR: isDue(now) })
+      );
+    },
     /** Copies whose local archive may be removed, oldest first. */
     async givable(destinationId: string, takenBefore: Date, fetchedBefore: Date): Promise<Copy[]> {
       const found = await prisma.$queryRaw<{ id: string }[]>`
         SELECT "Copy"."id" FROM "Copy" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
         WHERE "destinationId" = ${destinationId} AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
           AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
-          AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" ELSE "s"."takenAt" < ${takenBefore} END
+          AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
+            ELSE "s"."takenAt" < ${takenBefore} END
           AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ${fetchedBefore})
           AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
             AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
@@ -188,18 +178,19 @@ export function createCopyStore({ prisma, words }: Database) {
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
         ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,
-    /** The number of archives that exist only in this destination. */
-    async onlyThere(destinationId: string): Promise<number> {
-      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
-        SELECT count(*) AS "count" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND "c"."state" = 'good' AND NOT "c"."isFound" AND "s"."awayAt" IS NOT NULL
+    /** The names of the archives that exist only in this destination, also if they weren't read yet. */
+    async onlyThere(destinationId: string): Promise<string[]> {
+      const found = await prisma.$queryRaw<{ objectName: string }[]>`
+        SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
+        WHERE "destinationId" = ${destinationId} AND NOT "c"."isFound" AND "s"."awayAt" IS NOT NULL
+          AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
               AND "o"."destinationId" <> ${destinationId})`;
-      return Number(found?.count ?? 0n);
+      return found.map(({ objectName }) => objectName);
     },
-    /** Expired copies of deleted snapshots that have no datacenter or aren't good, so that no rules apply to them. */
-    outlived: (destinationId: string, seenBefore: Date, now: Date) =>
+    /** Expired copies of deleted snapshots that no rules apply to: without a datacenter, or bad without separate rules. */
+    outlived: ({ id: destinationId, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
       prisma.copy.findMany({
         where: {
           destinationId,
@@ -207,7 +198,13 @@ export function createCopyStore({ prisma, words }: Database) {
           leftSeenAt: { lte: seenBefore },
           state: { not: "expired" },
           AND: [
-            { OR: [{ clusterId: null }, { datacenter: null }, { state: { not: "good" } }] },
+            {
+              OR: [
+                { clusterId: null },
+                { datacenter: null },
+                ...(rulesJson === null ? [{ state: { not: "good" as const } }] : []),
+              ],
+            },
             { OR: [{ lockedUntil: null }, { lockedUntil: { lte: now } }] },
             { OR: [{ nextTryAt: null }, { nextTryAt: { lte: now } }] },
           ],
@@ -249,6 +246,7 @@ export function createCopyStore({ prisma, words }: Database) {
         where: {
           destinationId,
           state: "expired",
+          isFound: false,
           copiedAt: { not: null },
           OR: [{ lockedUntil: null }, { lockedUntil: { lte: now } }],
         },
@@ -262,20 +260,26 @@ export function createCopyStore({ prisma, words }: Database) {
     /**
      * Replaces unencrypted copies by encrypted ones. Copies without a local archive stay until they expire, and locked
      * ones until they can be deleted.
+     * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
      */
-    sealAll: (destinationId: string, now: Date, tx: Tx = prisma) =>
+    sealAll: (destinationId: string, { now, seenAfter }: { now: Date; seenAfter: Date }, tx: Tx = prisma) =>
       tx.$executeRaw`
         UPDATE "Copy" SET "objectName" = "objectName" || '.age', "nextTryAt" = NULL, "attempts" = 0,
-          "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END
+          "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END,
+          "copiedAt" = CASE "state" WHEN 'expired' THEN "copiedAt" END
         WHERE "destinationId" = ${destinationId} AND "objectName" NOT LIKE '%.age' AND NOT "isFound"
-          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now})
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now}) AND COALESCE("seenAt", "takenAt") > ${seenAfter}
           AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "Copy"."snapshotId" AND "s"."awayAt" IS NULL AND "s"."state" <> 'corrupt')`,
     of: (snapshotId: string) => prisma.copy.findMany({ where: { snapshotId } }),
-    bad: () =>
-      prisma.copy.findMany({
-        where: { state: { in: ["damaged", "gone"] }, isFound: false, leftAt: null },
-        take: atOnce,
-      }),
+    /** Missing and damaged copies of good snapshots wait to be written again. */
+    async replaceBad(): Promise<void> {
+      const found = await prisma.$queryRaw<{ id: string }[]>`
+        SELECT "c"."id" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
+        WHERE "c"."state" IN ('damaged', 'gone') AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
+      if (found.length === 0) return;
+      const where = { id: { in: found.map(({ id }) => id) } };
+      await prisma.copy.updateMany({ where, data: { state: "waiting", nextTryAt: null, copiedAt: null } });
+    },
     counts: (destinationId: string) =>
       prisma.copy.groupBy({
         by: ["state"],
@@ -291,16 +295,15 @@ export function createCopyStore({ prisma, words }: Database) {
         orderBy: newestFirst,
         select: { text: true, said: true },
       }),
-    /** Damaged copies, and those that wait since before a time. */
+    /** Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again. */
     late: (before: Date) =>
-      prisma.copy.findMany({
-        where: {
-          leftAt: null,
-          OR: [{ state: { in: ["damaged", "gone"] } }, { state: "waiting", takenAt: { lt: before } }],
-        },
-        select: { clusterId: true, datacenter: true, destinationId: true, state: true, text: true },
-        take: atOnce,
-      }),
+      prisma.$queryRaw<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>`
+        SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
+        FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
+        WHERE "state" = 'unreadable' OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
+          OR ("state" = 'waiting' AND ("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ${before}
+            AND "updatedAt" < ${before} AND COALESCE("placedAt", "updatedAt") < ${before})))
+        LIMIT ${atOnce}`,
     /** Copies whose lock could not be extended and ends before a time. */
     unlocked: (before: Date) =>
       prisma.copy.findMany({

@@ -11,6 +11,7 @@ export type { Source } from "./postgresql/connect.ts";
 export { type Contents, readContents } from "./postgresql/contents.ts";
 export { examinePostgresql } from "./postgresql/examine.ts";
 export { hashedNull } from "./postgresql/hashed-null.ts";
+export { postgresqlIdentity } from "./postgresql/identity.ts";
 export { holdLease, type Seen } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";

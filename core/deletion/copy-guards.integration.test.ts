@@ -27,7 +27,7 @@ async function tryToDelete(start: Step, change: Step, afterOtherWasRead: Step = 
   const copy = await room.copy("s@a");
   await inTurn(start, change)(room);
   const isClaimed = await room.deletion.claimCopy(copy, async ({ id }) => {
-    await room.read(id);
+    if (!room.deletion.isFresh(id)) await room.read(id);
     await afterOtherWasRead(room);
   });
   await refusal(room.deletion.removeCopy(await room.open("a"), copy));

@@ -110,14 +110,15 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
 
     /**
      * Marks a copy as deleted if its snapshot was deleted or another complete copy exists.
-     * @param readOther reads a copy in another destination with `readCopy`. @returns whether the copy can be deleted.
+     * @param readOther checks the location of a copy in another destination, and reads it with `readCopy` unless that
+     * happened within the last day. @returns whether the copy can be deleted.
      */
     async claimCopy(copy: CopyToDelete, readOther: (copy: CopyRecord) => Promise<void>): Promise<boolean> {
       if (await store.claimLeft(copy)) return true;
       if ((await store.snapshot(copy.snapshotId)) === null) return false;
       if (await isArchiveWhole(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
       for (const other of await store.others(copy)) {
-        if (readings.get(other.id) === null) await readOther(other).catch(() => undefined);
+        await readOther(other).catch(() => undefined);
         const location = readings.get(other.id);
         if (location !== null && (await store.claimBesideCopy(copy, other.id, location))) return true;
       }

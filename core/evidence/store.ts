@@ -28,6 +28,8 @@ const rulesActions = [
   "destination.remove",
   "destination.encrypt",
   "destination.confirm",
+  "destination.accept",
+  "retention.release",
   "removal.confirm",
   "setup.first_admin",
   "person.add",
@@ -126,7 +128,7 @@ export function createEvidenceStore({ prisma }: Database) {
       }),
     copies: (span: Span, place: Place) =>
       prisma.copy.findMany({
-        where: { ...place, takenAt: within(span), state: { in: ["good", "damaged", "gone"] } },
+        where: { ...place, takenAt: within(span), state: { in: ["good", "damaged", "gone", "unreadable"] } },
         select: { clusterId: true, datacenter: true, destinationId: true, state: true, checkedAt: true },
       }),
     schedules: () => prisma.schedule.findMany(),

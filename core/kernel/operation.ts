@@ -221,7 +221,7 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   /**
    * A check that takes too long for a transaction. It runs right before `run`, outside of the transaction.
    */
-  before?(input: z.output<Input>): Promise<void>;
+  before?(input: z.output<Input>, caller: Caller | null): Promise<void>;
   run(context: Context, input: z.output<Input>): Promise<z.input<Output>>;
 };
 

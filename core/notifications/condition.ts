@@ -6,6 +6,7 @@ import type { DrillStore } from "#core/drills/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { RestoreStore } from "#core/restore/index.ts";
+import type { OldDatabase } from "#core/retention/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 /** The data for the entries of `conditions.ts`. */
@@ -16,6 +17,7 @@ export type Known = SystemStatus & {
     approvals: Pick<ApprovalStore, "list">;
     clusters: Pick<ClusterService, "list">;
     drills: Pick<DrillStore, "newestEnded">;
+    oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. */
     backups: () => Promise<readonly ({ id: string; name: string } & Destination["backup"])[]>;

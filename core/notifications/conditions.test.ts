@@ -17,6 +17,7 @@ const well: SnapkeepStatus = {
   tokens: [],
   unreached: [],
   destinations: [],
+  listings: [],
 };
 
 const place = { clusterId: "c-1", clusterName: "prod" };

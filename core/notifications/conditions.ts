@@ -1,7 +1,7 @@
 import { conditionOf, troubleOf } from "#core/clusters/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { bytesText } from "#core/kernel/words.ts";
+import { bytesText, countOf } from "#core/kernel/words.ts";
 import { staleText } from "#core/new-servers/index.ts";
 import { openRepairsOf } from "#core/restore/index.ts";
 import { isMissing } from "#core/snapshots/names.ts";
@@ -14,10 +14,12 @@ import {
   link,
   nameOf,
   patienceMs,
+  toDestinations,
   troubled,
   utc,
   wayOut,
 } from "./condition-words.ts";
+import { copyProblems } from "./copy-problems.ts";
 import { changeHref } from "./names.ts";
 
 const proofDaysMost = 35;
@@ -28,7 +30,6 @@ const sizesNeeded = 4;
 const restoreDays = 7;
 /** A backup is due every ten minutes. */
 const backupPatienceMs = 60 * minuteMs;
-const toDestinations = link("Destinations", "/destinations");
 
 /**
  * All possible problems. The overview, the *Alerts* page, notifications, `/metrics` and the page of a restore show what
@@ -147,7 +148,7 @@ export const conditions = {
       return {
         severity: "critical",
         title: `${name} has lost ${lost}.`,
-        detail: `They were removed ${when}. ${way} Retention deletes nothing there until they are back or you confirm the removal.`,
+        detail: `They were removed ${when}. ${way} Retention keeps the snapshots from before until the records are back or you confirm the removal.`,
         action: link("What changed", `/comparisons?${new URLSearchParams({ cluster, datacenter })}`),
       };
     }),
@@ -283,31 +284,7 @@ export const conditions = {
       ];
     },
   },
-  copies: {
-    label: "Missing or damaged copies",
-    find: (known) => [
-      ...inEach(({ copies: { bad, text } }, name) => {
-        if (bad === 0) return null;
-        const what = bad === 1 ? `A copy of ${name} is` : `${bad} copies of ${name} are`;
-        return {
-          severity: "warning",
-          title: `${what} missing or damaged.`,
-          detail: text ?? "",
-          action: toDestinations,
-        };
-      })(known),
-      ...known.own.destinations.map(({ id, name, held, failingSince, text }): Found => {
-        const words =
-          held === null
-            ? { title: `Copies to ${name} have failed since ${utc(failingSince ?? "")}.`, detail: text ?? "" }
-            : {
-                title: `Copies to ${name} are on hold.`,
-                detail: `${held} Restore the location, or confirm it on the Destinations page.`,
-              };
-        return { key: `destination/${id}`, said: { severity: "warning", ...words, action: toDestinations } };
-      }),
-    ],
-  },
+  copies: { label: "Missing or damaged copies", find: copyProblems },
   locks: {
     label: "Object Lock of copies expiring",
     find: inEach(({ unlocked: { count, text } }, name) => {
@@ -353,15 +330,22 @@ export const conditions = {
     label: "Snapkeep database",
     worst: "critical",
     isShared: true,
-    find: ({ own: { recordsFault, unlisted }, ask }) => {
-      const damaged: Found[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
+    find: async ({ own: { recordsFault, unlisted }, ask }) => {
+      const found: Found[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
       if (recordsFault !== null) {
         const title = "Snapkeep's database is damaged.";
         const action = link("Download archives…", "/snapshots");
-        damaged.push({ said: { severity: "critical", title, detail: recordsFault, action } });
+        found.push({ said: { severity: "critical", title, detail: recordsFault, action } });
       }
-      if (unlisted === 0) return damaged;
-      if (unlisted === null) return [...damaged, { key: "unlisted", said: "as before" }];
+      const old = await ask.oldDatabase.view();
+      if (old !== null) {
+        const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} kept from retention.`;
+        const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest.`;
+        const action = link("Release…", "/schedules");
+        found.push({ key: "old", said: { severity: "warning", title, detail, action } });
+      }
+      if (unlisted === 0) return found;
+      if (unlisted === null) return [...found, { key: "unlisted", said: "as before" }];
       const said = {
         severity: "warning",
         title: `${unlisted === 1 ? "1 archive is" : `${unlisted} archives are`} not in the history.`,
@@ -369,7 +353,7 @@ export const conditions = {
           "Snapkeep's database is older than they are. Run `snapkeep import` on the archive folder to add them.",
         action: link("Snapshots", "/snapshots"),
       } as const;
-      return [...damaged, { key: "unlisted", said }];
+      return [...found, { key: "unlisted", said }];
     },
   },
   backup: {

@@ -91,7 +91,8 @@ function faultOf(its: readonly DatacenterStatus[], nowMs: number): string | null
   });
   const said =
     late.length === 0 ? [] : [`Objective missed: ${late.map(({ datacenter }) => datacenter).join(", ")}.`];
-  for (const { datacenter, removal } of its)
-    if (removal !== null) said.push(`${datacenter} has lost ${removal.lost}.`);
+  // A removal can stay open for days, and must not hide whether the other datacenters are backed up.
+  if (its.every(({ removal }) => removal !== null))
+    said.push(...its.map(({ datacenter, removal }) => `${datacenter} has lost ${removal?.lost}.`));
   return said.length === 0 ? null : said.join(" ");
 }

@@ -1,7 +1,7 @@
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import { readTokenSelf } from "#core/consul/index.ts";
-import type { CopyStore } from "#core/copies/index.ts";
+import type { CopyStore, createListingTimes } from "#core/copies/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
@@ -33,8 +33,8 @@ export type DatacenterStatus = {
   sizes: readonly number[];
   /** The latest snapshot that a drill or a restore has proven. */
   lastProven: { at: string; ms: number | null } | null;
-  /** Copies that are damaged, or that have failed for a day, and the reason. */
-  copies: { bad: number; text: string | null };
+  /** Copies that are bad, or that have failed for a day, and the reason. */
+  copies: { bad: number; text: string | null; areUnreadable?: boolean };
   /** Copies whose lock ends within a day because it could not be extended. */
   unlocked: { count: number; text: string | null };
 };
@@ -56,6 +56,8 @@ export type SnapkeepStatus = {
     failingSince: string | null;
     text: string | null;
   }[];
+  /** What the listings of destinations found: snapshots that wait to be accepted, or why there is no listing. */
+  listings: readonly { id: string; name: string; unaccepted: number; fault: string | null }[];
 };
 
 /** An ISO time, `never`, or `unknown`. */
@@ -70,7 +72,8 @@ export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
   snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "newestFileAt" | "summary" | "unlisted">;
-  copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "unlocked">;
+  copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "unaccepted" | "unlocked">;
+  listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
   clock: Clock;
 }) {
   const { clusters, health, snapshots, copies, clock } = deps;
@@ -99,13 +102,22 @@ export function createStatusReader(deps: {
   async function troubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
     const found = (await copies.destinations()).filter(({ enabled }) => enabled);
     const troubled = found.map(async ({ id, name, heldFor, heldText, failingSince }) => {
-      if (heldFor !== null && heldFor !== "confirmed")
+      if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
         return [{ id, name, held: heldText ?? "", failingSince: null, text: null }];
-      if (failingSince === null || failingSince > yesterday) return [];
-      const text = (await copies.newestFault(id))?.text ?? null;
+      if (failingSince === null || (failingSince > yesterday && heldFor !== "unreachable")) return [];
+      const text = heldText ?? (await copies.newestFault(id))?.text ?? null;
       return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
     });
     return (await Promise.all(troubled)).flat();
+  }
+
+  async function listings(): Promise<SystemStatus["own"]["listings"]> {
+    const found = (await copies.destinations()).map(async (destination) => {
+      const { id, name, enabled, heldFor } = destination;
+      const fault = enabled && heldFor === null ? deps.listingTimes.faultOf(destination) : null;
+      return { id, name, unaccepted: await copies.unaccepted(id), fault };
+    });
+    return Promise.all(found);
   }
 
   async function gather(): Promise<SystemStatus> {
@@ -161,7 +173,11 @@ export function createStatusReader(deps: {
           .slice(-sizesCompared)
           .reverse()
           .map(({ archiveBytes }) => archiveBytes ?? 0),
-        copies: { bad: its.length, text: textOf(its) },
+        copies: {
+          bad: its.length,
+          text: textOf(its),
+          areUnreadable: its.every(({ state }) => state === "unreadable"),
+        },
         unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
         lastProven: proven === null ? null : { at: proven.at.toISOString(), ms: proven.ms },
       };
@@ -172,6 +188,7 @@ export function createStatusReader(deps: {
         store: summary.store,
         recordsFault: summary.recordsFault,
         destinations,
+        listings: await listings(),
         unlisted: await snapshots.unlisted(),
         unreached: seen.unreached,
         tokens: await Promise.all(

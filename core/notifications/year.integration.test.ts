@@ -24,6 +24,7 @@ const own: SnapkeepStatus = {
   tokens: [],
   unreached: [],
   destinations: [],
+  listings: [],
 };
 
 let folder: string;

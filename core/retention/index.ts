@@ -1,4 +1,6 @@
 export { assertKeepsSomething } from "./assert-rules.ts";
+export { type SharedHoldDeps, sharedHolds } from "./holds.ts";
+export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";
 export { type Now, withOwnClocks } from "./own-clocks.ts";

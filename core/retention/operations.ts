@@ -3,6 +3,7 @@ import { savedRef } from "#core/approvals/contract.ts";
 import type { ApprovalService } from "#core/approvals/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { operation } from "#core/db/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
 import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/snapshots/index.ts";
 import {
   outlook,
@@ -15,13 +16,19 @@ import {
   saveRetentionInput,
   whyKept,
 } from "./contract.ts";
+import type { OldDatabase } from "./old-database.ts";
 import type { RetentionOutlook } from "./outlook.ts";
 import type { RetentionService } from "./service.ts";
 
 const all = { kind: "retention", id: null, label: "retention" };
 const auditFields = [...ruleNames, "leastDays", "timeZone", "enabled"];
 
-export const createOutlookOperations = (look: RetentionOutlook) => ({
+export const createOutlookOperations = (deps: {
+  outlook: RetentionOutlook;
+  oldDatabase: Pick<OldDatabase, "release">;
+  /** Updates open pages and the alerts. */
+  onReleased: () => void;
+}) => ({
   "retention.outlook": operation({
     api: ["GET /retention/outlook", "Show what retention keeps and deletes next"],
     input: outlookInput,
@@ -30,7 +37,20 @@ export const createOutlookOperations = (look: RetentionOutlook) => ({
     audit: "none",
     auditAction: "retention.outlook",
     target: () => all,
-    run: (context, input) => look(input, context.reach),
+    run: (context, input) => deps.outlook(input, context.reach),
+  }),
+  "retention.release": operation({
+    api: ["POST /retention/release", "Apply the rules to the snapshots that an outdated database keeps"],
+    output: z.object({}),
+    permission: "destination.manage",
+    audit: "change",
+    auditAction: "retention.release",
+    target: () => ({ ...all, places: [everywhere] }),
+    run: async (context) => {
+      await deps.oldDatabase.release(context.tx);
+      context.afterCommit(deps.onReleased);
+      return {};
+    },
   }),
 });
 

@@ -7,11 +7,13 @@ import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";
 import { forecast } from "./forecast.ts";
 import { type HoldDeps, heldWords, holdsOf } from "./holds.ts";
+import type { OldDatabase } from "./old-database.ts";
 import type { Held, RetentionService } from "./service.ts";
 
 const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
+  oldDatabase: Pick<OldDatabase, "view">;
   retention: Pick<RetentionService, "beginsAt" | "judge" | "places">;
   snapshots: Pick<SnapshotService, "keptPlaces" | "newestAttempt">;
   /** When snapshots of a datacenter will be taken automatically, up to a time. */
@@ -78,7 +80,13 @@ export function createOutlook(deps: OutlookDeps) {
       count += going.count;
       rows.push(...going.rows);
     }
-    return { places: seen.map((place) => toPlace(place, kept)), count, rows: firstOf(rows, limit) };
+    return {
+      // Its number covers all clusters.
+      oldDatabase: reach === null ? await deps.oldDatabase.view() : null,
+      places: seen.map((place) => toPlace(place, kept)),
+      count,
+      rows: firstOf(rows, limit),
+    };
   };
 }
 

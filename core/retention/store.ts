@@ -1,10 +1,12 @@
 import type { Prisma, Retention, RetentionRun } from "#core/db/generated/client.ts";
-import type { Database, Tx } from "#core/db/index.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 
 export type RetentionRecord = Retention;
 export type RunRecord = RetentionRun;
 export type RetentionStore = ReturnType<typeof createRetentionStore>;
+
+const oldDatabaseKey = "database.old";
 
 export function createRetentionStore({ prisma }: Database) {
   return {
@@ -18,6 +20,22 @@ export function createRetentionStore({ prisma }: Database) {
     put: (row: RetentionRecord, tx: Tx) =>
       tx.retention.upsert({ where: { id: row.id }, create: row, update: row }),
     remove: (id: string, tx: Tx) => tx.retention.delete({ where: { id } }),
+
+    oldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
+    async putOldDatabase(text: string | null, tx: Tx = prisma): Promise<void> {
+      if (text === null) await tx.setting.deleteMany({ where: { key: oldDatabaseKey } });
+      else await writeSetting(tx, oldDatabaseKey, text);
+    },
+    /** The number of Snapkeep's own snapshots from before a time that have an archive or a copy. */
+    async countBefore(at: Date, seenAt: Date): Promise<number> {
+      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+        SELECT COUNT(*) AS "count" FROM (
+          SELECT "id" FROM "Snapshot" WHERE "state" IN ('verified', 'stale', 'corrupt') AND "foundIn" IS NULL
+            AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})
+          UNION SELECT "snapshotId" FROM "Copy" WHERE "copiedAt" IS NOT NULL AND NOT "isFound"
+            AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})) AS "before"`;
+      return Number(found?.count ?? 0n);
+    },
 
     createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
     lastRun: ({ clusterId, datacenter }: Datacenter) =>

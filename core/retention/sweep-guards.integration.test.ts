@@ -53,6 +53,17 @@ async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Ro
 const nothing = () => null;
 const restore: Step<Room> = (r) => r.restoring.add("c/dc1");
 const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
+const emptyAfter = (at: Date) =>
+  inTurn<Room>(empty, (r) => Object.assign(r.removal, { fullUntil: at.getTime() }));
+const outdate: Step<Room> = (r) => r.oldDatabase.note("rolled back");
+/** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
+const addLater = (takenAt: Date) =>
+  inTurn<Room>(
+    outdate,
+    (r) => r.pass(3 * dayMs),
+    (r) => r.setSnapshot("old", { takenAt, startedAt: daysAgo(-1), seenAt: daysAgo(-1) }),
+    (r) => r.setSnapshot("new", { takenAt: daysAgo(-2), startedAt: daysAgo(-2), seenAt: daysAgo(-2) }),
+  );
 const wantCopies: Step<Room> = (r) => r.addDestinations({ a: {} });
 const attempt =
   (change: SnapshotChange): Step<Room> =>
@@ -88,6 +99,9 @@ describe("a snapshot that no rule keeps", () => {
     ["a good snapshot has followed a failed one", attempt({ takenAt: ago(1.5 * dayMs) })],
     ["it has its first copy", inTurn(wantCopies, (r) => r.addCopies({ "old@a": {} }))],
     ["it has waited 14 days for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs))],
+    ["it was taken after many records were removed", emptyAfter(ago(2 * dayMs + 1))],
+    ["it was taken after the database was found to be outdated", addLater(ago(-1))],
+    ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
     ["its pin has expired", pinUntil(ago(0))],
     [
       "the rules of another datacenter are broken",
@@ -122,7 +136,17 @@ describe("a snapshot that no rule keeps", () => {
       ),
     ],
     ["its datacenter is being restored", restore],
-    ["many records of its datacenter are gone", empty],
+    ["many records were removed after it", emptyAfter(daysAgo(2))],
+    ["the database may be outdated", outdate],
+    [
+      "the database may be outdated, and the clock is behind",
+      inTurn(
+        (r) => r.setClock(-9 * dayMs),
+        outdate,
+        (r) => r.setClock(0),
+      ),
+    ],
+    ["it was imported later, but is from before the database was found to be outdated", addLater(ago(0))],
     ["the latest attempt failed", fail],
     ["the latest snapshot is stale", attempt({ state: "stale" })],
     ["the latest snapshot is damaged", attempt({ state: "corrupt" })],
@@ -226,6 +250,8 @@ describe("on a full disk", () => {
       ["a", "b"],
       inTurn(wantCopies, (r) => r.sweep.runRound(), overQuota),
     ],
+    ["many records were removed after the first", ["b"], inTurn(emptyAfter(daysAgo(5)), fail, full)],
+    ["the database may be outdated", [], inTurn(outdate, fail, full)],
     ["many records are gone", [], inTurn(empty, full)],
     ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
     ["the rules keep all", [], inTurn(fail, full, (r) => r.putRules({ last: 4 }))],

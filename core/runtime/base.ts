@@ -94,6 +94,8 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     clock,
     box,
     deletion: createDeletion({ db, archives: options.aroundStore?.(localStore) ?? localStore, clock }),
+    /** Whether this is the first start after the database was restored from a backup. */
+    isRestored: restored !== null,
     /** Whether an archive folder without any known archive is accepted as a new one. */
     mayBeNew: env.SNAPKEEP_NEW_ARCHIVES === true || restored?.withoutArchives === true,
     /** Identifies this process in its rows. */

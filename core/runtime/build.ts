@@ -7,6 +7,7 @@ import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";
 import { createChainWatch } from "./chain-watch.ts";
 import { createConsulApi } from "./consul-api.ts";
+import { checkDatabaseOrigin } from "./database-origin.ts";
 import { removeDeletedElsewhere } from "./deleted-elsewhere.ts";
 import { createDiskReserve } from "./disk-reserve.ts";
 import { endInterrupted } from "./end-interrupted.ts";
@@ -72,6 +73,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const reserve = createDiskReserve(base);
   const openActs = createOpenActs(services);
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
+  const databaseOrigin = await checkDatabaseOrigin(services);
   await clusters.syncEnvironment(env);
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
@@ -170,6 +172,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       await audit.anchors.stop();
       await clusters.close();
       await base.seenTime.stop();
+      await databaseOrigin.stop();
       await base.close();
     },
   };

@@ -233,7 +233,7 @@ async function runAudited(
       });
     case "change":
       return withFailureRow(deps, subject, async () => {
-        await operation.before?.(input);
+        await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
           const output = await operation.run(context(tx), input);
           await audit.write(subject, "ok", words, tx);
@@ -251,7 +251,7 @@ async function runAudited(
     case "long-act":
       // The intent is committed together with the job's row.
       return withFailureRow(deps, subject, async () => {
-        await operation.before?.(input);
+        await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
           const output = await operation.run(context(tx), input);
           await audit.write(subject, "intent", words, tx);

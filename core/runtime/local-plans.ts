@@ -80,8 +80,7 @@ export function createLocalPlans({
     places,
     deletion,
     archivesFolder,
-    // The server checks the locations when it starts.
-    ownership: { forget: () => false },
+    oldDatabase: { read: async () => null },
     backups: createBackupStates({ db, env, places }),
     snapshots: { receiveUpload: nobody },
     retention,

@@ -55,7 +55,7 @@ export function createOperations(deps: OperationDeps) {
     ...createCopyOperations(deps),
     ...createScheduleOperations(deps),
     ...createRetentionOperations(deps),
-    ...createOutlookOperations(deps.outlook),
+    ...createOutlookOperations({ ...deps, onReleased: () => deps.changes.tell(["snapshots"]) }),
     ...createNotificationOperations(deps),
     ...createContentsOperations(deps),
     ...createChangeOperations(deps),

@@ -1,6 +1,6 @@
 import { systemRequest } from "#core/audit/index.ts";
 import { createRemovalChecks } from "#core/changes/index.ts";
-import { createCopier, createSearch } from "#core/copies/index.ts";
+import { createCopier } from "#core/copies/index.ts";
 import { createDrillSchedule } from "#core/drills/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createWatch } from "#core/notifications/index.ts";
@@ -27,7 +27,7 @@ const judged: readonly Topic[] = [
 /** Runs everything scheduled: snapshots, drills, retention, copies and alerts. */
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
   const { stores, backups, summarizer } = services;
-  const { emptiedPlaces } = services.removals;
+  const { fullUntil } = services.removals;
   const restoringPlaces = async (): Promise<ReadonlySet<string>> =>
     new Set([...(await stores.restores.busyPlaces()), ...(await stores.recoveries.writingPlaces())]);
 
@@ -52,7 +52,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
     restoringPlaces,
-    emptiedPlaces,
+    fullUntil,
   });
   const removalChecks = createRemovalChecks({
     ...services,
@@ -61,13 +61,13 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     restoringPlaces,
     writtenAt: (place, since) => services.ownWrites.writtenAt(place, since, new Date(services.clock.nowMs())),
   });
-  const search = createSearch({
+  const copier = createCopier({
     ...services,
     store: stores.copies,
     found: stores.found,
     remove: (id) => execute("snapshots.delete", as("destination"), { id }, systemRequest()),
+    fullUntil,
   });
-  const copier = createCopier({ ...services, store: stores.copies, emptiedPlaces });
   const watch = createWatch({
     ...services,
     store: stores.notifications,
@@ -97,7 +97,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       sweep.start();
       watch.start();
       copier.start();
-      search.start();
       void backups.start();
       summarizer.start();
       removalChecks.start();
@@ -106,9 +105,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     async halt(): Promise<void> {
       await schedules.halt();
       await Promise.all(
-        [sweep, watch, drills, copier, search, backups, summarizer, removalChecks].map((worker) =>
-          worker.stop(),
-        ),
+        [sweep, watch, drills, copier, backups, summarizer, removalChecks].map((worker) => worker.stop()),
       );
     },
     /** Waits until the results of the last snapshots are written. */
@@ -123,8 +120,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       await copier.idle();
       await copier.runRound();
       await copier.idle();
-      await search.runRound();
-      await search.idle();
     },
     /** Checks for problems and sends notifications now. Runs every minute. */
     async watch(): Promise<void> {

@@ -14,6 +14,7 @@ import {
   createCopyService,
   createCopyStore,
   createFoundStore,
+  createListingTimes,
   createOwnership,
   createPlaces,
   homeOf,
@@ -34,7 +35,12 @@ import {
   createRestoreService,
   createRestoreStore,
 } from "#core/restore/index.ts";
-import { createOutlook, createRetentionService, createRetentionStore } from "#core/retention/index.ts";
+import {
+  createOldDatabase,
+  createOutlook,
+  createRetentionService,
+  createRetentionStore,
+} from "#core/retention/index.ts";
 import { createScheduleService, createScheduleStore } from "#core/schedules/index.ts";
 import { createSnapshotService } from "#core/snapshots/index.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
@@ -162,16 +168,25 @@ export function createServices(base: Base, options: RuntimeOptions) {
 
   const schedules = createScheduleService({ ...shared, store: stores.schedules });
   const retention = createRetentionService({ ...shared, store: stores.retention, fullOf: removals.full });
+  const oldDatabase = createOldDatabase({ ...shared, store: stores.retention });
   const outlook = createOutlook({
     ...shared,
     retention,
-    emptiedPlaces: removals.emptiedPlaces,
+    oldDatabase,
+    fullUntil: removals.fullUntil,
     waitingForFirstCopy: stores.copies.waitingForFirst,
     runsUntil: schedules.runsUntil,
   });
 
   const places = createPlaces(base);
-  const ownership = createOwnership({ ...shared, store: stores.copies, home: homeOf(dataFolder) });
+  const listingTimes = createListingTimes(base.clock);
+  const ownership = createOwnership({
+    ...shared,
+    store: stores.copies,
+    oldDatabase,
+    onSurprise: listingTimes.doubt,
+    home: homeOf(dataFolder),
+  });
   const { destinations } = stores.copies;
   const backups =
     images === null
@@ -188,12 +203,12 @@ export function createServices(base: Base, options: RuntimeOptions) {
     ...shared,
     store: stores.copies,
     places,
-    ownership,
+    oldDatabase,
     retention,
     backups,
   });
 
-  const facts = createStatusReader({ ...shared, copies: stores.copies });
+  const facts = createStatusReader({ ...shared, copies: stores.copies, listingTimes });
   const link = `${baseUrl}/alerts`;
   const notifying = { ...shared, store: stores.notifications, link };
   const deliveries = createDeliveries(notifying);
@@ -221,8 +236,10 @@ export function createServices(base: Base, options: RuntimeOptions) {
     drills,
     schedules,
     retention,
+    oldDatabase,
     outlook,
     places,
+    listingTimes,
     ownership,
     backups,
     copies,

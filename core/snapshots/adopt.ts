@@ -18,7 +18,7 @@ export type AdoptedSnapshot = Pick<
   "id" | "datacenter" | "takenAt" | "archiveBytes" | "archiveSha256"
 >;
 
-/** An archive of another program in a destination. */
+/** An archive of another program or installation in a destination. */
 export type ForeignArchive = {
   source: Readable;
   /** Its file name, and the name of the destination. */
@@ -27,6 +27,8 @@ export type ForeignArchive = {
   /** The ID of the destination. */
   foundIn: string;
   changedAt: Date;
+  /** What its name says if Snapkeep wrote it. */
+  own: { snapshotId: string; takenAt: Date } | null;
   clusterId: string | null;
   clusterName: string;
   signal: AbortSignal;
@@ -54,16 +56,24 @@ export function createAdopter(deps: {
 }) {
   const { store, archives, outcomes, clock, fingerprintKey } = deps;
 
+  /** The snapshot with these bytes. Copies of several snapshots can have the same, so the name comes first. */
+  async function sameAs(own: ForeignArchive["own"], sha256: string): Promise<{ id: string } | null> {
+    const named = own === null ? null : await store.find(own.snapshotId);
+    return named?.archiveSha256 === sha256 ? named : store.goodBySha256(sha256);
+  }
+
   return async (foreign: ForeignArchive): Promise<Adoption> => {
-    const { source, name, signal, subject, keepPlace } = foreign;
-    const id = newSnapshotId();
+    const { source, name, own, signal, subject, keepPlace } = foreign;
+    // A snapshot that was still running when the database was backed up has failed, as far as its row knows.
+    const isFree = own !== null && ["failed", undefined].includes((await store.find(own.snapshotId))?.state);
+    const id = isFree ? own.snapshotId : newSnapshotId();
     const startedMs = clock.monotonicMs();
     const taken = { id, source, fingerprintKey, signal, onBytes: () => undefined };
     const { report, inspection, writer } = await storeArchive({
       ...taken,
       store: withArchiveWriter(archives, noArchive),
     });
-    const known = report.ok ? await store.goodBySha256(report.digests.archiveSha256) : null;
+    const known = report.ok ? await sameAs(own, report.digests.archiveSha256) : null;
     if (!report.ok || known !== null) await writer.abort();
     if (!report.ok) return { kind: "bad", text: report.findings[0]?.text ?? "The archive is invalid." };
     const snapshot = known === null ? null : await store.find(known.id);
@@ -76,13 +86,18 @@ export function createAdopter(deps: {
       consulVersion,
       ...loadProblemColumn(inspection, consulVersion),
       datacenter: onlyOne(inspection?.datacenters),
+      ...(own !== null && { takenAt: own.takenAt }),
       durationMs: Math.round(clock.monotonicMs() - startedMs),
     };
     const about = { ...subject, target: { id, label: name } };
-    const end = outcomes.imported(rowOf(foreign, id, clock), { report, facts, subject: about });
+    // After the database was rolled back, the archive can still be in the archive folder.
+    const isLocal = (await archives.stat(id))?.bytes === report.archiveBytes;
+    const row = { ...rowOf(foreign, id, clock), ...(isLocal && { awayAt: null }) };
+    const end = outcomes.imported(row, { report, facts, subject: about });
     await deps.settle({
       ...end,
       row: async (tx) => {
+        if (isFree) await store.removeFailed(id, tx);
         await end.row?.(tx);
         const made = await store.find(id, tx);
         if (made !== null) await keepPlace(made, tx);

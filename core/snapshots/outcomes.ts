@@ -23,6 +23,8 @@ export type AnswerFacts = {
   tokenAccessorId?: string | null;
   /** For an upload: the datacenter in the archive, if the user didn't choose one. */
   datacenter?: string | null;
+  /** For one of Snapkeep's own copies: the time in its name. */
+  takenAt?: Date;
   /** null after a restart, because the measuring process is gone. */
   durationMs: number | null;
   /** Only for taken snapshots: how long the agent needed for its response, and its limit. */
@@ -53,8 +55,8 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
   async function makeAvailable(row: SnapshotRecord, { report, facts }: Kept, tx: Tx): Promise<void> {
     const { meta } = report;
     if (meta === null) throw new Error("a verified archive has metadata");
-    const takenAt =
-      row.mode === "file" ? (plausible(createdAtOf(meta.id), clock.nowMs()) ?? row.takenAt) : row.takenAt;
+    const inArchive = row.mode === "file" ? plausible(createdAtOf(meta.id), clock.nowMs()) : null;
+    const takenAt = facts.takenAt ?? inArchive ?? row.takenAt;
     const archiveBytes = BigInt(report.archiveBytes);
     const datacenter = facts.datacenter ?? row.datacenter;
     const place = { clusterId: row.clusterId, datacenter };

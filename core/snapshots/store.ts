@@ -91,6 +91,7 @@ export function createSnapshotStore(db: Database) {
       return (await prisma.snapshot.updateMany({ where, data: { state: "deleting" } })).count === 1;
     },
     remove: (id: string, tx: Tx = prisma) => tx.snapshot.deleteMany({ where: { id } }),
+    removeFailed: (id: string, tx: Tx) => tx.snapshot.deleteMany({ where: { id, state: "failed" } }),
     /** Other snapshots with the same archive. */
     async copiesOf({ id, archiveSha256 }: SnapshotRecord): Promise<string[]> {
       if (archiveSha256 === null) return [];

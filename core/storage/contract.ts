@@ -93,8 +93,12 @@ export type CopyPlace = {
    * was overwritten or hidden since.
    */
   open(name: string, version?: string | null): Promise<Readable | null>;
-  /** Lists all objects with the names that `open` accepts. @throws AppError if the list is incomplete. */
-  list(): AsyncIterable<Listed>;
+  /**
+   * Lists objects with the names that `open` accepts.
+   * @param start only names that begin with this. It has no slash.
+   * @throws AppError if the list is incomplete.
+   */
+  list(start?: string): AsyncIterable<Listed>;
   /**
    * Extends the lock of an object. @returns the end of the lock according to the destination, or null if it has no
    * locks.
@@ -138,4 +142,5 @@ export type PutOptions = { bytes: number; lock?: "none" | "day"; lockUntil?: Dat
 /** `isFinal`: nobody can remove the lock, not even with a special permission. */
 export type PlaceLock = { until: Date; isFinal: boolean };
 export type Stored = { version: string | null; lockedUntil: Date | null };
-export type Listed = { name: string; bytes: number; changedAt: Date };
+/** `isArchived`: its storage class can only be read after a request that takes hours. */
+export type Listed = { name: string; bytes: number; changedAt: Date; isArchived?: boolean };

@@ -81,9 +81,13 @@ export function createFolderPlace(root: string, signal: AbortSignal): RemovableP
       await assertThere();
       await rm(fileOf(name), { force: true }).catch(fail);
     },
-    async *list() {
+    async *list(start = "") {
       await assertThere();
-      yield* walk(root, "");
+      try {
+        yield* walk(root, "", start);
+      } catch (error) {
+        fail(error);
+      }
     },
     async tidyUp({ isOwn, trialPrefix, before }) {
       await assertThere();
@@ -102,10 +106,12 @@ export function createFolderPlace(root: string, signal: AbortSignal): RemovableP
 }
 
 /** Throws if a folder can't be read, because its contents must not look deleted. */
-async function* walk(root: string, under: string): AsyncGenerator<Listed> {
+async function* walk(root: string, under: string, start = ""): AsyncGenerator<Listed> {
   const entries = await readdir(path.join(root, under), { withFileTypes: true });
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const name = `${under}${entry.name}`;
+    // Only root can read lost+found, which the root of a file system has.
+    if (!name.startsWith(start) || name === "lost+found") continue;
     if (entry.isDirectory()) {
       yield* walk(root, `${name}/`);
       continue;

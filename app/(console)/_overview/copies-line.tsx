@@ -25,7 +25,7 @@ export function CopiesLine({ view }: { view: DatacenterView }) {
       <span className="t3">
         {[...safetyWords(good, Date.now()), ...waitingWords, ...soundWords].join(", ")}
       </span>
-      {bad !== undefined && bad.rows.length > 0 && <b className="c-bad med"> some damaged</b>}
+      {bad !== undefined && bad.rows.length > 0 && <b className="c-bad med"> some unusable</b>}
     </Link>
   );
 }

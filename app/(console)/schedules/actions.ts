@@ -7,3 +7,4 @@ export const saveRetention = action("retention.save");
 export const agreeToChange = action("approvals.agree");
 export const declineChange = action("approvals.decline");
 export const removeSchedule = action("schedules.remove");
+export const releaseSnapshots = action("retention.release");

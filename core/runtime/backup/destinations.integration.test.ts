@@ -189,7 +189,8 @@ it.runIf(hasS3 && process.getuid?.() === 0)(
     );
     expect(await ended).toMatchObject({ code: 0, errors: "" });
     const after = await startKillableServer({ ...options, dataFolder, startedBy });
-    expect(await after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
+    // If the backup is older than the copy, the first listing finds that.
+    await expect.poll(() => after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
     expect(await after.take()).toMatchObject({ state: "verified" });
     expect(await after.execute("audit.verify", {})).toMatchObject({ state: "intact" });
     await after.stop();

@@ -39,6 +39,8 @@ type Written = {
   firstBytes: number;
   laterBytes: number;
   objects: Set<string>;
+  /** Older backups that are to be deleted, as soon as no other instance can be using the location. */
+  outdated: string[];
 };
 /**
  * Backs up Snapkeep's own database to every destination, so that it survives the loss of this host: first the whole
@@ -52,7 +54,7 @@ export function createDestinationBackups(deps: {
   version: string;
   destinations: CopyStore["destinations"];
   places: ReturnType<typeof createPlaces>;
-  ownership: Pick<ReturnType<typeof createOwnership>, "mayDelete" | "whyHeld">;
+  ownership: Pick<ReturnType<typeof createOwnership>, "mayBeRehearsal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
   clock: Clock;
   log: Logger;
@@ -104,7 +106,7 @@ export function createDestinationBackups(deps: {
     return found;
   }
 
-  /** Continues a series, or starts a new one after deleting old ones. */
+  /** Starts a new series. */
   async function begin(place: CopyPlace, destination: Destination, isSealed: boolean): Promise<Written> {
     const there = await listed(place);
     const series = seriesIn(there);
@@ -115,17 +117,13 @@ export function createDestinationBackups(deps: {
     );
     const before = new Date(clock.nowMs() - heldDays * 86_400_000);
     const here = new Set((await heldFiles()).map((held) => heldObject(held, isSealed)));
-    for (const { name, changedAt } of there) {
+    const outdated = there.filter(({ name, changedAt }) => {
       const isFile = name.startsWith(`${backupPrefix}files/`);
       // The audit log is kept for good.
       const isOver =
         isFile && !name.startsWith(`${backupPrefix}files/audit/`) && changedAt < before && !here.has(name);
-      if (!old.has(name) && !isOver) continue;
-      await deps.deletion.removeBackup(place, name).catch((error: unknown) => {
-        // A bucket that locks everything doesn't allow this.
-        log.debug({ destination: destination.name, name, err: error }, "old backup could not be removed");
-      });
-    }
+      return old.has(name) || isOver;
+    });
     return {
       series: newSeries(new Date(clock.nowMs())),
       location: locationOf(destination),
@@ -134,7 +132,18 @@ export function createDestinationBackups(deps: {
       firstBytes: 0,
       laterBytes: 0,
       objects: new Set(there.map(({ name }) => name)),
+      outdated: outdated.map(({ name }) => name),
     };
+  }
+
+  async function removeOutdated(place: CopyPlace, destination: Destination, target: Written): Promise<void> {
+    for (const name of target.outdated.splice(0)) {
+      target.objects.delete(name);
+      await deps.deletion.removeBackup(place, name).catch((error: unknown) => {
+        // A bucket that locks everything doesn't allow this.
+        log.debug({ destination: destination.name, name, err: error }, "old backup could not be removed");
+      });
+    }
   }
 
   /** @returns whether the location could be used. */
@@ -145,13 +154,14 @@ export function createDestinationBackups(deps: {
     const isHeld = async () => (await ownership.whyHeld(destination, place, { atOnce: true })) !== null;
     try {
       // An unmounted location would fill the disk below it, and look like a destination with other contents.
-      if (await isHeld()) return false;
+      if ((await isHeld()) || ownership.mayBeRehearsal(destination)) return false;
       let known = written.get(destination.id) ?? null;
       const isGoingOn = known !== null && !isOver(known) && known.location === locationOf(destination);
       // A user or a lifecycle rule may have deleted the parts that the next one needs.
       if (known === null || !isGoingOn || !(await isThere(place, partName(known.series, 0, isSealed))))
         known = await begin(place, destination, isSealed);
       const target = known;
+      if (ownership.mayDelete(destination)) await removeOutdated(place, destination, target);
       const files = await heldFiles();
       for (const held of files) {
         const name = heldObject(held, isSealed);
@@ -188,8 +198,7 @@ export function createDestinationBackups(deps: {
     const all = await deps.destinations();
     for (const destination of all) {
       const { id, name, enabled, heldFor } = destination;
-      // Until the location is confirmed as this installation's, a backup could replace that of another one.
-      if (!enabled || heldFor !== null || !ownership.mayDelete(destination)) continue;
+      if (!enabled || heldFor !== null) continue;
       if (stopping.signal.aborted || clock.monotonicMs() < (dueMs.get(id) ?? 0)) continue;
       try {
         if (!(await backUp(destination))) continue;

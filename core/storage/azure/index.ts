@@ -61,11 +61,11 @@ export function createAzurePlace(
         throw explained(error, `delete from ${container}`, access);
       }
     },
-    async *list() {
+    async *list(start = "") {
       try {
-        for await (const { name, properties } of blobsUnder(client, prefix)) {
-          const { contentLength: bytes = 0, lastModified: changedAt } = properties;
-          yield { name: name.slice(prefix.length), bytes, changedAt };
+        for await (const { name, properties } of blobsUnder(client, `${prefix}${start}`)) {
+          const { contentLength: bytes = 0, lastModified: changedAt, accessTier } = properties;
+          yield { name: name.slice(prefix.length), bytes, changedAt, isArchived: accessTier === "Archive" };
         }
       } catch (error) {
         throw explained(error, `list ${container}`, access);

@@ -8,6 +8,12 @@ const needsHost =
 const advice: Record<string, string> = {
   AccessDenied:
     "The key doesn't have permission. The destination's edit form shows the required permissions.",
+  InvalidObjectState:
+    "The object is in an archive storage class, such as Glacier. Restore it there, and change the bucket's lifecycle rule.",
+  "KMS.DisabledException": "The KMS key is disabled.",
+  "KMS.KMSInvalidStateException":
+    "The KMS key is waiting to be deleted, or can't be used for another reason.",
+  "KMS.NotFoundException": "The KMS key doesn't exist.",
   InvalidAccessKeyId: "The access key doesn't exist.",
   SignatureDoesNotMatch: "The secret key is wrong.",
   NoSuchBucket: "The bucket doesn't exist.",

@@ -164,12 +164,19 @@ export function createS3Place(
         throw explained(error, `list unfinished uploads in ${Bucket}`, config);
       }
     },
-    async *list() {
+    async *list(start = "") {
       try {
-        const pages = paginateListObjectsV2({ client }, { Bucket, Prefix: prefix }, untilStopped);
+        const pages = paginateListObjectsV2({ client }, { Bucket, Prefix: keyOf(start) }, untilStopped);
         for await (const { Contents = [] } of pages)
-          for (const { Key = "", Size: bytes = 0, LastModified: changedAt = new Date(0) } of Contents)
-            yield { name: Key.slice(prefix.length), bytes, changedAt };
+          for (const {
+            Key = "",
+            Size: bytes = 0,
+            LastModified: changedAt = new Date(0),
+            StorageClass,
+          } of Contents) {
+            const isArchived = StorageClass === "GLACIER" || StorageClass === "DEEP_ARCHIVE";
+            yield { name: Key.slice(prefix.length), bytes, changedAt, isArchived };
+          }
       } catch (error) {
         throw explained(error, `list ${Bucket}`, config);
       }

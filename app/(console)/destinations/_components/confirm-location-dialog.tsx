@@ -16,6 +16,7 @@ const checks = {
     "Two destinations in one location delete each other's copies. Choose another folder or prefix, or remove the other destination first.",
   outdated:
     "Confirm it only if no other instance uses this database. A test instance must get a location of its own.",
+  unreachable: "Copying resumes automatically when the location can be read again.",
 } as const satisfies Record<NonNullable<Destination["hold"]>["reason"], string>;
 
 /** Asks the user to confirm the location of a destination on hold. */

@@ -7,6 +7,9 @@ import type { Destination } from "#core/copies/contract.ts";
 const DestinationDialog = lazy(() =>
   import("./destination-dialog.tsx").then((module) => ({ default: module.DestinationDialog })),
 );
+const AcceptDialog = lazy(() =>
+  import("./accept-dialog.tsx").then((module) => ({ default: module.AcceptDialog })),
+);
 const ConfirmLocationDialog = lazy(() =>
   import("./confirm-location-dialog.tsx").then((module) => ({ default: module.ConfirmLocationDialog })),
 );
@@ -20,7 +23,7 @@ const RemoveDestinationDialog = lazy(() =>
   import("./remove-destination-dialog.tsx").then((module) => ({ default: module.RemoveDestinationDialog })),
 );
 
-export type Act = "confirm" | "edit" | "encrypt" | "older" | "remove";
+export type Act = "accept" | "confirm" | "edit" | "encrypt" | "older" | "remove";
 export type Asked = { act: "add" } | { act: Act; destination: Destination };
 
 /** The dialogs of the page, each loaded when opened. */
@@ -41,6 +44,8 @@ export function DestinationDialogs({
             return <DestinationDialog saved={asked.destination} {...common} />;
           case "older":
             return <CopyOlderDialog destination={asked.destination} {...common} />;
+          case "accept":
+            return <AcceptDialog destination={asked.destination} {...common} />;
           case "confirm":
             return <ConfirmLocationDialog destination={asked.destination} {...common} />;
           case "encrypt":

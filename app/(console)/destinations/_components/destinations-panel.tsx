@@ -159,7 +159,7 @@ function Row({ destination, onTest, onAsk }: RowProps) {
         </td>
         <td data-label="Size">
           {formatBytes(bytes)}
-          {counts.bad > 0 && <small className="c-bad">{formatNumber(counts.bad)} damaged</small>}
+          {counts.bad > 0 && <small className="c-bad">{formatNumber(counts.bad)} unusable</small>}
           {counts.waiting > 0 && <small className="t3">{formatNumber(counts.waiting)} waiting</small>}
         </td>
         <td data-label="Protection">
@@ -224,33 +224,38 @@ function ReadBack({ destination: { checkedAt, checkDays, hold } }: Pick<RowProps
   return <span className="c-warn">oldest {days} days ago</span>;
 }
 
-/** Shows why copies are missing, or offers to copy older snapshots. */
+/** Shows why copies are missing, and what waits for a decision. */
 function More({ destination, onAsk }: Pick<RowProps, "destination" | "onAsk">) {
-  const { hold, fault, searchText, older, enabled } = destination;
-  const text = hold?.text ?? fault ?? searchText;
-  if (text === null && (older === 0 || !enabled)) return null;
-  return (
-    <tr className={table.more}>
+  const { hold, fault, searchText, older, unaccepted, enabled } = destination;
+  const problem = hold?.text ?? fault ?? searchText;
+  const lines: { text: string; act?: Act; label?: string }[] = [];
+  if (hold !== null && hold.reason !== "unreachable")
+    lines.push({ text: hold.text, act: "confirm", label: "Confirm location…" });
+  else if (problem !== null) lines.push({ text: problem });
+  else if (older > 0 && enabled)
+    lines.push({
+      text: `${formatCount(older, "existing snapshot")} not copied.`,
+      act: "older",
+      label: "Copy…",
+    });
+  if (unaccepted > 0) {
+    const text = `${formatCount(unaccepted, "unknown snapshot")} found here. No rule applies until you accept what was found.`;
+    lines.push({ text, act: "accept", label: "Accept…" });
+  }
+  return lines.map(({ text, act, label }) => (
+    <tr key={text} className={table.more}>
       <td colSpan={8} className={table.whole}>
         <div className={css.more}>
-          {text !== null && <span className="t2">{text}</span>}
-          {hold !== null && (
-            <Button size="xs" onClick={() => onAsk("confirm")}>
-              Confirm location…
+          <span className="t2">{text}</span>
+          {act !== undefined && (
+            <Button size="xs" onClick={() => onAsk(act)}>
+              {label}
             </Button>
-          )}
-          {text === null && (
-            <>
-              <span className="t2">{formatCount(older, "existing snapshot")} not copied.</span>
-              <Button size="xs" onClick={() => onAsk("older")}>
-                Copy…
-              </Button>
-            </>
           )}
         </div>
       </td>
     </tr>
-  );
+  ));
 }
 
 function Menu({ destination: { name, isSealed, fixed, older }, onTest, onAsk }: RowProps) {

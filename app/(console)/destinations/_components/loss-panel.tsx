@@ -90,7 +90,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
         />
       );
     case "damaged":
-      return <StateText state="corrupt" word="damaged" />;
+      return <StateText state="corrupt" word="unusable" />;
     case "none":
       return <StateText state="failed" word="no copy" />;
     case "held":

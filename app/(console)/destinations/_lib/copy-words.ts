@@ -8,6 +8,7 @@ const stateNames = {
   good: ["verified", "Verified"],
   damaged: ["corrupt", "Damaged"],
   gone: ["missing", "Missing"],
+  unreadable: ["failed", "Unreadable"],
 } as const satisfies Record<ListedCopyState, readonly [StateName, string]>;
 
 export function copyState(state: ListedCopyState): Shown {

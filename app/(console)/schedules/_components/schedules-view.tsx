@@ -11,6 +11,7 @@ import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { Answer } from "./answer.tsx";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
+import { OldDatabaseNote } from "./old-database-note.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
 import { PlacesPanel } from "./places-panel.tsx";
 import css from "./watch.module.css";
@@ -34,6 +35,7 @@ export function SchedulesView() {
         }
       />
       <PendingApprovals />
+      <OldDatabaseNote />
       <ListFrame
         list={schedules}
         failed="Could not load schedules"

@@ -1,0 +1,41 @@
+"use client";
+import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
+import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { formatCount } from "#app/_ui/format.ts";
+import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { Note } from "#app/_ui/note.tsx";
+import { Utc } from "#app/_ui/time.tsx";
+import { useDialog } from "#app/_ui/use-dialog.ts";
+import type { OldDatabaseView } from "#core/retention/contract.ts";
+import { outlookQuery } from "../queries.ts";
+
+const ReleaseDialog = lazy(() =>
+  import("./release-dialog.tsx").then((module) => ({ default: module.ReleaseDialog })),
+);
+
+/** Says that earlier snapshots stay because the database may be outdated, and offers to release them. */
+export function OldDatabaseNote() {
+  const old = useQuery(outlookQuery(false)).data?.oldDatabase ?? null;
+  const dialog = useDialog<OldDatabaseView>();
+  return (
+    <>
+      {old !== null && (
+        <Note
+          tone="warn"
+          title={old.text}
+          action={
+            <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(old)}>
+              Release…
+            </GuardedButton>
+          }
+        >
+          This database may lack later pins or rules, so retention keeps{" "}
+          {formatCount(old.snapshots, "snapshot")} from before <Utc at={old.since} as="title" />, and all
+          copies of that time.
+        </Note>
+      )}
+      <DialogSlot dialog={dialog}>{(common, shown) => <ReleaseDialog old={shown} {...common} />}</DialogSlot>
+    </>
+  );
+}

@@ -1,0 +1,68 @@
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { countOf, type Marker } from "./marker.ts";
+
+/** Longer than the time between two reads of the marker, in which a running instance rejects a claim. */
+export const claimMs = 15 * minuteMs;
+/** How often an instance that gave way finds out whether the other one is still running. */
+const claimAgainMs = hourMs;
+/** Lifecycle rules go by the age of an object. */
+const rewriteMs = 7 * dayMs;
+
+/** What an instance knows about a location of its own destination. */
+export type Situation = {
+  marker: Marker | null;
+  /** The numbers in the database. Empty: this installation has never written a marker there. */
+  numbers: readonly string[];
+  /** The last marker of this process, and its age; null: none yet. */
+  written: { isClaim: boolean; ageMs: number } | null;
+  /** Whether it gave way to another instance. */
+  hasYielded: boolean;
+  home: string;
+  isCopy: boolean;
+  nowMs: number;
+};
+
+/**
+ * `own`: write a marker, and delete from then on. `claim`: write one that another instance can reject, and delete
+ * nothing yet. `yield`: stop writing. `stay`: change nothing.
+ */
+export type Move = "own" | "claim" | "yield" | "stay";
+
+const isClaim = ({ replaces }: Marker): boolean => replaces !== null;
+
+/** The marker of another instance with this database. An earlier one of our own only means that the location is behind. */
+export function rivalOf({ marker, numbers }: Situation): Marker | null {
+  if (marker === null || numbers.includes(marker.number)) return null;
+  return numbers.every((own) => countOf(marker.number) >= countOf(own)) ? marker : null;
+}
+
+/** Decides which of several instances with the same database uses a location. */
+export function nextMove(situation: Situation): Move {
+  const { marker, numbers, written, hasYielded, isCopy } = situation;
+  const rival = rivalOf(situation);
+  if (hasYielded && isCopy) return "stay";
+  if (written === null) return rival === null && !hasYielded && isAlone(situation) ? "own" : "claim";
+  if (rival !== null) {
+    if (hasYielded) return written.ageMs >= claimAgainMs ? "claim" : "stay";
+    // An original wins against a copy. Otherwise, the instance that was there first wins.
+    return (rival.isCopy === isCopy ? isClaim(rival) : rival.isCopy) ? "own" : "yield";
+  }
+  const isAsLeft = marker !== null && numbers.includes(marker.number);
+  if (written.isClaim) return !isAsLeft ? "claim" : written.ageMs >= claimMs ? "own" : "stay";
+  return isAsLeft && written.ageMs < rewriteMs ? "stay" : "own";
+}
+
+/** Whether a starting instance can be sure that no other one is running. */
+function isAlone({ marker, numbers, home, nowMs }: Situation): boolean {
+  if (marker === null) return numbers.length === 0;
+  // A host that only ever runs for minutes would otherwise never delete.
+  return isClaim(marker) ? nowMs - marker.atMs >= claimMs : marker.home === home;
+}
+
+/** Whether another instance may have changed what this database doesn't know. A short rehearsal doesn't count. */
+export function isOutdated(situation: Situation): boolean {
+  const { written, hasYielded } = situation;
+  const rival = rivalOf(situation);
+  if (rival === null || (hasYielded && written !== null)) return false;
+  return !isClaim(rival) || (!rival.isCopy && (written?.isClaim ?? true));
+}

@@ -1,0 +1,55 @@
+import type { Destination } from "#core/db/generated/client.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import type { HeldFor } from "./names.ts";
+
+const installationKey = "installation";
+
+/** The rows of destinations, with their markers and holds. */
+export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
+  return {
+    destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }),
+    findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
+    putDestination: (row: Destination, tx: Tx) =>
+      tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),
+    /** Deletes only the rows; the copies stay. */
+    async removeDestination(id: string, tx: Tx): Promise<Destination> {
+      await tx.copy.deleteMany({ where: { destinationId: id } });
+      return tx.destination.delete({ where: { id } });
+    },
+
+    /** The id of this installation, which its markers carry. */
+    async installation(make: () => string): Promise<string> {
+      const known = await readSetting(prisma, installationKey);
+      if (known !== null) return known;
+      await writeSetting(prisma, installationKey, make());
+      return (await readSetting(prisma, installationKey)) ?? "";
+    },
+    /** Unless an administrator has confirmed the location since the destination was read. */
+    hold: ({ id, heldFor }: Destination, why: HeldFor, heldText: string, heldSince: Date) =>
+      prisma.destination.updateMany({ where: { id, heldFor }, data: { heldFor: why, heldText, heldSince } }),
+    endHold: ({ id, heldFor, sealedConfig }: Destination) =>
+      prisma.destination.updateMany({
+        where: { id, heldFor, sealedConfig },
+        data: { heldFor: null, heldText: null, heldSince: null },
+      }),
+    /** Unless the address has changed since the destination was read. */
+    setMarker: (
+      { id, sealedConfig }: Destination,
+      data: Partial<Pick<Destination, "marker" | "nextMarker">>,
+    ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
+    noteFailing: (id: string, failingSince: Date) =>
+      prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
+    noteStored: (id: string) =>
+      prisma.destination.updateMany({
+        where: { id, NOT: { failingSince: null } },
+        data: { failingSince: null },
+      }),
+    /** Call it when the destination has responded. It works again if no copy has failed since. */
+    async noteStoredAll(id: string): Promise<void> {
+      const failed = await prisma.copy.count({
+        where: { destinationId: id, state: "waiting", attempts: { gt: 0 } },
+      });
+      if (failed === 0) await prisma.destination.updateMany({ where: { id }, data: { failingSince: null } });
+    },
+  };
+}

@@ -1,0 +1,61 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import type { DestinationRecord } from "./store.ts";
+
+/** Listing a large bucket takes hundreds of requests. */
+const pauseMs = 10 * minuteMs;
+
+export type ListingTimes = ReturnType<typeof createListingTimes>;
+type Listed = {
+  /** The settings at that time. */
+  settings: string;
+  atMs: number;
+  /** Whether the rows matched the location, and nothing has put that in doubt since. */
+  isCurrent: boolean;
+  failure: { sinceMs: number; text: string } | null;
+};
+
+const settingsOf = ({ sealedConfig, sealedKeys, adopts }: DestinationRecord): string =>
+  `${sealedConfig} ${sealedKeys} ${adopts}`;
+
+/** Decides when a destination is listed: after a start, a change or a surprise, and daily. Imports need it hourly. */
+export function createListingTimes(clock: Clock) {
+  const listed = new Map<string, Listed>();
+  const lastOf = (destination: DestinationRecord): Listed | null => {
+    const last = listed.get(destination.id);
+    return last?.settings === settingsOf(destination) ? last : null;
+  };
+  return {
+    isDue(destination: DestinationRecord): boolean {
+      const last = lastOf(destination);
+      if (last === null) return true;
+      const hasFilesToRead = destination.adopts || destination.searchText !== null;
+      const everyMs = !last.isCurrent ? pauseMs : hasFilesToRead ? hourMs : dayMs;
+      return clock.monotonicMs() - last.atMs >= everyMs;
+    },
+    /** Rules must not count copies that may not exist. */
+    isCurrent: (destination: DestinationRecord): boolean => lastOf(destination)?.isCurrent ?? false,
+    /** Call it before the listing, so that a surprise during it isn't lost. */
+    begin(destination: DestinationRecord): void {
+      const failure = lastOf(destination)?.failure ?? null;
+      const settings = settingsOf(destination);
+      listed.set(destination.id, { settings, atMs: clock.monotonicMs(), isCurrent: true, failure });
+    },
+    /** @param text why the listing failed, or null. */
+    end({ id }: DestinationRecord, text: string | null): void {
+      const last = listed.get(id);
+      if (last === undefined) return;
+      last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };
+      last.isCurrent &&= text === null;
+    },
+    doubt(id: string): void {
+      const last = listed.get(id);
+      if (last !== undefined) last.isCurrent = false;
+    },
+    /** Why a destination hasn't been listed for an hour, or null. */
+    faultOf(destination: DestinationRecord): string | null {
+      const failure = lastOf(destination)?.failure ?? null;
+      return failure !== null && clock.monotonicMs() - failure.sinceMs >= hourMs ? failure.text : null;
+    },
+  };
+}

@@ -1,0 +1,83 @@
+import type { Deletion } from "#core/deletion/index.ts";
+import { hourMs } from "#core/kernel/durations.ts";
+import { fullText, toAppError } from "#core/kernel/errors.ts";
+import type { CopyPlace } from "#core/storage/index.ts";
+import type { ListingTimes } from "./listing-times.ts";
+import { isCopyName } from "./object-name.ts";
+import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
+import type { DestinationRecord } from "./store.ts";
+import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
+
+const faultsMost = 5;
+const betweenEveryMs = 15_000;
+/** Longer than any upload, including those of other installations. The lock of a test has ended by then. */
+const leftoverMs = 25 * hourMs;
+
+export type ListingDeps = ReconcileDeps &
+  UnknownFileDeps & { listingTimes: ListingTimes; deletion: Pick<Deletion, "removeLeftovers"> };
+
+/** Lists a destination when that is due, reads its unknown files, and removes what a killed process left there. */
+export function createListing(deps: ListingDeps) {
+  const { found, listingTimes, deletion, clock, log } = deps;
+  const unknownFiles = createUnknownFiles(deps);
+
+  /** @returns the first error, or null. */
+  async function readUnknown(
+    destination: DestinationRecord,
+    place: CopyPlace,
+    { unknown, removed }: Listing,
+    between: () => Promise<void>,
+  ): Promise<string | null> {
+    const faults: string[] = [];
+    let dueMs = 0;
+    for (const file of unknown) {
+      if (faults.length === faultsMost) break;
+      if (clock.monotonicMs() >= dueMs) {
+        await between();
+        dueMs = clock.monotonicMs() + betweenEveryMs;
+      }
+      await unknownFiles.read(destination, place, file).catch((error: unknown) => {
+        place.signal.throwIfAborted();
+        faults.push(`${file.name}: ${fullText(toAppError(error))}`);
+      });
+    }
+    await found.forget(removed);
+    await unknownFiles.dropLost();
+    return faults[0] ?? null;
+  }
+
+  async function removeLeftovers({ name }: DestinationRecord, place: CopyPlace): Promise<void> {
+    try {
+      const before = new Date(clock.nowMs() - leftoverMs);
+      const count = await deletion.removeLeftovers(place, { isOwn: isCopyName, before });
+      if (count > 0) log.info({ destination: name, count }, "unfinished uploads removed");
+    } catch (error) {
+      place.signal.throwIfAborted();
+      log.warn(
+        { destination: name, reason: toAppError(error).userMessage },
+        "unfinished uploads could not be removed",
+      );
+    }
+  }
+
+  return {
+    dropLost: unknownFiles.dropLost,
+    /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
+    async run(destination: DestinationRecord, place: CopyPlace, between: () => Promise<void>): Promise<void> {
+      if (!listingTimes.isDue(destination)) return;
+      listingTimes.begin(destination);
+      const listing = await reconcile(deps, destination, place).catch((error: unknown) => {
+        place.signal.throwIfAborted();
+        return toAppError(error);
+      });
+      if (listing === null) return listingTimes.doubt(destination.id);
+      const hasFailed = listing instanceof Error;
+      listingTimes.end(destination, hasFailed ? listing.userMessage : null);
+      const text = hasFailed ? fullText(listing) : await readUnknown(destination, place, listing, between);
+      if (text !== null)
+        log.warn({ destination: destination.name, text }, "destination could not be scanned");
+      await found.noteSearch(destination, new Date(clock.nowMs()), text);
+      if (!hasFailed) await removeLeftovers(destination, place);
+    },
+  };
+}

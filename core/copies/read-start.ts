@@ -1,0 +1,15 @@
+import type { CopyPlace } from "#core/storage/index.ts";
+
+/** Reads at most the first bytes of an object. @returns null if it doesn't exist. */
+export async function readStart(place: CopyPlace, name: string, most: number): Promise<Buffer | null> {
+  const source = await place.open(name);
+  if (source === null) return null;
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of source) {
+    chunks.push(chunk as Buffer);
+    bytes += (chunk as Buffer).length;
+    if (bytes >= most) break;
+  }
+  return Buffer.concat(chunks).subarray(0, most);
+}

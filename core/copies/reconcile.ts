@@ -1,0 +1,116 @@
+import { backupPrefix, trialPrefix } from "#core/deletion/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotService } from "#core/snapshots/index.ts";
+import { type CopyPlace, type Listed, sealedSuffix } from "#core/storage/index.ts";
+import { copyIdOf, copyRow } from "./copy-row.ts";
+import type { FoundStore, KnownObject } from "./found-store.ts";
+import { parseCopyName } from "./object-name.ts";
+import type { Ownership } from "./ownership.ts";
+import type { Places } from "./places.ts";
+import type { CopyStore, DestinationRecord } from "./store.ts";
+
+export type ReconcileDeps = {
+  store: Pick<CopyStore, "create" | "updateIf">;
+  found: FoundStore;
+  places: Pick<Places, "isSealed">;
+  ownership: Pick<Ownership, "whyHeld">;
+  snapshots: Pick<SnapshotService, "get">;
+  clock: Clock;
+  log: Logger;
+};
+
+/** What is left to do after a listing. */
+export type Listing = {
+  /** Files that have to be read before they can get a row, latest first. */
+  unknown: Listed[];
+  /** The rows of files that other programs have removed. Remove them last, so that renamed files are known by then. */
+  removed: string[];
+};
+
+const archivedText = "The copy was moved to an archive storage class.";
+/** Snapkeep's own files that aren't copies. */
+const isOwnFile = (name: string): boolean =>
+  [backupPrefix, trialPrefix].some((prefix) => name.startsWith(prefix)) ||
+  /(^|\/)snapkeep-destination[^/]*$|\.partial$/.test(name);
+
+/**
+ * Lists a destination and corrects the rows of its copies. A listing can lag, so it only decides what is read next: a
+ * copy that doesn't match its row waits, and no longer counts until the copier has read or replaced it.
+ * @returns null if the location turned out to be the wrong one.
+ */
+export async function reconcile(
+  deps: ReconcileDeps,
+  destination: DestinationRecord,
+  place: CopyPlace,
+): Promise<Listing | null> {
+  const { found, log } = deps;
+  const files = new Map<string, Listed>();
+  for await (const file of place.list()) if (!isOwnFile(file.name)) files.set(file.name, file);
+  // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
+  if ((await deps.ownership.whyHeld(destination, place, { atOnce: true })) !== null) return null;
+
+  const unknown = new Map(files);
+  const removed: string[] = [];
+  let doubted = 0;
+  for await (const row of found.objectsIn(destination.id)) {
+    const file = files.get(row.objectName);
+    if (row.id === copyIdOf(destination.id, row.snapshotId)) {
+      unknown.delete(row.objectName);
+      if (await correct(deps, place, row, file)) doubted += 1;
+    } else if (file === undefined) removed.push(row.id);
+    else if (file.changedAt.getTime() === row.copiedAt?.getTime()) {
+      // A version that imported the destination's own files has left a second row for them.
+      if (parseCopyName(file.name)?.snapshotId === row.snapshotId) await found.forget([row.id]);
+      else unknown.delete(row.objectName);
+    }
+  }
+  if (doubted > 0)
+    log.error({ destination: destination.name, count: doubted }, "copies are missing or changed");
+
+  const toRead: Listed[] = [];
+  for (const file of unknown.values()) if (await mustRead(deps, destination, file)) toRead.push(file);
+  return { unknown: toRead.sort((a, b) => b.changedAt.getTime() - a.changedAt.getTime()), removed };
+}
+
+/** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
+async function correct(
+  { store, clock }: ReconcileDeps,
+  place: CopyPlace,
+  row: KnownObject,
+  file: Listed | undefined,
+): Promise<boolean> {
+  const readAgain = { state: "waiting", nextTryAt: null } as const;
+  if (row.state !== "good") {
+    const isBack = row.state === "gone" || (row.copiedAt === null && row.state !== "damaged");
+    if (file !== undefined && isBack) await store.updateIf(row, { ...readAgain, copiedAt: file.changedAt });
+    return false;
+  }
+  if (file?.isArchived) await store.updateIf(row, { nextTryAt: new Date(clock.nowMs()), text: archivedText });
+  if (file !== undefined && hasSize(file, Number(row.bytes))) return false;
+  // In a bucket with versions, a copy stays readable after it was hidden or overwritten.
+  const source =
+    row.version === null ? null : await place.open(row.objectName, row.version).catch(() => null);
+  if (source === null) await store.updateIf(row, readAgain);
+  source?.destroy();
+  return source === null;
+}
+
+/** The header of an encrypted file has no fixed size. */
+const hasSize = ({ name, bytes }: Listed, archiveBytes: number): boolean =>
+  name.endsWith(sealedSuffix) ? bytes > archiveBytes : bytes === archiveBytes;
+
+/** Handles a file without a row. If it is named after a snapshot of the history, it gets its row at once. */
+async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, file: Listed): Promise<boolean> {
+  const { name, changedAt } = file;
+  // The copies of a destination in a subfolder have Snapkeep's names, too, but aren't this one's.
+  const own = parseCopyName(name.split("/").slice(-3).join("/"));
+  const known = own === null ? "unknown" : await deps.found.standingOf(destination.id, own.snapshotId);
+  if (own === null || parseCopyName(name) === null) return destination.adopts && known === "unknown";
+  // Without keys, Snapkeep can't tell what an encrypted file contains.
+  if (name.endsWith(sealedSuffix) && !deps.places.isSealed(destination)) return false;
+  if (known !== "in the history") return known === "unknown" || known === "found";
+  const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
+  await deps.store.create([{ ...row, copiedAt: changedAt }]);
+  return false;
+}
