@@ -2,58 +2,14 @@ import { copyFileSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import fc from "fast-check";
 import { expect } from "vitest";
-import { isAppError } from "#core/kernel/errors.ts";
-import { checkTruths, type Destination, destinationsOf, type Model } from "./ordinary-truths.ts";
+import { change, disk, note, one, pick, type Step, step, take, unlessRefused } from "./ordinary-commands.ts";
+import { misfortunes } from "./ordinary-misfortunes.ts";
+import { destinationsOf } from "./ordinary-truths.ts";
 import { copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary-world.ts";
 import { waitFor } from "./wait-for.ts";
 
 // Actions of administrators in any order.
 
-type Step = fc.AsyncCommand<Model, OrdinaryWorld>;
-
-/** A refusal is allowed. The checks afterwards show whether the state is correct. */
-async function unlessRefused<T>(work: Promise<T>): Promise<T | null> {
-  try {
-    return await work;
-  } catch (error) {
-    if (isAppError(error) && error.code !== "internal") return null;
-    throw error;
-  }
-}
-
-const step = (
-  name: string,
-  run: (model: Model, world: OrdinaryWorld) => Promise<unknown>,
-  { isQuiet = false } = {},
-): Step => ({
-  toString: () => name,
-  check: () => true,
-  async run(model, world) {
-    await run(model, world);
-    if (!isQuiet) model.calmSinceHours = world.passedHours;
-    await checkTruths(model, world);
-  },
-});
-
-const minute = 1 / 60;
-const disk = fc.constantFrom(...disks);
-const pick = fc.nat(20);
-const one = <T>(all: readonly T[], index: number): T | undefined => all[index % Math.max(all.length, 1)];
-
-/** Rules handle each datacenter separately, and the second one only exists to be lost. */
-async function note(model: Model, world: OrdinaryWorld, id: string): Promise<void> {
-  const row = await world.snapkeep.snapshotRow(id);
-  if (row?.state !== "verified" || row.datacenter !== "dc1" || model.taken.some((one) => one.id === id))
-    return;
-  const facts = { mayGo: false, wasDeleted: false, atHours: world.passedHours, wasCopied: false };
-  model.taken.push({ id, sha256: row.archiveSha256 ?? "", ...facts });
-}
-async function take(model: Model, world: OrdinaryWorld, datacenter = "dc1"): Promise<void> {
-  await world.write();
-  world.pass(minute);
-  const { clusterId } = model;
-  if (clusterId !== null) await note(model, world, (await world.snapkeep.take({ clusterId, datacenter })).id);
-}
 const taking = (): Step => step("take", (model, world) => take(model, world), { isQuiet: true });
 const pass = (hours: number): Step =>
   step(`pass(${hours})`, async (_model, world) => world.pass(hours), { isQuiet: true });
@@ -108,22 +64,6 @@ const keep = (rule: { last: number; leastDays: number }): Step =>
       leastDays: Math.min(rule.leastDays, model.rule?.leastDays ?? rule.leastDays),
     };
   });
-
-/** Changes a destination like its form: all other settings stay. */
-function change(
-  world: OrdinaryWorld,
-  { id, name, clusterId, adopts, giveUpDays }: Destination,
-  to: { folder?: string; givesUp?: boolean },
-): Promise<{ id: string } | null> {
-  const config = to.folder === undefined ? {} : { config: { kind: "folder" as const, path: to.folder } };
-  return unlessRefused(
-    world.snapkeep.execute("copies.saveDestination", {
-      ...{ id, name, clusterId, adopts },
-      giveUpDays: to.givesUp === undefined ? giveUpDays : to.givesUp ? 0 : null,
-      ...config,
-    }),
-  );
-}
 
 const givesUp = fc.boolean();
 const rule = fc.record({ last: fc.integer({ min: 1, max: 3 }), leastDays: fc.constantFrom(0, 5) });
@@ -299,12 +239,13 @@ export const story = fc
     destination: newDestination.map((one_) => ({ ...one_, disk: "first" as const, folder: "" })),
     rule: firstRule,
     isLater: fc.boolean(),
-    some: fc.subarray([...kinds], { minLength: 1, maxLength: 4 }),
+    some: fc.subarray([...kinds], { minLength: 1, maxLength: 3 }),
+    bad: fc.subarray([...misfortunes], { maxLength: 3 }),
   })
-  .chain(({ destination, rule: first, isLater, some }) => {
+  .chain(({ destination, rule: first, isLater, some, bad }) => {
     const ordinary = [fc.constant(taking()), fc.integer({ min: 1, max: 60 }).map(pass)];
     const day = [taking(), pass(8), taking(), pass(8), taking(), pass(8)];
-    return fc.commands([...ordinary, ...some], { maxCommands: 16, size: "max" }).map((steps) => {
+    return fc.commands([...ordinary, ...some, ...bad], { maxCommands: 16, size: "max" }).map((steps) => {
       const begin = isLater ? [...day, addDestination(destination)] : [addDestination(destination), ...day];
       return [...(first === null ? [] : [keep(first)]), ...begin, ...steps];
     });

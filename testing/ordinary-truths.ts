@@ -16,6 +16,10 @@ type Taken = {
   wasDeleted: boolean;
   atHours: number;
   wasCopied: boolean;
+  /** A misfortune has destroyed its last archive. */
+  isLost: boolean;
+  /** A user has pinned it, also if the database has forgotten that. */
+  isPinned: boolean;
 };
 /** The events from an administrator's point of view. */
 export type Model = {
@@ -27,6 +31,7 @@ export type Model = {
   forgets: boolean;
   /** Archives written by another program. */
   foreign: number;
+  replicas: number;
   /** The time of the last step that wasn't a snapshot. */
   calmSinceHours: number;
   /** The locations where each destination worked. */
@@ -40,6 +45,7 @@ export const newModel = (clusterId: string): Model => ({
   clusterId,
   forgets: false,
   foreign: 0,
+  replicas: 0,
   calmSinceHours: 0,
   used: new Set(),
   addedAfter: new Map(),
@@ -56,7 +62,7 @@ export async function destinationsOf(world: OrdinaryWorld): Promise<Destination[
   });
 }
 
-async function settle({ snapkeep }: OrdinaryWorld): Promise<void> {
+export async function settle({ snapkeep }: OrdinaryWorld): Promise<void> {
   await snapkeep.runtime.copy();
   await snapkeep.runtime.sweep();
   await snapkeep.runtime.copy();
@@ -74,18 +80,19 @@ export async function checkTruths(model: Model, world: OrdinaryWorld): Promise<v
   const stored = new Map<string, Set<string>>();
   for (const { id, folder } of destinations) stored.set(id, await archivesIn(folder, world.kitsOf(id)));
   const isStored = (sha256: string): boolean => [...stored.values()].some((files) => files.has(sha256));
+  const isCalm = world.passedHours - model.calmSinceHours >= 25;
   const view = { model, world, rows, destinations, isTold, stored };
 
   for (const { id, state, awayAt } of rows) {
-    const sha256 = model.taken.find((one) => one.id === id)?.sha256;
-    if (state !== "verified" || sha256 === undefined) continue;
+    const { sha256, isLost } = model.taken.find((one) => one.id === id) ?? {};
+    // A destination is listed once a day.
+    if (state !== "verified" || sha256 === undefined || (isLost && !isCalm)) continue;
     const canBeOpened = awayAt === null ? here.has(sha256) : isStored(sha256);
     expect(canBeOpened || isTold, `${id} is verified, and can't be opened`).toBe(true);
   }
   for (const one of model.taken) one.wasCopied ||= isStored(one.sha256);
   await checkGone(view, here);
   checkDisks(view);
-  const isCalm = world.passedHours - model.calmSinceHours >= 25;
   if (isCalm) {
     await checkCopied(view);
     checkFound(view);
@@ -117,10 +124,11 @@ async function checkGone({ model, world, rows, destinations }: View, here: Reado
       ageDays < 13 &&
       destinations.some(({ id, rules }) => rules === null && (model.addedAfter.get(id) ?? index) < index);
     const { rule } = model;
-    if (!known.has(one.id) && rule !== null && newer >= rule.last && ageDays >= rule.leastDays && !waits)
-      one.mayGo = true;
+    const isUnwanted = rule !== null && newer >= rule.last && ageDays >= rule.leastDays && !one.isPinned;
+    if (!known.has(one.id) && isUnwanted && !waits) one.mayGo = true;
     if (!one.mayGo && !model.forgets) expect([...known], `the history lost ${one.id}`).toContain(one.id);
-    if (!one.mayGo) expect(everywhere, `${one.id} is gone, and nobody asked for it`).toContain(one.sha256);
+    if (!one.mayGo && !one.isLost)
+      expect(everywhere, `${one.id} is gone, and nobody asked for it`).toContain(one.sha256);
     if (one.wasDeleted && !known.has(one.id))
       expect(here, `${one.id} was deleted, and its archive is still here`).not.toContain(one.sha256);
   }

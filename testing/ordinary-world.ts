@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -14,13 +13,17 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
 import { hourMs } from "#core/kernel/durations.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { restoreFromPlace } from "#core/runtime/backup/from-place.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "./consul-cluster.ts";
-import { fetchArchive, writeKey } from "./consul-http.ts";
+import { callConsul, fetchArchive, writeKey } from "./consul-http.ts";
 import { joinWan } from "./consul-wan.ts";
+import { copyDataFolder, rebootHost } from "./copy-room.ts";
 import { datedArchive } from "./dated-archive.ts";
 import { createHold } from "./hold.ts";
 import { startKillableServer } from "./killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
+import { writeKeys } from "./recovery-room.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "./runtime.ts";
 import { copyTestDatabase } from "./test-records.ts";
 
@@ -37,7 +40,7 @@ export const copied = "cron-copied-";
 export async function archivesIn(folder: string, keys: readonly string[] = []): Promise<Set<string>> {
   const files = existsSync(folder) ? readdirSync(folder, { recursive: true, withFileTypes: true }) : [];
   const found = new Set<string>();
-  for (const { name, parentPath } of files) {
+  for (const { name, parentPath } of files.filter((file) => file.isFile())) {
     if (name.startsWith(theirs) || !/\.snap(\.age)?$/.test(name)) continue;
     const bytes = readFileSync(path.join(parentPath, name));
     const opened = name.endsWith(".age") ? await decrypt(bytes, keys) : bytes;
@@ -133,6 +136,43 @@ export async function startOrdinaryWorld(consul: SingleServer) {
       snapkeep = await startRuntime({ ...options(), env: { ...env, ...change }, clock });
       env = { ...env, ...change, SNAPKEEP_KEY_LOST: "" };
     },
+    /** The host is off for this long, so only the wall clock advances. */
+    async reboot(offHours: number): Promise<void> {
+      await snapkeep.stop();
+      rebootHost(dataFolder);
+      world.setClock(offHours);
+      snapkeep = await startRuntime({ ...options(), clock });
+    },
+    /**
+     * The host is lost, and Snapkeep is restored from a destination.
+     * @param last happens between the last backup and the fire. @returns false if no destination has that backup.
+     */
+    async burnAndRestore(last: () => Promise<void>): Promise<boolean> {
+      world.pass(1);
+      await snapkeep.runtime.copy();
+      await snapkeep.runtime.backUp();
+      const { destinations } = await snapkeep.execute("copies.destinations", {});
+      const from = destinations.find(({ backup }) => backup?.lastAt === new Date(wallMs).toISOString());
+      if (from === undefined) return false;
+      await last();
+      await snapkeep.runtime.copy();
+      await snapkeep.stop();
+      rmSync(dataFolder, { recursive: true });
+      await restoreFromPlace({
+        env: readEnv({ ...env, SNAPKEEP_DATA: dataFolder }),
+        config: { kind: "folder", path: from.place },
+        identities: printed,
+        onBytes: () => undefined,
+      });
+      snapkeep = await startRuntime({ ...options(), clock });
+      return true;
+    },
+    /** Writes or removes enough keys for the alert about removed records. */
+    async setManyKeys(areThere: boolean): Promise<void> {
+      const keys = Array.from({ length: 30 }, (_, at) => ({ key: `many/${at}`, value: "x" }));
+      if (areThere) await writeKeys(consul.target(), keys);
+      else await callConsul(consul.target(), "DELETE", "/v1/kv/many/?recurse");
+    },
     /** Runs `act` right before the next archive is written here, if that happens within a second. */
     async beforeNextArchive<T>(begin: () => Promise<unknown>, act: () => Promise<T>): Promise<T> {
       const { reached } = hold.next("create:before");
@@ -173,11 +213,12 @@ export async function startOrdinaryWorld(consul: SingleServer) {
     /**
      * Starts a test instance with a copy of all data next to the running one. Deletions in the test instance don't
      * matter.
+     * @param isAlone the first instance is off meanwhile, as in a rehearsal.
      */
-    async tryWithCopy(hours: number): Promise<void> {
+    async tryWithCopy(hours: number, { isAlone = false } = {}): Promise<void> {
       const copy = path.join(room, "test-instance");
-      cpSync(dataFolder, copy, { recursive: true, filter: (file) => !file.endsWith(".lock") });
-      copyTestDatabase(dataFolder, copy);
+      if (isAlone) await snapkeep.stop();
+      copyDataFolder(dataFolder, copy);
       const other = await startRuntime({ ...options(), dataFolder: copy, clock });
       const { destinations } = await other.execute("copies.destinations", {});
       for (const { id, name, adopts, giveUpDays } of destinations)
@@ -189,9 +230,12 @@ export async function startOrdinaryWorld(consul: SingleServer) {
         world.pass(1 / 6);
         await other.runtime.copy();
         if (look % 6 === 5) await other.runtime.sweep();
-        await snapkeep.runtime.copy();
+        if (!isAlone) await snapkeep.runtime.copy();
       }
       await other.remove();
+      if (!isAlone) return;
+      rebootHost(dataFolder);
+      snapkeep = await startRuntime({ ...options(), clock });
     },
     /** A second datacenter, joined over the WAN. */
     async addDatacenter(): Promise<void> {

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { checkCalmDays } from "#testing/ordinary-calm.ts";
 import { story } from "#testing/ordinary-steps.ts";
 import { newModel } from "#testing/ordinary-truths.ts";
 import { startOrdinaryWorld } from "#testing/ordinary-world.ts";
@@ -11,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => consul?.stop());
 
-it("administrators can act in any order without losing an archive, and every problem is reported", async () => {
+it("in any order of actions and misfortunes, no archive is lost, every problem is reported, and work resumes", async () => {
   const seed = Number(process.env.NEVER_LOSE_SEED ?? 13);
   const numRuns = Number(process.env.NEVER_LOSE_RUNS ?? 12);
   await fc.assert(
@@ -22,7 +23,9 @@ it("administrators can act in any order without losing an archive, and every pro
           name: "prod",
           addresses: [consul.server.httpAddress],
         });
-        await fc.asyncModelRun(() => ({ model: newModel(id), real: world }), steps);
+        const model = newModel(id);
+        await fc.asyncModelRun(() => ({ model, real: world }), steps);
+        await checkCalmDays(model, world);
       } finally {
         await world.end();
       }
