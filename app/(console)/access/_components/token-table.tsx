@@ -127,7 +127,7 @@ function LastUsed({ token }: { token: TokenView }) {
 function Unserved({ token: { unserved } }: { token: TokenView }) {
   if (unserved === null) return null;
   return (
-    <p className={`c-warn ${table.itemSmall}`}>
+    <p className="fs12 c-warn">
       Refused <span className="mono">{unserved.request}</span> <Ago at={unserved.at} suffix=" ago" />. Its
       script has to send that to Consul itself.
     </p>
