@@ -85,6 +85,14 @@ const byText: [RegExp, Fault][] = [
   ],
   [/client password must be/, lasting("the server asks for a password", checkPassword)],
   // PgBouncer has one code for all of its errors.
+  [
+    /^server login has been failing|^pgbouncer cannot connect/,
+    passing("PgBouncer can't connect to the server", checkRunning),
+  ],
+  [
+    /^no such database/,
+    lasting("PgBouncer doesn't know it", () => "Add it to [databases] in pgbouncer.ini."),
+  ],
   [/^(?:SASL|password) authentication failed/, lasting("the user or the password is wrong", checkPassword)],
   [
     new RegExp(noTls),
