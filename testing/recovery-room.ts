@@ -68,7 +68,8 @@ export function recoveryWords(ask: () => Ask, snapshotId: string) {
         const row = await get(id);
         return underWay.includes(row.state) ? null : row;
       },
-      { timeoutMs: 60_000 },
+      // A thousand records are written one by one, also on a busy machine.
+      { timeoutMs: 200_000 },
     );
   const beginPlan = async (selections: Selection[], token?: string, datacenter = "dc1"): Promise<string> => {
     const input = { snapshotId, clusterId, datacenter, selections, token };

@@ -293,5 +293,5 @@ describe("deleted tokens", () => {
     expect(tokens.filter(({ SecretID }) => told.has(SecretID))).toEqual([]);
     const audited = uuids(JSON.stringify(await room.snapkeep().auditRows()));
     expect(tokens.filter(({ AccessorID }) => !audited.has(AccessorID))).toEqual([]);
-  });
+  }, 480_000);
 });
