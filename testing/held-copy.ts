@@ -11,6 +11,7 @@ export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCop
   hasFile: false,
   hasSource: true,
   isStale: false,
+  isScripted: false,
   isProven: false,
   isNeeded: false,
   takenAt,

@@ -205,6 +205,16 @@ describe("a copy of a listed snapshot", () => {
     expect(await room.copies.nextWaiting("a", ago(0))).toMatchObject({ id: "old@a", copiedAt: daysAgo(30) });
   });
 
+  it("isn't displaced by a script's saves of one hour, also if their snapshots are deleted", async () => {
+    const saved = (ms: number) => ({ takenAt: ago(2 * dayMs - ms), isScripted: true, ...outlived });
+    const copies = { "old@a": {}, "1@a": saved(1), "2@a": saved(2), "3@a": saved(3) };
+    const room = await swept(
+      copies,
+      inTurn(listed, (r) => r.setDestination("a", keepLast(3))),
+    );
+    expect(room.filesIn("a")).toEqual(["2@a", "3@a", "new@a", "old@a"]);
+  });
+
   it("is locked for as long as the rules certainly keep it, even just after an edit", async () => {
     const rulesJson = JSON.stringify({ ...noRules, last: 1, leastDays: 40 });
     const lockByRules: Step<Room> = (r) => r.setDestination("a", { kind: "s3", rulesJson });

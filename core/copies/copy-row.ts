@@ -19,5 +19,6 @@ export function copyRow(destinationId: string, found: SnapshotDetail, objectName
     sha256: found.archiveSha256 ?? "",
     state: "waiting" as const,
     isStale: found.state === "stale",
+    isScripted: found.source === "api",
   };
 }

@@ -76,6 +76,7 @@ function reasonsFor(copies: readonly HeldCopy[], rules: Rules, now: number) {
 const toCandidate = ({
   id,
   isStale,
+  isScripted,
   isProven,
   isNeeded,
   takenAt,
@@ -90,6 +91,7 @@ const toCandidate = ({
   takenAt,
   cameAt,
   pinned: isNeeded,
+  isScripted,
   isProven,
 });
 

@@ -63,5 +63,5 @@ export function createFoundStore({ prisma }: Database) {
 
 export type FoundRow = Omit<
   CopyRecord,
-  "attempts" | "nextTryAt" | "version" | "lockedUntil" | "isStale" | "isLockFinal"
+  "attempts" | "nextTryAt" | "version" | "lockedUntil" | "isStale" | "isScripted" | "isLockFinal"
 >;

@@ -16,6 +16,7 @@ export type HeldCopy = {
   /** Whether there is a good archive to copy from. */
   hasSource: boolean;
   isStale: boolean;
+  isScripted: boolean;
   isProven: boolean;
   /** The snapshot is pinned, or has no other good archive. */
   isNeeded: boolean;
@@ -53,6 +54,7 @@ const fields = ({
   hasFailed: flag(`"c"."attempts" > 0`),
   hasSource: flag(`"s"."state" IN ('verified', 'stale')`),
   isStale: flag(`"c"."isStale" OR "s"."state" = 'stale'`),
+  isScripted: flag(`"c"."isScripted" OR "s"."source" = 'api'`),
   isProven: flag(`"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`),
   isNeeded: flag(isNeeded),
   takenAt: time(`"c"."takenAt"`),

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Copy" ADD COLUMN     "isScripted" BOOLEAN NOT NULL DEFAULT false;
