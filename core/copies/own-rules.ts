@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { stateOf } from "#core/approvals/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { assertTimeZone, isTimeZone } from "#core/kernel/cron.ts";
+import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { type Effect, type KeepRules, keepRules } from "#core/retention/contract.ts";
@@ -41,6 +41,7 @@ export function createOwnRules(deps: {
       if (rules === undefined) return before?.rulesJson ?? null;
       if (rules === null) return null;
       assertTimeZone(rules.timeZone);
+      assertUnambiguousZone(rules.timeZone, before === null ? undefined : ownRules(before)?.timeZone);
       assertKeepsSomething(rules);
       return JSON.stringify(rules);
     },

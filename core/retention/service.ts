@@ -6,7 +6,7 @@ import { holdsFor } from "#core/clusters/names.ts";
 import type { Tx } from "#core/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { assertTimetable, assertTimeZone, isTimeZone } from "#core/kernel/cron.ts";
+import { assertTimetable, assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
 import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
@@ -173,6 +173,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const now = new Date(clock.nowMs());
       const before = await store.findAt(input.clusterId, input.datacenter, tx);
       if (before !== null) managed.assertFree(before.id);
+      assertUnambiguousZone(input.timeZone, before?.timeZone);
       const after: RetentionRecord = {
         ...input,
         id: before?.id ?? newRetentionId(),
