@@ -32,6 +32,10 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
       await complain(io, visible(`Nothing was changed. ${effect} To do that, add --reduce-backups.`));
       return exitCodes.found;
     }
+    for (const reduction of known === undefined ? [] : reductions) {
+      const text = `Snapkeep ${isDry ? "would" : "will"} ${reduction}.`;
+      await say({ key: "backups", verdict: "reduced", text }, `backups: reduced. ${text}`);
+    }
     const { addresses = [] } = settings.clusters[0] ?? {};
     const cron = settings.schedules[0]?.cron;
     const what = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
