@@ -52,11 +52,14 @@ export async function applySettingsFile(
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
     entries.map((entry) => markOf(kind, entry)),
   );
-  const known = knownMarks(before, text, marks);
   const textMark = box.sign("settings-file", written);
   const applied = await readLastApplied(db.prisma);
   const hasRun = applied === null ? hasRunBeforeUpgrade(before, marks) : applied.textMark === textMark;
   if (doubts.length > 0 && !hasRun) throw invalidSettings(file, doubts.join("; "));
+  const stored = knownMarks(before, text, marks);
+  // Of two entries, the one that is left may never have been applied. Earlier versions didn't record their doubts.
+  const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
+  const known = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   const isNew = (kind: keyof Settings) => (entry: Entry, at: number, all: readonly Entry[]) =>
     !known.has(markOf(kind, entry)) && all.findLastIndex((one) => subjectOf(one) === subjectOf(entry)) === at;
   const changed: Settings = {
@@ -70,7 +73,7 @@ export async function applySettingsFile(
     await applySettings(changed, { clusters, execute });
     const ids = await idsOf(settings, { clusters, execute });
     managed.hold(file, ids, doubts);
-    await writeLastApplied(db.prisma, { file, textMark, ids });
+    await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
 }

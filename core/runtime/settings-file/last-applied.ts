@@ -4,7 +4,12 @@ import { readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 const key = "settings-file-applied";
 
 /** `textMark`: a signature of the file's own text, which a renewed secret doesn't change. `ids`: what it manages. */
-const lastApplied = z.object({ file: z.string(), textMark: z.string(), ids: z.array(z.string()) });
+const lastApplied = z.object({
+  file: z.string(),
+  textMark: z.string(),
+  ids: z.array(z.string()),
+  hasDoubts: z.boolean(),
+});
 type LastApplied = z.infer<typeof lastApplied>;
 
 /** The settings file of the server's last start. null: it had none, or was an older version. */

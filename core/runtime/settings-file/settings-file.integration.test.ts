@@ -44,6 +44,12 @@ async function start(
   return snapkeep;
 }
 
+function change(sql: string): void {
+  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"));
+  records.exec(sql);
+  records.close();
+}
+
 const changes = async (of: TestRuntime): Promise<string[]> =>
   (await of.auditRows()).filter(({ actorName }) => actorName === "settings file").map(({ action }) => action);
 
@@ -230,7 +236,10 @@ it("the agent's configuration reduces the backups of a cluster only with a flag,
     );
     expect(code).toBe(1);
   }
-  expect((await command({}, "--cluster", "prod", "--reduce-backups", "--dry-run")).code).toBe(0);
+  // New rules of a datacenter replace no value, but those of the cluster no longer apply to it.
+  expect(
+    await command({ datacenter: "dc1" }, "--cluster", "prod", "--reduce-backups", "--dry-run"),
+  ).toMatchObject({ code: 0, out: expect.stringMatching(/^backups: reduced\..+monthly 0 instead of 12/m) });
   expect(await rules()).toMatchObject([{ last: 0, monthly: 12 }]);
   expect(await running.auditRows()).toHaveLength(entries);
 
@@ -257,9 +266,7 @@ it("a file with two entries for a cluster is refused, unless the installation al
   await expect(start(twice)).rejects.toThrow(words);
 
   // As an earlier version has left it.
-  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"));
-  records.exec(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied'`);
-  records.close();
+  change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied'`);
   for (const token of ["first", "renewed"]) {
     write("token", token);
     const running = await start(twice);
@@ -270,4 +277,36 @@ it("a file with two entries for a cluster is refused, unless the installation al
     expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({ monthly: 12 });
   }
   await expect(start({ ...twice, channels: [] })).rejects.toThrow(words);
+  const corrected = await start({ clusters, retention: [entry("dc1", 1)] });
+  const { retentions } = await corrected.execute("retention.list", {});
+  expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({ monthly: 1 });
+});
+
+it("the entry that is left of two is applied, also if the file is corrected with the upgrade", async () => {
+  const clusters = [{ name: "prod", addresses: ["127.0.0.1:1"] }];
+  const year = { cluster: "prod", monthly: 12 };
+  await start({ clusters, retention: [year, { cluster: "prod", datacenter: "dc2", last: 2 }] });
+  await snapkeep?.stop();
+  // As an earlier version has left it, if the second entry had no datacenter.
+  change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied';
+    UPDATE "Retention" SET "monthly" = 0, "last" = 2`);
+  const { retentions } = await (await start({ clusters, retention: [year] })).execute("retention.list", {});
+  expect(retentions.find(({ datacenter }) => datacenter === null)).toMatchObject({ monthly: 12, last: 0 });
+});
+
+it("rules get no ambiguous time zone, but keep the one that they have", async () => {
+  const running = await start(null);
+  const clusterId = (await running.execute("clusters.list", {})).clusters[0]?.id ?? "";
+  const config = { kind: "folder", path: folder } as const;
+  const own = (rules: object, id?: string) =>
+    running.execute("copies.saveDestination", { id, name: "second", config, rules: { last: 5, ...rules } });
+  const local = (rules: object) => running.execute("retention.save", { clusterId, last: 5, ...rules });
+  for (const save of [own, local])
+    await expect(save({ timeZone: "BST" })).rejects.toThrow("several time zones");
+  const { id } = await own({});
+  await local({});
+  change(`UPDATE "Retention" SET "timeZone" = 'BST';
+    UPDATE "Destination" SET "rulesJson" = replace("rulesJson", 'UTC', 'BST')`);
+  await own({ last: 6, timeZone: "BST" }, id);
+  await local({ last: 6, timeZone: "BST" });
 });
