@@ -9,7 +9,7 @@ import {
   createChangeStore,
   createRemovalStore,
 } from "#core/changes/index.ts";
-import { createSeenTime, lockInstance } from "#core/db/index.ts";
+import { createSeenTime, lockInstance, openFault } from "#core/db/index.ts";
 import { createDeletion } from "#core/deletion/index.ts";
 import { createEvidenceOperations } from "#core/evidence/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
@@ -154,7 +154,7 @@ export async function openLocal({
         return await work(async (file, content) => {
           // The last one can be a second name of a stored archive, so it is never written to again.
           await rm(scratch, { force: true });
-          if (content !== undefined) await writeFile(scratch, content, { flag: "wx", mode: 0o600 });
+          if (content !== undefined) await extractTo(scratch, content);
           const from =
             content === undefined
               ? { isScratch: false }
@@ -204,5 +204,15 @@ function lockImport(file: string): () => void {
       code: "conflict",
       userMessage: "Another import is already running. Wait until it finishes.",
     });
+  }
+}
+
+/** @throws AppError if the data folder can't hold the archive; errors of its source as they are. */
+async function extractTo(file: string, content: AsyncIterable<Buffer>): Promise<void> {
+  try {
+    await writeFile(file, content, { flag: "wx", mode: 0o600 });
+  } catch (error) {
+    const { syscall, path: about } = error as NodeJS.ErrnoException;
+    throw syscall === "write" || about === file ? openFault(file, error) : error;
   }
 }

@@ -21,6 +21,16 @@ const closed: Beginnings = [
   [/^28b52ffd/, packed("a zstd file")],
   [/^377abcaf271c/, packed("a 7z file")],
   [/^53616c7465645f5f/, other("This file is encrypted with openssl enc. Decrypt it first.")],
+  // Also as ASCII armor. Encrypted destinations have such files.
+  [
+    /^(6167652d656e6372797074696f6e2e6f|2d2d2d2d2d424547494e204147452045)/,
+    other("This file is encrypted with age. Decrypt it first."),
+  ],
+  // For a password, for a key, and as ASCII armor.
+  [
+    /^(8c0d04|(84..|85....)03|2d2d2d2d2d424547494e20504750204d)/,
+    other("This file is encrypted with GPG. Decrypt it first."),
+  ],
 ];
 
 /** Whether a file has a format that can hold a snapshot, but that Snapkeep doesn't open. */

@@ -24,6 +24,7 @@ import { startKillableServer } from "#testing/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
+import { makeFileLimit } from "#testing/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Each run of the command loads its sources again, which takes seconds on a busy machine.
@@ -245,12 +246,30 @@ describe("exit code 0 means that every archive is safe", () => {
       "",
       "b: skipped. This is a zip file",
     ],
+    [
+      "an encrypted copy",
+      () => ({ a: bytesOf(0), "b.snap.age": "age-encryption.org/v1\n-> X25519" }),
+      "",
+      "b.snap.age: skipped. This file is encrypted with age",
+    ],
     ["half a tar file", () => ({ a: tarOf(bytesOf(0)).subarray(0, -1_024) }), "a", "damaged or incomplete"],
     ["exported keys", () => ({ "kv.json": '[{"key":"a"}]' }), "kv.json", "the output of consul kv export"],
   ])("and not for %s", async (_, files, name, words) => {
     const { code, out, errors } = await importFolder(dataFolder, [path.join(folderOf(files()), name)]);
     expect(out + errors).toContain(words);
     expect(code).toBe(1);
+  });
+
+  it("and a wrapped archive that doesn't fit into the data folder isn't called unreadable", async () => {
+    const bytes = 4 * 1024 * 1024;
+    const folder = folderOf({ "a.gz": gzipSync(Buffer.concat([bytesOf(0), Buffer.alloc(bytes)])) });
+    const run = await startRecordsCommand(dataFolder, ["import", folder], {}, makeFileLimit(bytes).startedBy);
+    expect(await run.ended).toMatchObject({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("import.partial"),
+    });
+    expect(readdirSync(dataFolder)).not.toContain("import.partial");
   });
 
   it("and not if the archive folder isn't the server's, or has lost an archive", async () => {
