@@ -66,16 +66,19 @@ export function readInput<Schema extends z.ZodType>(
   return { fault: { path: issue?.path.map(String) ?? [], words: issue?.message ?? "is invalid" } };
 }
 
+export function faultText({ path, words }: InputFault): string {
+  const subject = path.length === 0 ? "The input" : `"${path.join(".")}"`;
+  return /^(?:is|must|has|can't) /.test(words) ? `${subject} ${words}.` : words;
+}
+
 /** @throws AppError `invalid_input` with the field. */
 export function parseInput<Schema extends z.ZodType>(schema: Schema, raw: unknown): z.output<Schema> {
   const read = readInput(schema, raw);
   if (read.fault === null) return read.data;
-  const { path, words } = read.fault;
-  const field = path.join(".");
-  const subject = field === "" ? "The input" : `"${field}"`;
+  const field = read.fault.path.join(".");
   throw new AppError({
     code: "invalid_input",
-    userMessage: /^(?:is|must|has|can't) /.test(words) ? `${subject} ${words}.` : words,
+    userMessage: faultText(read.fault),
     ...(field === "" ? {} : { field }),
   });
 }

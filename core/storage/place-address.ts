@@ -1,4 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
+import { faultText, readInput } from "#core/kernel/input-words.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { type PlaceConfig, placeConfig } from "./place-config.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -38,7 +40,10 @@ export function placeOfAddress(address: string, environment: Environment): Place
 }
 
 function checked(address: string, typed: unknown): PlaceConfig {
-  const { data, error } = placeConfig.safeParse(typed);
-  if (data !== undefined) return data;
-  throw new AppError({ code: "invalid_input", userMessage: `${address}: ${error.issues[0]?.message}.` });
+  const read = readInput(placeConfig, typed);
+  if (read.fault === null) return read.data;
+  throw new AppError({
+    code: "invalid_input",
+    userMessage: `${address}: ${sentence(faultText(read.fault))}`,
+  });
 }

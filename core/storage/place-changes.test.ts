@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { placeOfAddress } from "./place-address.ts";
 import { changedPlace, hasSecret, type PlaceFields, shownPlace } from "./place-changes.ts";
 import { placeConfig } from "./place-config.ts";
 
@@ -119,4 +120,14 @@ it("knows which fields are secret", () => {
       ["secretAccessKey", "a"],
     ].map(([name = "", text = ""]) => hasSecret({ [name]: text })),
   ).toEqual([false, false, true, true]);
+});
+
+it("a mistake names the field and its limit", () => {
+  const long = "a".repeat(501);
+  expect(() => changedPlace(bucket, { lockDays: "9999" })).toThrow(/^"lockDays" must be at most 3650\.$/);
+  expect(() => changedPlace(bucket, { region: long })).toThrow("A region can have at most 500 characters.");
+  expect(() => changedPlace(bucket, { bucket: " " })).toThrow("A bucket is required.");
+  expect(() => placeOfAddress(`s3://acme/${long}`, {})).toThrow(
+    ': "prefix" must have at most 500 characters.',
+  );
 });

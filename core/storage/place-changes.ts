@@ -1,4 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
+import { faultText, readInput } from "#core/kernel/input-words.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { type AzureAccess, readAccess } from "./azure/access.ts";
 import { type PlaceConfig, placeConfig } from "./place-config.ts";
 
@@ -34,11 +36,8 @@ export function changedPlace(saved: PlaceConfig, changes: PlaceFields): PlaceCon
     ...(changes.accessKeyId === undefined && !changes.secretAccessKey ? {} : { sessionToken: "" }),
   };
   const base = saved.kind === "azure" ? inOwnFields(saved) : saved;
-  const parsed = placeConfig.safeParse({ ...base, ...dropped, ...changes, kind: saved.kind });
-  if (!parsed.success) {
-    const [issue] = parsed.error.issues;
-    throw invalid(String(issue?.path[0] ?? "place"), issue?.message ?? "This destination can't be used");
-  }
+  const parsed = readInput(placeConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
+  if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", faultText(parsed.fault));
   const isKept = secret !== null && !changes[secret] && secretOf(parsed.data) !== "";
   if (isKept && holderOf(parsed.data) !== holderOf(saved))
     throw invalid(secret, "Enter the secret again. The saved one is only used for the previous location");
@@ -56,7 +55,7 @@ export function retypedPlace(saved: PlaceConfig | null, typed: PlaceConfig): Pla
 }
 
 const invalid = (field: string, why: string): AppError =>
-  new AppError({ code: "invalid_input", field, userMessage: `${why}.` });
+  new AppError({ code: "invalid_input", field, userMessage: sentence(why) });
 
 const secretOf = (config: PlaceConfig): string => {
   if (config.kind === "folder") return "";

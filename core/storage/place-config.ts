@@ -4,7 +4,12 @@ import { caFileSetting } from "#core/kernel/ca-file.ts";
 import { readAccess } from "./azure/access.ts";
 import { addressingStyles, addressOf, styleBefore } from "./s3/address.ts";
 
-const text = (name: string) => z.string(`${name} is required`).trim().min(1, `${name} is required`).max(500);
+const text = (name: string) =>
+  z
+    .string(`${name} is required`)
+    .trim()
+    .min(1, `${name} is required`)
+    .max(500, `${name} can have at most 500 characters`);
 /** Accepts `s3.example.com:9000` as an address. Removes a user name and password, which would be ignored. */
 const toAddress = (text: string): string =>
   text === "" ? "" : text.replace(/^(?!https?:\/\/)/i, "https://").replace(/\/\/[^/@]*@/, "//");
