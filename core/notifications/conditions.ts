@@ -49,7 +49,7 @@ export const conditions = {
         importedAt === undefined
           ? {
               title: `${name} has no good snapshot.`,
-              detail: "Until there is one, this datacenter can't be restored.",
+              detail: "Until there is one, a restore needs an uploaded or imported snapshot.",
             }
           : { title: `Snapkeep has taken no good snapshot of ${name}.`, detail: importedText(importedAt) };
       return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };

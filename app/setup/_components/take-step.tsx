@@ -43,8 +43,8 @@ export function TakeStep({ cluster, onBack }: Props) {
         </Note>
       ) : (
         <Note>
-          Taking a snapshot doesn't change anything in {cluster.name}. Until there is one, {datacenter} can't
-          be restored.
+          Taking a snapshot doesn't change anything in {cluster.name}. It shows whether Snapkeep can back up{" "}
+          {datacenter}.
         </Note>
       )}
       {take.error !== null && <ErrorNote title="Could not start the snapshot." error={take.error} />}
