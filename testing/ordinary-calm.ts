@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { take } from "./ordinary-commands.ts";
 import { answerAlerts } from "./ordinary-misfortunes.ts";
-import { checkTruths, destinationsOf, type Model, settle } from "./ordinary-truths.ts";
+import { checkTruths, destinationsOf, type Model } from "./ordinary-truths.ts";
 import { archivesIn, disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
 /**
@@ -21,11 +21,11 @@ async function checkCalmDay(model: Model, world: OrdinaryWorld): Promise<boolean
   const before = model.taken.length;
   for (const hours of [1, 24]) {
     await take(model, world);
-    await settle(world);
+    await checkTruths(model, world);
     world.pass(hours);
   }
   await take(model, world);
-  await settle(world);
+  await checkTruths(model, world);
   world.pass(1);
   await checkTruths(model, world);
   expect(model.taken.length - before, "snapshots have stopped").toBe(3);

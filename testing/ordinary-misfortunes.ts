@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "
 import path from "node:path";
 import fc from "fast-check";
 import { change, disk, one, pick, step, take, unlessRefused } from "./ordinary-commands.ts";
-import { destinationsOf, type Model, settle } from "./ordinary-truths.ts";
+import { checkTruths, destinationsOf, type Model } from "./ordinary-truths.ts";
 import { archivesIn, disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
 // What happens to disks, buckets and hosts without anyone's intent, and the answers of administrators.
@@ -77,7 +77,7 @@ export const misfortunes = [
       for (let day = 0; day < days; day += 1) {
         await world.reboot(23);
         await take(model, world);
-        await settle(world);
+        await checkTruths(model, world);
         world.pass(1);
       }
     }),
@@ -110,7 +110,7 @@ export const misfortunes = [
       );
       taken.isPinned = pinned !== null;
       await take(model, world);
-      await settle(world);
+      await checkTruths(model, world);
       await world.putDatabaseBack();
       model.forgets = true;
     }),

@@ -62,7 +62,7 @@ export async function destinationsOf(world: OrdinaryWorld): Promise<Destination[
   });
 }
 
-export async function settle({ snapkeep }: OrdinaryWorld): Promise<void> {
+async function settle({ snapkeep }: OrdinaryWorld): Promise<void> {
   await snapkeep.runtime.copy();
   await snapkeep.runtime.sweep();
   await snapkeep.runtime.copy();

@@ -6,6 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { CopyPlace } from "#core/storage/index.ts";
 import type { Locks } from "./locks.ts";
+import { readStart } from "./read-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const findings = {
@@ -26,7 +27,7 @@ export type Checks = ReturnType<typeof createChecks>;
  */
 export function createChecks(deps: {
   store: Pick<CopyStore, "of" | "updateIf">;
-  deletion: Pick<Deletion, "readCopy">;
+  deletion: Pick<Deletion, "isFresh" | "readCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
   locks: Pick<Locks, "read">;
   clock: Clock;
@@ -49,8 +50,9 @@ export function createChecks(deps: {
         ? findings[found]
         : ({ state: "unreadable", text: found.userMessage, noCopy: "can be read" } as const);
     const said = typeof found === "string" ? null : found.said;
-    // An administrator may put it back.
-    if (!(await store.updateIf(copy, { state, text, said, attempts: 0, nextTryAt: after(dayMs) }))) return;
+    // An administrator may put it back. `attempts` counts the days for which it has been bad.
+    const attempts = copy.state === state ? copy.attempts + 1 : 0;
+    if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: after(dayMs) }))) return;
     if (copy.state !== state) log.error({ copy: copy.id, text }, "copy is missing or damaged");
     if (await mayBeElsewhere(copy)) return;
     await snapshots.markUnavailable(
@@ -69,24 +71,35 @@ export function createChecks(deps: {
     await store.updateIf(copy, { text: failure.userMessage, said: failure.said, nextTryAt: after(hourMs) });
   }
 
+  /** Reads a whole copy and saves the result. @returns whether it is good. */
+  async function check(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord): Promise<boolean> {
+    let found: Found;
+    let lock = {};
+    try {
+      found = await deletion.readCopy(place, copy);
+      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(place, copy);
+    } catch (error) {
+      if (!place.signal.aborted) await noteUnread(destination, copy, toAppError(error));
+      return false;
+    }
+    const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
+    if (found === "good")
+      return store.updateIf(copy, { ...good, ...lock, ...(copy.state !== "good" && { attempts: 0 }) });
+    await noteBad(copy, found);
+    return false;
+  }
+
   return {
     mayBeElsewhere,
     noteBad,
-    /** Reads a whole copy and saves the result. @returns whether it is good. */
-    async check(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord): Promise<boolean> {
-      let found: Found;
-      let lock = {};
-      try {
-        found = await deletion.readCopy(place, copy);
-        if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(place, copy);
-      } catch (error) {
-        if (!place.signal.aborted) await noteUnread(destination, copy, toAppError(error));
-        return false;
-      }
-      const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
-      if (found === "good") return store.updateIf(copy, { ...good, ...lock });
-      await noteBad(copy, found);
-      return false;
+    check,
+    /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
+    async vouch(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord): Promise<boolean> {
+      const { id, objectName, version } = copy;
+      const start = deletion.isFresh(id)
+        ? await readStart(place, objectName, 1, version).catch(() => null)
+        : null;
+      return start?.length === 1 || check(destination, place, copy);
     },
   };
 }

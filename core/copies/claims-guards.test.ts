@@ -59,8 +59,8 @@ describe("an instance that starts", () =>
 
 describe("an instance that is alone", () =>
   table([
-    ["leaves its marker", owner(7 * dayMs - 1), "stay"],
-    ["writes it again after a week", owner(7 * dayMs), "own"],
+    ["leaves its marker", owner(dayMs - 1), "stay"],
+    ["writes it again after a day", owner(dayMs), "own"],
     ["writes it again if it is gone", { ...owner(), marker: null }, "own"],
     ["writes it again if the location is behind", { ...owner(), ...marker({ number: "4/before" }) }, "own"],
     ["waits while its claim is young", { ...claimant(claimMs - 1), ...marker(claim) }, "stay"],

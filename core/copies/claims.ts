@@ -5,8 +5,8 @@ import { countOf, type Marker } from "./marker.ts";
 export const claimMs = 15 * minuteMs;
 /** How often an instance that gave way finds out whether the other one is still running. */
 const claimAgainMs = hourMs;
-/** Lifecycle rules go by the age of an object. */
-const rewriteMs = 7 * dayMs;
+/** Lifecycle rules go by the age of an object. And a host that is rolled back finds a marker that it doesn't know. */
+const rewriteMs = dayMs;
 
 /** What an instance knows about a location of its own destination. */
 export type Situation = {

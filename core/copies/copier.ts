@@ -36,7 +36,7 @@ export type CopierDeps = ListingDeps &
 
 /** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
 export function createCopier(deps: CopierDeps) {
-  const { store, places, ownership, listingTimes, deletion, snapshots, clock, log } = deps;
+  const { store, places, ownership, listingTimes, snapshots, clock, log } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createChecks({ ...deps, locks });
@@ -44,11 +44,15 @@ export function createCopier(deps: CopierDeps) {
   const writer = createCopyWriter({ ...deps, checks, locks, fromCopies });
   const listing = createListing(deps);
   const retention = createCopyRetention({ ...deps, locks, readOther });
-  const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.check });
+  const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
   const lanes = createKeyedQueue();
   const fetchedMs = new Map<string, number>();
   let looking: Promise<void> = Promise.resolve();
   const now = (): Date => new Date(clock.nowMs());
+  const warnOf =
+    ({ name }: DestinationRecord) =>
+    (error: unknown): void =>
+      log.warn({ destination: name, reason: fullText(toAppError(error)) }, "destination unavailable");
   snapshots.fetchWith(fromCopies);
 
   async function work(destination: DestinationRecord): Promise<void> {
@@ -57,19 +61,20 @@ export function createCopier(deps: CopierDeps) {
       throw await noteUnreachable(destination, toAppError(error));
     });
     try {
-      if (!(await isUsable(destination, place))) return;
-      await listing.run(destination, place, async () => {
-        await plan(destination);
-        await copyWaiting(destination, place);
-      });
-      await copyWaiting(destination, place);
+      const canWrite = await isUsable(destination, place);
+      const copy = async () => canWrite && copyWaiting(destination, place);
+      if (!ownership.isRight(destination)) return;
+      await listing.run(destination, place, () => plan(destination).then(copy));
+      await copy();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      if (stopping.signal.aborted || !(await isUsable(destination, place))) return;
-      if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
+      const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, place));
+      if (stopping.signal.aborted || !ownership.isRight(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
       const unread = await store.longestUnread(destination.id, before, now());
       if (unread !== null) await checks.check(destination, place, unread);
       await localArchives.restoreLocalArchives(destination.id, place.signal);
+      if (!isStillUsable) return;
+      if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
       if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
       await localArchives.removeLocalArchives(destination, place);
       await retention.deleteExpired(destination, place);
@@ -108,8 +113,8 @@ export function createCopier(deps: CopierDeps) {
       return text === null;
     } catch (error) {
       const failure = await noteUnreachable(destination, toAppError(error));
-      if (next === null) throw failure;
-      await writer.noteFailure(destination, place, next, failure);
+      if (next === null) warnOf(destination)(failure);
+      else await writer.noteFailure(destination, place, next, failure);
       return false;
     }
   }
@@ -119,7 +124,7 @@ export function createCopier(deps: CopierDeps) {
     const { id, heldFor, failingSince } = destination;
     if (stopping.signal.aborted || heldFor !== null) return failure;
     if (failingSince === null) await store.noteFailing(id, now());
-    else if (clock.nowMs() - failingSince.getTime() > dayMs)
+    else if (!ownership.isRight(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
       await store.hold(destination, "unreachable", failure.userMessage, failingSince);
     return failure;
   }
@@ -139,11 +144,10 @@ export function createCopier(deps: CopierDeps) {
   async function readOther(copy: CopyRecord): Promise<void> {
     const destination = await store.findDestination(copy.destinationId);
     if (destination === null) return;
-    await withPlace(destination, (place) =>
-      deletion.isFresh(copy.id)
-        ? ownership.whyHeld(destination, place, { atOnce: true })
-        : checkSuspect(destination, place, copy),
-    );
+    await withPlace(destination, async (place) => {
+      if ((await ownership.whyHeld(destination, place, { atOnce: true })) === null)
+        await checks.vouch(destination, place, copy);
+    });
   }
 
   /** A bad copy of a good archive is written anew; a bad archive with a good copy is fetched. */
@@ -167,12 +171,9 @@ export function createCopier(deps: CopierDeps) {
     await mend();
     await listing.dropLost();
     for (const destination of await store.destinations()) {
+      if (!destination.enabled) await store.holdIfUnread(destination, now());
       if (!destination.enabled || stopping.signal.aborted) continue;
-      const warn = (error: unknown): void =>
-        log.warn(
-          { destination: destination.name, reason: fullText(toAppError(error)) },
-          "destination unavailable",
-        );
+      const warn = warnOf(destination);
       // A copy can take hours, but another instance that claims the location only waits for minutes.
       if (lanes.isBusy(destination.id) && !ownership.isFresh(destination))
         withPlace(destination, (place) => ownership.whyHeld(destination, place, { atOnce: false })).catch(

@@ -75,7 +75,8 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
             ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "place"
           FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
-          WHERE "state" = 'unreadable' OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
+          WHERE "state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
+            OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
             OR ("state" = 'waiting' AND ("attempts" > 0 OR "d"."failingSince" IS NOT NULL))))
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
         WHERE "place" = 1 ORDER BY "state", "takenAt" DESC`,

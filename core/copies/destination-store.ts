@@ -1,5 +1,6 @@
 import type { Destination } from "#core/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import type { HeldFor } from "./names.ts";
 
 const installationKey = "installation";
@@ -37,6 +38,17 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       { id, sealedConfig }: Destination,
       data: Partial<Pick<Destination, "marker" | "nextMarker">>,
     ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
+    /** Nobody reads the copies of a disabled destination. They stop counting when the first check is a day late. */
+    async holdIfUnread({ id, heldFor, checkDays }: Destination, now: Date): Promise<void> {
+      const checkedAt = { lt: new Date(now.getTime() - (checkDays + 1) * dayMs) };
+      const where = { destinationId: id, state: "good", checkedAt } as const;
+      if (heldFor !== null || (await prisma.copy.findFirst({ where, select: { id: true } })) === null) return;
+      const heldText = "The destination is disabled, so Snapkeep no longer checks its copies.";
+      await prisma.destination.updateMany({
+        where: { id, heldFor, enabled: false },
+        data: { heldFor: "unreachable", heldText, heldSince: now },
+      });
+    },
     noteFailing: (id: string, failingSince: Date) =>
       prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
     noteStored: (id: string) =>

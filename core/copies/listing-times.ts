@@ -10,6 +10,8 @@ type Listed = {
   /** The settings at that time. */
   settings: string;
   atMs: number;
+  /** How far the wall clock was ahead of the monotonic one. */
+  offsetMs: number;
   /** Whether the rows matched the location, and nothing has put that in doubt since. */
   isCurrent: boolean;
   failure: { sinceMs: number; text: string } | null;
@@ -23,7 +25,9 @@ export function createListingTimes(clock: Clock) {
   const listed = new Map<string, Listed>();
   const lastOf = (destination: DestinationRecord): Listed | null => {
     const last = listed.get(destination.id);
-    return last?.settings === settingsOf(destination) ? last : null;
+    if (last?.settings !== settingsOf(destination)) return null;
+    // A machine that is rolled back with its memory only notices that its clock has jumped.
+    return Math.abs(clock.nowMs() - clock.monotonicMs() - last.offsetMs) < pauseMs ? last : null;
   };
   return {
     isDue(destination: DestinationRecord): boolean {
@@ -39,7 +43,14 @@ export function createListingTimes(clock: Clock) {
     begin(destination: DestinationRecord): void {
       const failure = lastOf(destination)?.failure ?? null;
       const settings = settingsOf(destination);
-      listed.set(destination.id, { settings, atMs: clock.monotonicMs(), isCurrent: true, failure });
+      const atMs = clock.monotonicMs();
+      listed.set(destination.id, {
+        settings,
+        atMs,
+        offsetMs: clock.nowMs() - atMs,
+        isCurrent: true,
+        failure,
+      });
     },
     /** @param text why the listing failed, or null. */
     end({ id }: DestinationRecord, text: string | null): void {

@@ -26,11 +26,11 @@ export function createListing(deps: ListingDeps) {
     destination: DestinationRecord,
     place: CopyPlace,
     { unknown, removed }: Listing,
-    between: () => Promise<void>,
+    between: () => Promise<unknown>,
   ): Promise<string | null> {
     const faults: string[] = [];
     let dueMs = 0;
-    for (const file of unknown) {
+    for (const file of unknown.filter(({ isArchived }) => !isArchived)) {
       if (faults.length === faultsMost) break;
       if (clock.monotonicMs() >= dueMs) {
         await between();
@@ -43,7 +43,10 @@ export function createListing(deps: ListingDeps) {
     }
     await found.forget(removed);
     await unknownFiles.dropLost();
-    return faults[0] ?? null;
+    const archived = unknown.find(({ isArchived }) => isArchived);
+    return (
+      faults[0] ?? (archived ? `${archived.name} is in an archive storage class, so it can't be read.` : null)
+    );
   }
 
   async function removeLeftovers({ name }: DestinationRecord, place: CopyPlace): Promise<void> {
@@ -63,7 +66,11 @@ export function createListing(deps: ListingDeps) {
   return {
     dropLost: unknownFiles.dropLost,
     /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
-    async run(destination: DestinationRecord, place: CopyPlace, between: () => Promise<void>): Promise<void> {
+    async run(
+      destination: DestinationRecord,
+      place: CopyPlace,
+      between: () => Promise<unknown>,
+    ): Promise<void> {
       if (!listingTimes.isDue(destination)) return;
       listingTimes.begin(destination);
       const listing = await reconcile(deps, destination, place).catch((error: unknown) => {

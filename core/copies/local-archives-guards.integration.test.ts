@@ -5,6 +5,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { ago, daysAgo, inTurn, prepareDeletionRooms, type Step } from "../../testing/deletion-room.ts";
 import { refusal } from "../../testing/refusal.ts";
 import { withRetention } from "../../testing/retention-room.ts";
+import { createChecks } from "./checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 
 type Room = Awaited<ReturnType<typeof openRoom>>;
@@ -22,7 +23,7 @@ async function openRoom() {
   const removal = createLocalArchiveRemoval({
     ...room,
     store: room.copies,
-    check: async (_destination, place, copy) => (await room.deletion.readCopy(place, copy)) === "good",
+    check: createChecks({ ...room, store: room.copies, locks: { read: async () => ({}) } }).vouch,
   });
   return {
     ...room,
@@ -57,7 +58,7 @@ describe("an old local archive with a copy", () => {
     ["the copy is intact", nothing],
     [
       "the copy was read today, without reading it again",
-      inTurn(readCopy, (r) => r.setCopy("old@a", { objectName: "unread" })),
+      inTurn(readCopy, (r) => r.setCopy("old@a", { sha256: "not compared" })),
     ],
     ["the copy is intact, and was last read a day ago", inTurn(readCopy, (r) => r.pass(dayMs))],
     [
@@ -93,6 +94,7 @@ describe("an old local archive with a copy", () => {
     ["the copy is damaged, which nobody has noticed", damageCopy],
     ["the copy is missing, which nobody has noticed", (r) => rmSync(r.copyFile("old@a"))],
     ["the copy was damaged in the day since it was read", inTurn(readCopy, damageCopy, (r) => r.pass(dayMs))],
+    ["the copy was deleted after it was read today", inTurn(readCopy, (r) => rmSync(r.copyFile("old@a")))],
     ["it is pinned", pin(true)],
     ["it is in use", (r) => r.snapshots.addChangeGuard(async (id) => (id === "old" ? "In use." : null))],
     ["it was downloaded within the last day", (r) => r.setSnapshot("old", { fetchedAt: daysAgo(1) })],

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Clock } from "#core/kernel/clock.ts";
+import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { OldDatabase } from "#core/retention/index.ts";
 import type { CopyPlace } from "#core/storage/index.ts";
@@ -35,7 +36,8 @@ export function createOwnership(deps: {
   const { store, oldDatabase, home, clock, log } = deps;
   /** The last marker that this process wrote to each destination. */
   const written = new Map<string, { isClaim: boolean; isCopy: boolean; atMs: number }>();
-  const lastRead = new Map<string, { sealedConfig: string; atMs: number }>();
+  /** The last look at each destination, if it found the right location. */
+  const lastRead = new Map<string, { sealedConfig: string; atMs: number; isWritten: boolean }>();
   /** Two looks at once would each write a number of their own. */
   const looking = new Map<string, Promise<unknown>>();
 
@@ -56,13 +58,20 @@ export function createOwnership(deps: {
       replaces: isClaim ? (found?.number ?? "") : null,
       atMs: clock.nowMs(),
       isTakenOver: heldFor === "confirmed",
-    });
-    await store.setMarker(destination, { marker: number, nextMarker: null });
+    }).then(
+      () => store.setMarker(destination, { marker: number, nextMarker: null }),
+      (error: unknown) => {
+        // A full disk only gets room by deleting. It is still ours, and no other instance can claim it either.
+        const isFull = isAppError(error) && error.code === "storage_full";
+        if (!isFull || found === null || found.number !== there) throw error;
+      },
+    );
     written.set(id, { isClaim, isCopy, atMs: clock.monotonicMs() });
   }
 
   async function hold(destination: DestinationRecord, { reason, text }: Wrong): Promise<string> {
-    const { name, heldFor, heldText, heldSince } = destination;
+    const { id, name, heldFor, heldText, heldSince } = destination;
+    lastRead.delete(id);
     if (heldFor !== reason) log.error({ destination: name, text }, "destination is on hold");
     if (heldFor !== reason || heldText !== text)
       await store.hold(destination, reason, text, heldSince ?? new Date(clock.nowMs()));
@@ -71,21 +80,26 @@ export function createOwnership(deps: {
 
   /** @returns why the destination can't be used, or null. */
   async function look(destination: DestinationRecord, place: CopyPlace): Promise<string | null> {
-    const { id, heldFor } = destination;
-    const found = await readMarker(place);
+    const { id, heldFor, sealedConfig } = destination;
+    const found = await readMarker(place).catch((error: unknown) => {
+      lastRead.delete(id);
+      throw error;
+    });
     const marker = found === "unreadable" ? null : found;
+    const wrong = heldFor === "confirmed" ? null : await whyWrong(store, destination, place, found);
+    if (wrong !== null) {
+      written.delete(id);
+      return hold(destination, wrong);
+    }
+    if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
+    const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
+    if (heldFor !== inUse.reason) lastRead.set(id, read);
     if (heldFor === "confirmed") {
       if (marker?.destination === id) await oldDatabase.noteOriginal();
       await write(destination, place, false, marker);
-    } else {
-      const wrong = await whyWrong(store, destination, place, found);
-      if (wrong !== null) written.delete(id);
-      const why = wrong ?? (await takeTurn(destination, place, marker));
-      if (why !== null) return hold(destination, why);
-    }
+    } else if ((await takeTurn(destination, place, marker)) !== null) return hold(destination, inUse);
     if (heldFor !== null) await store.endHold(destination);
-    if (heldFor !== null || marker?.number !== destination.marker) deps.onSurprise(id);
-    lastRead.set(id, { sealedConfig: destination.sealedConfig, atMs: clock.monotonicMs() });
+    lastRead.set(id, { ...read, isWritten: true });
     return null;
   }
 
@@ -105,8 +119,9 @@ export function createOwnership(deps: {
     const rival = rivalOf(situation);
     if (rival !== null && !hasYielded)
       log.warn({ destination: name }, "another instance with a copy of this database has written the marker");
-    if (isOutdated(situation)) await oldDatabase.note("used elsewhere");
     const move = nextMove(situation);
+    // While this instance gave way, the other one may have pinned anything.
+    if (isOutdated(situation) || (hasYielded && move === "own")) await oldDatabase.note("used elsewhere");
     if (move === "yield")
       written.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
     if (move === "own" || move === "claim") await write(destination, place, move === "claim", marker);
@@ -131,6 +146,7 @@ export function createOwnership(deps: {
     return (
       heldFor === null &&
       read?.sealedConfig === sealedConfig &&
+      read.isWritten &&
       clock.monotonicMs() - read.atMs < checkEveryMs
     );
   }
@@ -141,6 +157,9 @@ export function createOwnership(deps: {
     async whyHeld(destination: DestinationRecord, place: CopyPlace, { atOnce }: { atOnce: boolean }) {
       return !atOnce && isFresh(destination) ? null : inTurn(destination, place);
     },
+    /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
+    isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>
+      lastRead.get(id)?.sealedConfig === sealedConfig,
     /** Whether copies there, or local archives that have a copy there, can be deleted. */
     mayDelete: ({ id }: DestinationRecord): boolean => written.get(id)?.isClaim === false,
     /** Whether the original of this database may still be running. Its backups must stay the latest ones. */

@@ -82,7 +82,67 @@ describe("a known copy", () => {
   });
 });
 
+describe("a copy that only the destination's own rules keep", () => {
+  async function roomWithOne() {
+    const room = await newRoom({ rules: { last: 5 } });
+    const [left = ""] = await room.take(2);
+    await room.snapkeep.execute("snapshots.delete", { id: left });
+    await room.pass(minuteMs);
+    return { room, left };
+  }
+
+  it("can still be brought back after a mistyped path was corrected", async () => {
+    const { room, left } = await roomWithOne();
+    mkdirSync(`${room.disk}.typo`);
+    for (const folder of [`${room.disk}.typo`, room.disk]) {
+      await moveTo(room, folder);
+      await room.pass(20 * minuteMs);
+    }
+    const { rows } = await room.snapkeep.execute("copies.list", { snapshotId: left });
+    expect(rows).toMatchObject([{ state: "good", leftAt: expect.any(String) }]);
+    const { snapshotId } = await room.snapkeep.execute("copies.bringBack", { id: rows[0]?.id ?? "" });
+    expect(await room.snapkeep.snapshotRow(snapshotId)).toMatchObject({ state: "verified" });
+  });
+
+  it("is reported for a week when it is lost", async () => {
+    const { room, left } = await roomWithOne();
+    rmSync(fileOf(room, left));
+    for (let day = 0; day < 7; day += 1) await room.pass(dayMs);
+    expect(await room.alerts()).toEqual([expect.stringContaining("missing or damaged")]);
+    await room.pass(dayMs);
+    expect(await room.alerts()).toEqual([]);
+  });
+});
+
 describe("a location", () => {
+  it("that is disabled stops counting when its checks are late, and an alert says what is only there", async () => {
+    const room = await newRoom({ giveUpDays: 0 });
+    await room.take(2);
+    const enable = (enabled: boolean) =>
+      room.snapkeep.execute("copies.saveDestination", { id: room.id, name: "disk", giveUpDays: 0, enabled });
+    await enable(false);
+    await room.pass(32 * dayMs);
+    expect(await room.destination()).toMatchObject({ counts: { good: 0 } });
+    expect(await room.alerts()).toEqual([
+      expect.stringMatching(/^1 archive is stored only in disk, which is disabled/),
+    ]);
+    await enable(true);
+    await room.pass(minuteMs);
+    expect(await room.destination()).toMatchObject({ hold: null, counts: { good: 2 } });
+  });
+
+  it("whose marker can't be written is still listed and read", async () => {
+    const room = await newRoom();
+    const [first] = await room.take(2);
+    await room.restart(() => {
+      mkdirSync(path.join(room.disk, `${markerName}.partial`));
+      rmSync(fileOf(room, first));
+    });
+    for (const ms of [dayMs, dayMs]) await room.pass(ms);
+    expect(await room.destination()).toMatchObject({ hold: null, counts: { good: 1, waiting: 1 } });
+    expect(await room.alerts()).toEqual([expect.stringContaining("Copies to disk have failed since")]);
+  });
+
   it("without its marker is still used if a known copy reads back", async () => {
     const room = await newRoom();
     const marker = path.join(room.disk, markerName);
@@ -236,5 +296,6 @@ describe("a file with one of Snapkeep's names and without a row", () => {
     cpSync(`${room.disk}.saved`, file);
     await room.pass(dayMs);
     expect(await room.snapkeep.listRows()).toMatchObject([{ id: kept }]);
+    expect(await room.alerts()).toEqual([]);
   });
 });

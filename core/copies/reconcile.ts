@@ -1,6 +1,7 @@
 import { backupPrefix, trialPrefix } from "#core/deletion/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { OldDatabase } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { type CopyPlace, type Listed, sealedSuffix } from "#core/storage/index.ts";
 import { copyIdOf, copyRow } from "./copy-row.ts";
@@ -14,7 +15,8 @@ export type ReconcileDeps = {
   store: Pick<CopyStore, "create" | "updateIf">;
   found: FoundStore;
   places: Pick<Places, "isSealed">;
-  ownership: Pick<Ownership, "whyHeld">;
+  ownership: Pick<Ownership, "isRight" | "whyHeld">;
+  oldDatabase: Pick<OldDatabase, "noteNewer">;
   snapshots: Pick<SnapshotService, "get">;
   clock: Clock;
   log: Logger;
@@ -44,11 +46,12 @@ export async function reconcile(
   destination: DestinationRecord,
   place: CopyPlace,
 ): Promise<Listing | null> {
-  const { found, log } = deps;
+  const { found, ownership, log } = deps;
   const files = new Map<string, Listed>();
   for await (const file of place.list()) if (!isOwnFile(file.name)) files.set(file.name, file);
   // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
-  if ((await deps.ownership.whyHeld(destination, place, { atOnce: true })) !== null) return null;
+  await ownership.whyHeld(destination, place, { atOnce: true }).catch(() => undefined);
+  if (!ownership.isRight(destination)) return null;
 
   const unknown = new Map(files);
   const removed: string[] = [];
@@ -61,7 +64,8 @@ export async function reconcile(
     } else if (file === undefined) removed.push(row.id);
     else if (file.changedAt.getTime() === row.copiedAt?.getTime()) {
       // A version that imported the destination's own files has left a second row for them.
-      if (parseCopyName(file.name)?.snapshotId === row.snapshotId) await found.forget([row.id]);
+      const isSecond = row.leftAt === null && parseCopyName(file.name)?.snapshotId === row.snapshotId;
+      if (isSecond) await found.forget([row.id]);
       else unknown.delete(row.objectName);
     }
   }
@@ -80,7 +84,7 @@ async function correct(
   row: KnownObject,
   file: Listed | undefined,
 ): Promise<boolean> {
-  const readAgain = { state: "waiting", nextTryAt: null } as const;
+  const readAgain = { state: "waiting", attempts: 0, nextTryAt: null } as const;
   if (row.state !== "good") {
     const isBack = row.state === "gone" || (row.copiedAt === null && row.state !== "damaged");
     if (file !== undefined && isBack) await store.updateIf(row, { ...readAgain, copiedAt: file.changedAt });
@@ -107,9 +111,12 @@ async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, fil
   const own = parseCopyName(name.split("/").slice(-3).join("/"));
   const known = own === null ? "unknown" : await deps.found.standingOf(destination.id, own.snapshotId);
   if (own === null || parseCopyName(name) === null) return destination.adopts && known === "unknown";
+  // It was written while this destination was in use, so this database has forgotten it.
+  const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
+  if (isForgotten) await deps.oldDatabase.noteNewer(own.takenAt);
   // Without keys, Snapkeep can't tell what an encrypted file contains.
   if (name.endsWith(sealedSuffix) && !deps.places.isSealed(destination)) return false;
-  if (known !== "in the history") return known === "unknown" || known === "found";
+  if (known !== "in the history") return known !== "has a row";
   const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
   await deps.store.create([{ ...row, copiedAt: changedAt }]);
   return false;

@@ -1,4 +1,3 @@
-import type { Deletion } from "#core/deletion/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -18,13 +17,12 @@ const tryEveryMs = 60 * 60_000;
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "leaveTo" | "fetch">;
-  deletion: Pick<Deletion, "isFresh">;
-  /** Verifies a copy again. @returns whether it is good. */
+  /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<boolean>;
   clock: Clock;
   log: Logger;
 }) {
-  const { store, snapshots, deletion, clock, log } = deps;
+  const { store, snapshots, clock, log } = deps;
   const triedMs = new Map<string, number>();
 
   return {
@@ -44,7 +42,7 @@ export function createLocalArchiveRemoval(deps: {
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
       for (const copy of await store.givable(id, takenBefore, dayAgo)) {
         if (place.signal.aborted) return;
-        if (!deletion.isFresh(copy.id) && !(await deps.check(destination, place, copy))) continue;
+        if (!(await deps.check(destination, place, copy))) continue;
         try {
           if (!(await snapshots.leaveTo(copy))) continue;
           triedMs.delete(copy.snapshotId);

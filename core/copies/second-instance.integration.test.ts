@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type CopyRoom, copyDataFolder, prepareCopyRooms, rebootHost } from "#testing/copy-room.ts";
 import type { TestRuntime } from "#testing/runtime.ts";
-import { copyTestDatabase } from "#testing/test-records.ts";
+import { copyTestDatabase, openTestDatabase } from "#testing/test-records.ts";
 import { markerName } from "./marker.ts";
 
 const newRoom = prepareCopyRooms();
@@ -33,6 +33,7 @@ describe("a test instance on a copy of the data deletes none of production's onl
     for (let look = 0; look < 10; look += 1) await room.pass(9 * minuteMs, test, room.snapkeep);
 
     expect(await room.destination(test)).toMatchObject({ hold: { reason: "outdated" } });
+    await expect(test.execute("retention.release", {})).rejects.toThrow("Another instance is using disk");
     expect(await room.alerts()).toEqual([]);
     expect(room.onDisk()).toEqual(ids);
   });
@@ -106,6 +107,22 @@ describe("an older database that is put back", () => {
     expect(room.onDisk()).toEqual([latest]);
     expect(await room.alerts()).toEqual([]);
   });
+});
+
+it("a host that is rolled back by hours notices it by the newer copies, once", async () => {
+  const room = await newRoom();
+  const [, newer = ""] = await room.take(2);
+  // The database as it was before the last snapshot. Its marker and its count of starts still match.
+  await room.restart(async () => {
+    const db = await openTestDatabase(room.dataFolder);
+    await db.prisma.snapshot.delete({ where: { id: newer } });
+    await db.prisma.copy.deleteMany({ where: { snapshotId: newer } });
+    await db.close();
+  });
+  expect(await room.alerts()).toContainEqual(expect.stringContaining("newer than Snapkeep's database"));
+  await room.snapkeep.execute("retention.release", {});
+  await room.pass(dayMs);
+  expect(await room.alerts()).toEqual([expect.stringMatching(/^1 unknown snapshot was found/)]);
 });
 
 it("after a reboot, Snapkeep copies and backs up at once, and deletes a quarter of an hour later", async () => {

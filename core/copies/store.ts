@@ -45,7 +45,7 @@ export function createCopyStore({ prisma, words }: Database) {
     async readAllAgain(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
       const where: Prisma.CopyWhereInput = { destinationId, state: { not: "expired" } };
       const unread = { state: "waiting", attempts: 0, nextTryAt: null, checkedAt: null, text: null } as const;
-      const data = { ...unread, version: null, lockedUntil: null, isLockFinal: false };
+      const data = { ...unread, lockedUntil: null, isLockFinal: false, ...(isMoved && { version: null }) };
       await tx.copy.updateMany({ where: { ...where, leftAt: null }, data });
       if (isMoved)
         await tx.copy.updateMany({
@@ -56,15 +56,15 @@ export function createCopyStore({ prisma, words }: Database) {
     /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
     async unaccepted(destinationId: string): Promise<number> {
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
-        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" = ${destinationId}
-          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = "s"."foundIn" || '/' || "s"."id")`;
+        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" IS NOT NULL
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
       return Number(found?.count ?? 0n);
     },
     /** Makes them Snapkeep's own, with their copies in all destinations. @returns how many there were. */
     async accept(destinationId: string, tx: Tx): Promise<number> {
       const count = await tx.$executeRaw`
-        UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" = ${destinationId}
-          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = "s"."foundIn" || '/' || "s"."id")`;
+        UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" IS NOT NULL
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
       await tx.$executeRaw`
         UPDATE "Copy" AS "c" SET "isFound" = FALSE, "startedAt" = "s"."startedAt", "seenAt" = "s"."seenAt"
         FROM "Snapshot" AS "s" WHERE "c"."isFound" AND "s"."id" = "c"."snapshotId" AND "s"."foundIn" IS NULL
@@ -278,7 +278,10 @@ export function createCopyStore({ prisma, words }: Database) {
         WHERE "c"."state" IN ('damaged', 'gone') AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
       if (found.length === 0) return;
       const where = { id: { in: found.map(({ id }) => id) } };
-      await prisma.copy.updateMany({ where, data: { state: "waiting", nextTryAt: null, copiedAt: null } });
+      await prisma.copy.updateMany({
+        where,
+        data: { state: "waiting", attempts: 0, nextTryAt: null, copiedAt: null },
+      });
     },
     counts: (destinationId: string) =>
       prisma.copy.groupBy({
@@ -295,12 +298,16 @@ export function createCopyStore({ prisma, words }: Database) {
         orderBy: newestFirst,
         select: { text: true, said: true },
       }),
-    /** Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again. */
+    /**
+     * Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again.
+     * Nothing can replace a copy that only a destination's own rules keep, so its loss is reported for seven days.
+     */
     late: (before: Date) =>
       prisma.$queryRaw<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>`
         SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
         FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
-        WHERE "state" = 'unreadable' OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
+        WHERE "state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
+          OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
           OR ("state" = 'waiting' AND ("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ${before}
             AND "updatedAt" < ${before} AND COALESCE("placedAt", "updatedAt") < ${before})))
         LIMIT ${atOnce}`,

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { kindOfFile, startBytes } from "#core/archive/index.ts";
+import { inspectArchive, kindOfFile, startBytes } from "#core/archive/index.ts";
 import { systemSubject } from "#core/audit/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { createJobQueue } from "#core/jobs/index.ts";
@@ -88,6 +88,21 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       }
       const source = await place.open(name);
       if (source === null) return;
+      const leftAt = own && (await found.deletedAt(own.snapshotId));
+      if (own !== null && leftAt !== null) {
+        // It stays out of the history, but is listed among the copies, from where a user can bring it back.
+        const { report } = await inspectArchive(source).finally(() => source.destroy());
+        if (!report.ok) return await passOver(report.findings[0]?.text ?? "The archive is invalid.");
+        const { snapshotId: id, datacenter, takenAt } = own;
+        const its = {
+          id,
+          datacenter,
+          takenAt,
+          archiveBytes: BigInt(report.archiveBytes),
+          archiveSha256: report.digests.archiveSha256,
+        };
+        return void (await found.put({ ...keep(its), id: row.id, leftAt }));
+      }
       const about = { action: "snapshot.import", by: destination.name, target: { id: null, label: name } };
       const adoption = await snapshots
         .adopt({

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import type { Deletion } from "#core/deletion/index.ts";
+import type { Deletion, Found } from "#core/deletion/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -65,6 +65,21 @@ export function createCopyWriter(
     await store.noteFailing(id, now());
   }
 
+  /** A bucket that was restored or replicated has the file, but not its version. */
+  async function read(
+    place: CopyPlace,
+    copy: CopyRecord,
+  ): Promise<{ found: Found | AppError; version: string | null }> {
+    const found = await deletion.readCopy(place, copy).catch((error: unknown) => {
+      if (copy.attempts + 1 < readsMost || copy.copiedAt === null || place.signal.aborted) throw error;
+      return toAppError(error);
+    });
+    const { version } = copy;
+    return found === "gone" && version !== null
+      ? read(place, { ...copy, version: null })
+      : { found, version };
+  }
+
   /** @returns null if the copy isn't good, and nothing can replace it. */
   async function readOrWrite(
     destination: DestinationRecord,
@@ -76,13 +91,10 @@ export function createCopyWriter(
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && snapshot.awayAt === null;
     if (isLocal && copy.copiedAt === null) return write(destination, place, copy, isLocal);
-    const found = await deletion.readCopy(place, copy).catch((error: unknown) => {
-      if (copy.attempts + 1 < readsMost || copy.copiedAt === null || place.signal.aborted) throw error;
-      return toAppError(error);
-    });
+    const { found, version } = await read(place, copy);
     if (found === "good") {
-      const { version, copiedAt } = copy;
-      return { version, lockedUntil: null, copiedAt: copiedAt ?? now(), ...(await locks.read(place, copy)) };
+      const lock = await locks.read(place, { ...copy, version });
+      return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
     }
     if (typeof found === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
       return write(destination, place, copy, isLocal);

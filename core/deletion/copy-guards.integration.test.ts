@@ -154,6 +154,10 @@ describe("one of two copies without a local archive", () => {
       "the other one was damaged in the day since it was read",
       inTurn(readOther, damageOther, (r) => r.pass(dayMs)),
     ],
+    [
+      "the other one was read today, but a later read has failed",
+      inTurn(readOther, unmountOther, (r) => r.read("s@b").catch(nothing)),
+    ],
     ["only this one was read", inTurn(damageOther, (r) => r.read("s@a"))],
     ["only a copy of another snapshot was read", inTurn(damageOther, (r) => r.read("t@b"))],
     [

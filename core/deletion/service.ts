@@ -44,7 +44,10 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     place: CopyPlace,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<Found> {
-    const found = await readBack(place, copy);
+    const found = await readBack(place, copy).catch((error: unknown) => {
+      readings.delete(copy.id);
+      throw error;
+    });
     if (found === "good") readings.set(copy.id, removerOf(place).location);
     else readings.delete(copy.id);
     return found;

@@ -340,7 +340,7 @@ export const conditions = {
       const old = await ask.oldDatabase.view();
       if (old !== null) {
         const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} kept from retention.`;
-        const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest.`;
+        const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         const action = link("Release…", "/schedules");
         found.push({ key: "old", said: { severity: "warning", title, detail, action } });
       }

@@ -29,10 +29,16 @@ export function copyProblems(known: Known): Found[] {
           };
     found.push(warning(`destination/${id}`, words));
   }
-  for (const { id, name, unaccepted, fault } of known.own.listings) {
+  for (const { id, name, unaccepted, fault, unchecked } of known.own.listings) {
     if (fault !== null) {
       const detail = `${fault} Copying goes on, but Snapkeep deletes nothing there until it can list the files.`;
       found.push(warning(`listing/${id}`, { title: `The files in ${name} can't be listed.`, detail }));
+    }
+    if (unchecked > 0) {
+      const title = `${countOf(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
+      const detail =
+        "Snapkeep doesn't check whether they still exist. Enable the destination, or delete those snapshots.";
+      found.push(warning(`disabled/${id}`, { title, detail }));
     }
     if (unaccepted === 0) continue;
     const words = {

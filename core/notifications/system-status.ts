@@ -56,8 +56,17 @@ export type SnapkeepStatus = {
     failingSince: string | null;
     text: string | null;
   }[];
-  /** What the listings of destinations found: snapshots that wait to be accepted, or why there is no listing. */
-  listings: readonly { id: string; name: string; unaccepted: number; fault: string | null }[];
+  /**
+   * What the listings of destinations found: snapshots that wait to be accepted, why there is no listing, and how many archives
+   * exist only in a disabled destination whose copies no longer count.
+   */
+  listings: readonly {
+    id: string;
+    name: string;
+    unaccepted: number;
+    fault: string | null;
+    unchecked: number;
+  }[];
 };
 
 /** An ISO time, `never`, or `unknown`. */
@@ -72,7 +81,7 @@ export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
   snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "newestFileAt" | "summary" | "unlisted">;
-  copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "unaccepted" | "unlocked">;
+  copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unlocked">;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
   clock: Clock;
 }) {
@@ -115,7 +124,8 @@ export function createStatusReader(deps: {
     const found = (await copies.destinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
       const fault = enabled && heldFor === null ? deps.listingTimes.faultOf(destination) : null;
-      return { id, name, unaccepted: await copies.unaccepted(id), fault };
+      const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
+      return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked };
     });
     return Promise.all(found);
   }

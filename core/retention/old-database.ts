@@ -11,6 +11,7 @@ const causeTexts = {
   copied: "Snapkeep's database is a copy of another one.",
   "rolled back": "Snapkeep's database was replaced by an older one.",
   "used elsewhere": "Another instance has used a destination with a copy of Snapkeep's database.",
+  "newer copies": "A destination has snapshots that are newer than Snapkeep's database.",
 } as const;
 export type OldDatabaseCause = keyof typeof causeTexts;
 
@@ -21,8 +22,10 @@ const finding = z.object({
   seenMs: z.number(),
   /** The original may still be in use, and then keeps its destinations. */
   isCopy: z.boolean(),
+  isReleased: z.boolean().default(false),
 });
 
+type Finding = z.infer<typeof finding>;
 export type OldDatabase = ReturnType<typeof createOldDatabase>;
 
 /**
@@ -30,24 +33,38 @@ export type OldDatabase = ReturnType<typeof createOldDatabase>;
  * The snapshots from before then stay, with their copies, until an administrator releases them.
  */
 export function createOldDatabase(deps: {
-  store: Pick<RetentionStore, "countBefore" | "oldDatabase" | "putOldDatabase">;
+  store: Pick<RetentionStore, "countBefore" | "destinationInUse" | "oldDatabase" | "putOldDatabase">;
   clock: SeenClock;
   log: Logger;
 }) {
   const { store, clock, log } = deps;
 
-  async function read(tx?: Tx): Promise<z.infer<typeof finding> | null> {
+  async function last(tx?: Tx): Promise<Finding | null> {
     const text = await store.oldDatabase(tx);
     return text === null ? null : finding.parse(JSON.parse(text));
+  }
+  async function read(tx?: Tx): Promise<Finding | null> {
+    const found = await last(tx);
+    return found?.isReleased ? null : found;
+  }
+
+  async function note(cause: OldDatabaseCause): Promise<void> {
+    const before = await read();
+    // That it is a copy explains everything that it finds later.
+    const { text, isCopy } = before?.isCopy
+      ? before
+      : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };
+    await store.putOldDatabase(JSON.stringify({ text, isCopy, atMs: clock.nowMs(), seenMs: clock.seenMs() }));
+    log.warn({ cause }, "database may be outdated, so earlier snapshots are kept");
   }
 
   return {
     read,
-    async note(cause: OldDatabaseCause): Promise<void> {
-      const isCopy = cause === "restored" || cause === "copied" || ((await read())?.isCopy ?? false);
-      const found = { text: causeTexts[cause], atMs: clock.nowMs(), seenMs: clock.seenMs(), isCopy };
-      await store.putOldDatabase(JSON.stringify(found));
-      log.warn({ cause }, "database may be outdated, so earlier snapshots are kept");
+    note,
+    /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
+    async noteNewer(takenAt: Date): Promise<void> {
+      const explainedMs = (await last())?.atMs ?? Number.NEGATIVE_INFINITY;
+      if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs()) await note("newer copies");
     },
     /** Call it when an administrator has given a destination to this instance. The snapshots still stay. */
     async noteOriginal(): Promise<void> {
@@ -62,10 +79,16 @@ export function createOldDatabase(deps: {
       const snapshots = await store.countBefore(since, new Date(found.seenMs));
       return snapshots === 0 ? null : { text: found.text, since: since.toISOString(), snapshots };
     },
-    /** @throws AppError `conflict` if nothing is kept. */
+    /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
     async release(tx: Tx): Promise<void> {
-      if ((await read(tx)) === null) throw conflict("No snapshots are waiting to be released.");
-      await store.putOldDatabase(null, tx);
+      const found = await read(tx);
+      if (found === null) throw conflict("No snapshots are waiting to be released.");
+      const name = await store.destinationInUse(tx);
+      if (name !== null)
+        throw conflict(
+          `Another instance is using ${name}, and needs its copies. In a test instance, remove that destination first. Otherwise, stop the other instance and confirm the location.`,
+        );
+      await store.putOldDatabase(JSON.stringify({ ...found, isReleased: true }), tx);
     },
   };
 }

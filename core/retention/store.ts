@@ -22,10 +22,11 @@ export function createRetentionStore({ prisma }: Database) {
     remove: (id: string, tx: Tx) => tx.retention.delete({ where: { id } }),
 
     oldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
-    async putOldDatabase(text: string | null, tx: Tx = prisma): Promise<void> {
-      if (text === null) await tx.setting.deleteMany({ where: { key: oldDatabaseKey } });
-      else await writeSetting(tx, oldDatabaseKey, text);
-    },
+    putOldDatabase: (text: string, tx: Tx = prisma) => writeSetting(tx, oldDatabaseKey, text),
+    /** The name of a destination that another instance with this database is using, or null. */
+    destinationInUse: async (tx: Tx): Promise<string | null> =>
+      (await tx.destination.findFirst({ where: { heldFor: "outdated" }, select: { name: true } }))?.name ??
+      null,
     /** The number of Snapkeep's own snapshots from before a time that have an archive or a copy. */
     async countBefore(at: Date, seenAt: Date): Promise<number> {
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
