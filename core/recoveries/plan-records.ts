@@ -1,7 +1,7 @@
 import { readPrimary } from "#core/consul/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
-import { needsOf } from "./acl/needs.ts";
+import { lostPoliciesOf, needsOf } from "./acl/needs.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "./acl/plan-acls.ts";
 import { isAclKind, isConsulsOwn } from "./contract.ts";
 import type { Appender } from "./files.ts";
@@ -75,6 +75,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   let existing = 0;
   // Grows in the loop. The value names the record that needs it.
   const queue = new Map<WantedRecord, string | null>(inOrder(wanted.records).map((one) => [one, null]));
+  const lost = new Set<WantedRecord>();
   for (const [record, neededBy] of queue) {
     reading.signal.throwIfAborted();
     const endpoint = endpointOf(record.kind);
@@ -83,15 +84,17 @@ async function compareAll(planning: Planning, wanted: Wanted) {
     const found = await compare(planning, record, body);
     if (found === null) {
       existing += neededBy === null ? 1 : 0;
-      // A needed record that exists isn't part of the plan, so it gets no links.
-      if (neededBy !== null) queue.delete(record);
+      // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
+      if (neededBy !== null && !lost.has(record)) queue.delete(record);
     } else if ("why" in found) remarks.push({ label, why: ` is not included${found.why}` });
     else {
       compared.push(found);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
-      for (const needed of needsOf(record.kind, body, acls.snapshot))
-        if (!queue.has(needed)) queue.set(needed, label);
+      const needs = needsOf(record.kind, body, acls.snapshot);
+      const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
+      for (const policy of ofRoles) lost.add(policy);
+      for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
     }
   }
   return { records: [...queue.keys()], compared: inOrder(compared), remarks, existing };

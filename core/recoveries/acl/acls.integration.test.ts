@@ -224,6 +224,23 @@ describe("deleted tokens", () => {
     await removeTokens(other);
   });
 
+  it.each([
+    ["is missing", "lost", false],
+    ["was created again", "replaced", true],
+  ])("work again through a role whose deleted policy %s", async (_, name, isCreatedAgain) => {
+    const [policy, revoked] = [await acl.policy(name), await acl.policy(`${name}-revoked`)];
+    const ID = await acl.role(name, name, `${name}-revoked`);
+    const token = await acl.token([], [name]);
+    const snapshot = await take();
+    await acl.put(`role/${ID}`, { ID, Name: name, Policies: [{ Name: name }] });
+    await removeTokens(token);
+    for (const id of [policy, revoked]) await acl.remove(`policy/${id}`);
+    if (isCreatedAgain) await acl.policy(name);
+    const { counts } = await snapshot.restore(one("acl-token", token.AccessorID));
+    expect(counts).toMatchObject({ create: isCreatedAgain ? 1 : 2, update: 1 });
+    expect([await acl.reads(name, token), await acl.reads(`${name}-revoked`, token)]).toEqual([[200], [403]]);
+  });
+
   it("aren't taken for deleted when Consul rejects the token that undoes them", async () => {
     const token = await acl.token([]);
     const snapshot = await take();
