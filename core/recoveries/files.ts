@@ -1,5 +1,5 @@
 import { constants, createReadStream } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rm, stat } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -20,6 +20,7 @@ const flushBytes = 1024 * 1024;
 
 export type RecoveryFiles = ReturnType<typeof createRecoveryFiles>;
 export type Appender = Awaited<ReturnType<RecoveryFiles["append"]>>;
+export type ValueSink = Pick<Appender, "add" | "isFull" | "flush">;
 export type ValueReader = Awaited<ReturnType<RecoveryFiles["openValues"]>>;
 
 /** The files of partial restores, in a folder that only Snapkeep can read. */
@@ -44,6 +45,14 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
       const addRecord = (record: StoredRecord): Place =>
         appender.add(Buffer.from(box.seal(JSON.stringify(record), contextOf(id))));
       return { ...appender, addRecord };
+    },
+
+    /** After a crash, the file has either the old lines or the new ones. */
+    async replaceItems(id: string, lines: readonly string[]): Promise<void> {
+      const file = fileOf(id, "items");
+      await writeFile(`${file}.new`, lines.map((line) => `${line}\n`).join(""), { mode: 0o600, flush: true });
+      await rename(`${file}.new`, file);
+      await syncFolder(folder);
     },
 
     /** Yields the lines from a position on. An incomplete last line comes from a crash. */

@@ -21,12 +21,13 @@ import {
   readTransactionResult,
   subjectOfInterrupted,
 } from "./interrupted.ts";
+import { updateOlderPlan } from "./older-plan.ts";
 import { type How, toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import { makePlan } from "./plan.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import { createRetryingClient } from "./rate-limits.ts";
 import { firstRefusalIn, type Journal } from "./results.ts";
-import { parseFacts, type RecoveryProgress } from "./rows.ts";
+import { parseFacts, parseSelections, type RecoveryProgress, toFactsJson } from "./rows.ts";
 import { countResults, noCounts } from "./run.ts";
 import type { RecoveryRecord, RecoveryStore } from "./store.ts";
 import { undoPlan } from "./undo.ts";
@@ -118,8 +119,7 @@ export function createRecoveryJobs(deps: Deps) {
   async function write(act: Act, isUndo: boolean, job: RecoveryJob): Promise<void> {
     const { row, token, subject } = act;
     const { progress, stopping } = job;
-    const facts = parseFacts(row);
-    const total = isUndo ? facts.counts.applied : facts.counts.create + facts.counts.update;
+    let facts = parseFacts(row);
     const isStopping = () => stopping.aborted;
     progress.counts = facts.counts;
     progress.progress = 0;
@@ -132,6 +132,12 @@ export function createRecoveryJobs(deps: Deps) {
       // Sent requests aren't aborted, so that their responses arrive.
       const { signal } = new AbortController();
       const reading = await readingFor(row, { token, signal, stopping, progress });
+      if (!isUndo && facts.created === null) {
+        const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
+        facts = await updateOlderPlan(older, parseSelections(row), facts);
+        await store.update(row.id, { countsJson: toFactsJson(facts) });
+      }
+      const total = isUndo ? facts.counts.applied : facts.counts.create + facts.counts.update;
       const onProgress = (done: number) => {
         progress.progress = total === 0 ? null : Math.min(1, done / total);
       };

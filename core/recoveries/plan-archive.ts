@@ -15,7 +15,7 @@ import {
   type RecoverableKind,
   recoverableKinds,
 } from "./contract.ts";
-import type { Appender } from "./files.ts";
+import type { ValueSink } from "./files.ts";
 import { isLock } from "./locks.ts";
 import type { StoredValue } from "./plan-item.ts";
 import type { PlainFields } from "./records/kind.ts";
@@ -51,7 +51,7 @@ export const digestOf = (value: Uint8Array): string => createHash("sha256").upda
 export async function readWanted(
   archive: StoredArchive,
   choice: Choice,
-  plan: Appender,
+  plan: ValueSink,
   signal: AbortSignal,
 ): Promise<Wanted> {
   const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
@@ -112,7 +112,7 @@ type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) =
 async function pass(
   archive: StoredArchive,
   visitor: Visitor,
-  plan: Appender,
+  plan: ValueSink,
   signal: AbortSignal,
 ): Promise<void> {
   const verifier = createArchiveVerifier({ visitor, values: visitor.kv !== undefined });

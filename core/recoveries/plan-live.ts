@@ -1,6 +1,6 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { plannedBytesMax, transactionOpsMax } from "./contract.ts";
-import type { Appender } from "./files.ts";
+import type { ValueSink } from "./files.ts";
 import { isClearInLists, isNameRefused, shorterPrefix, toListPath } from "./keys.ts";
 import { type LiveKey, parseKey } from "./kv-json.ts";
 import { isLock } from "./locks.ts";
@@ -46,7 +46,7 @@ export async function readLive(
   reading: Reading,
   choice: Choice,
   wanted: Wanted,
-  plan: Appender,
+  plan: ValueSink,
 ): Promise<LiveKeys> {
   const found: LiveKeys = {
     matches: new Map(),

@@ -38,15 +38,15 @@ export function listed(names: readonly string[]): string {
 const leftOut = (names: readonly string[], why: string): string =>
   `${keys(names.length, "is", "are")} not included, ${why}: ${listed(names)}.`;
 
+export const locksNote = (locks: readonly string[]): string =>
+  `${leftOut(locks, "because locks aren't data")} These are held by a session now, were held in the snapshot, or are Consul's lock or semaphore keys. To restore one anyway, select it by its full name.`;
+
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */
 export function toNotes(notes: PlanNotes): string[] {
   const { locks, liveOnly, left, elsewhere, missing, emptyPrefixes, withoutCas } = notes;
   const { ambiguous, hidden, refused, unreachable } = notes;
   const lines: [number, string][] = [
-    [
-      locks.length,
-      `${leftOut(locks, "because locks aren't data")} These are held by a session now, were held in the snapshot, or are Consul's lock or semaphore keys. To restore one anyway, select it by its full name.`,
-    ],
+    [locks.length, locksNote(locks)],
     [
       liveOnly,
       `${keys(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,

@@ -88,7 +88,7 @@ async function planKeys(
   const unreachable: string[] = [];
   for (const name of [...wanted.keys.keys()].sort(byBytes)) {
     if (live.hidden.has(name) || live.left.has(name)) continue;
-    const isLock = wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
+    const isLock = isLockIn(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
     if (isLock && !choice.named.has(name)) locks.push(labelOf(name));
     else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
@@ -112,6 +112,9 @@ async function planKeys(
   };
   return { written, writtenLocks, notes };
 }
+
+export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
+  wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
 
 const labelOf = (name: string): string => toKeyName(keyOfName(name)).text;
 

@@ -8,6 +8,7 @@ import {
   writeKeys,
 } from "#testing/recovery-room.ts";
 import { clusterId } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 async function lock(target: ConsulTarget, key: string, value: string): Promise<string> {
   const session = { Behavior: "delete", LockDelay: "1ms" };
@@ -58,6 +59,30 @@ describe("locks", () => {
     await lock(room.target, "late/key", "new");
     expect((await room.apply(plan.id)).counts).toMatchObject({ applied: 0, conflict: 1 });
     expect(await readKey(room.target, "late/key")).toBe("new");
+  });
+
+  it("are left out when the plan of an older version is applied", async () => {
+    await writeKey(room.target, "db/config", "new");
+    // Such a plan has the locks among its items, and none of the later facts.
+    const { id, counts } = await room.plan(
+      ["config", "later", "leader", "member"].map((key) => named(`db/${key}`)),
+    );
+    expect(counts).toMatchObject({ create: 1, update: 3 });
+    const notes = [
+      "2 keys are currently locked by a session. The value is restored anyway, and the lock is kept.",
+    ];
+    const older = [JSON.stringify([{ prefix: "db/" }]), JSON.stringify({ ...counts, notes }), id];
+    const change = 'UPDATE "Recovery" SET "selectionJson" = ?, "countsJson" = ? WHERE "id" = ?';
+    await askRecords(room.snapkeep().dataFolder, change, ...older);
+    expect(await room.apply(id)).toMatchObject({
+      state: "applied",
+      outcomeText: "1 of 1 restored.",
+      notes: [expect.stringContaining(`locks aren't data: "db/later", "db/leader", "db/member".`)],
+    });
+    const now = [...(await readTree(room.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
+    expect(now).toEqual(["db/config old", "db/later new", "db/leader new"]);
+    expect(await room.undo(id)).toMatchObject({ state: "undone", outcomeText: "1 undone." });
+    await writeKey(room.target, "db/config", "old");
   });
 
   it("are restored after a warning if they are selected by their full name", async () => {
