@@ -92,7 +92,7 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   const { id } = await post("/recoveries", { snapshotId, clusterId, datacenter: "dc1", selections });
 
   await page.goto(`/recoveries/${id}`);
-  await expect(page.getByText("This plan can change ACL policies or roles", { exact: false })).toBeVisible();
+  await expect(page.getByText("This plan can change ACL records", { exact: false })).toBeVisible();
   await page.getByLabel("Reason").fill("CHG-4822");
   await page.getByRole("button", { name: "Request approval" }).click();
   const note = `ops-primary wants to restore 1 key or record from ${snapshotId}`;

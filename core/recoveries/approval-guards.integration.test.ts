@@ -166,6 +166,21 @@ describe("a partial restore that needs approval", () => {
     await expectOutcome(approvals().agree(id, { caller: bob, request }), refused);
   });
 
+  it("tells the approver about ACL records and warnings", async () => {
+    const warning = {
+      name: "deleted_tokens",
+      title: "1 token is valid again",
+      detail: "",
+      todo: "",
+      accept: "",
+    };
+    await plan({ ...selecting("acl-token"), countsJson: JSON.stringify({ create: 2, warnings: [warning] }) });
+    await run("recoveries.request", ada);
+    expect((await room.prisma.approval.findFirstOrThrow()).text).toBe(
+      'restore 2 keys and records from s-1, including ACL records, despite "1 token is valid again" (dc1 in prod)',
+    );
+  });
+
   it.each<[string, Row, string]>([
     ["it needs none", writes(1), "needs no approval"],
     ["its plan was used", { ...writes(100), state: "applied" }, "can no longer be applied"],

@@ -18,6 +18,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
+import { selectsAcls } from "./selection.ts";
 import { labelOf } from "./selection-names.ts";
 import type { RecoveryService } from "./service.ts";
 
@@ -129,12 +130,16 @@ export function createRecoveryOperations(deps: {
         checkAccepted(found.warnings, input);
         const written = counts.create + counts.update;
         const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
+        // The approver may only see this sentence.
+        const acls = selectsAcls(found.selections) ? ", including ACL records" : "";
+        const titles = found.warnings.map(({ title }) => `"${title}"`).join(" and ");
+        const text = `restore ${changes} from ${snapshotId}${acls}${titles === "" ? "" : `, despite ${titles}`}`;
         const waiting = await approvals.hold(context, {
           operation: "recoveries.apply",
           input,
           clusterId,
           datacenter,
-          text: found.approvalText === null ? null : `restore ${changes} from ${snapshotId}`,
+          text: found.approvalText === null ? null : text,
           state: input.id,
         });
         if (waiting === null) throw conflict("This partial restore needs no approval.");
