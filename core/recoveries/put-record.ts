@@ -86,7 +86,12 @@ export async function undoRecord(
   const { endpoint, before, find, guarded } = await open(reading, item, values);
   const findOurs = () => find(applied.ref);
   const found = await guarded(async () => {
-    if (before === null && (await findOurs()) === null) return undone(applied, null);
+    if (before === null && (await findOurs()) === null) {
+      const isRenamed = await endpoint.hasId?.(reading, applied.ref ?? "");
+      return isRenamed
+        ? { ...applied, result: "undo_conflict", index: 0, text: movedSinceText }
+        : undone(applied, null);
+    }
     const written = await writeAt(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, before.body, live);
       return live === null ? Promise.resolve(accepted) : endpoint.remove(reading, live);

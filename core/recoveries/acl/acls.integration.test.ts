@@ -129,6 +129,16 @@ describe("a deleted policy", () => {
     expect([await acl.reads("first", token), await acl.reads("second", token)]).toEqual([[200], [200]]);
   });
 
+  it("doesn't count as undone if it was renamed since", async () => {
+    const policy = await acl.policy("before");
+    const snapshot = await take();
+    await acl.remove(`policy/${policy}`);
+    const { id } = await snapshot.restore(one("acl-policy", policy));
+    const { ID } = await callConsul<{ ID: string }>(room.target, "GET", "/v1/acl/policy/name/before");
+    await acl.put(`policy/${ID}`, { ID, Name: "after" });
+    expect(await snapshot.undo(id)).toMatchObject({ state: "undone-partial", counts: { undoConflict: 1 } });
+  });
+
   it("can be planned with a token that only reads, with a warning that its links are unknown", async () => {
     const policy = await acl.policy("unseen");
     await acl.policy("acl-reader", 'acl = "read"');

@@ -21,6 +21,7 @@ export const aclPolicy: KindEndpoint = {
     const found = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
     return { body: toBody(found), index: indexOf(found), ref: id };
   },
+  hasId: async (reading, id) => (await getList(reading, "/v1/acl/policies")).some(({ ID }) => ID === id),
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/policy/${ID}`, { ...body, ID });

@@ -23,6 +23,7 @@ export const aclRole: KindEndpoint = {
     const unknown = unknownFields(found, [...own, ...permissionFields]);
     return { body: toBody(found), index: indexOf(found), ref: id, unknown };
   },
+  hasId: async (reading, id) => (await getList(reading, "/v1/acl/roles")).some(({ ID }) => ID === id),
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/role/${ID}`, { ...body, ID });

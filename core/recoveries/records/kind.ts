@@ -39,6 +39,8 @@ export type KindEndpoint = {
    * @param ref its probable ID.
    */
   find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
+  /** For kinds that are found by name: whether the record exists under any name. */
+  hasId?: (reading: Reading, id: string) => Promise<boolean>;
   /**
    * Tests whether Consul would accept the record, with a change that can't happen: for an unused ID or an impossible
    * index.
