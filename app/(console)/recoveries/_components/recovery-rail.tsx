@@ -91,7 +91,7 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
           Back to the snapshot
         </Button>
         <p className="fs12 t3">
-          A partial restore never deletes anything, and it doesn't restore locks or sessions.
+          A partial restore never deletes anything. It leaves out locks unless you select them by name.
         </p>
       </div>
     </Panel>
