@@ -30,6 +30,7 @@ beforeAll(async () => {
   room = await openCommandRoom();
   server = await startConsulServer({ acl: true, dev: true });
   await seedWorld({ client: server.target(), keys: 200, acl: true });
+  await writeKey(server.target(), "safe/core/keyring", "of Vault");
   archive = await fetchArchive(server.target());
   await room.write("a.snap", archive);
   await room.write("cut.snap", archive.subarray(0, archive.length - 20));
@@ -100,6 +101,7 @@ describe("snapkeep restore", () => {
     const places = steps.map((step) => errors.indexOf(step));
     expect(places).toEqual([...places].sort((a, b) => a - b));
     expect(places).not.toContain(-1);
+    expect(errors).toMatch(/Warning: Vault stores .* Under safe\/\..* Seal or stop Vault.*Saved to /s);
     expect(await isReplaced("marked-whole")).toBe(true);
     const safety = path.join(room.folder, kept);
     expect(statSync(safety).mode & 0o777).toBe(0o600);
@@ -112,7 +114,7 @@ describe("snapkeep restore", () => {
       inProcess: true,
     });
     expect(identity.wanted).toBeGreaterThan(200);
-    expect(identity.kinds.find(({ kind }) => kind === "kv")).toMatchObject({ unexplained: 0, found: 202 });
+    expect(identity.kinds.find(({ kind }) => kind === "kv")).toMatchObject({ unexplained: 0, found: 203 });
   });
 
   it("names the safety snapshot by datacenter and time by default, and prints everything as JSON", async () => {
