@@ -68,8 +68,7 @@ export function recoveryWords(ask: () => Ask, snapshotId: string) {
         const row = await get(id);
         return underWay.includes(row.state) ? null : row;
       },
-      // A thousand records are written one by one, also on a busy machine.
-      { timeoutMs: 200_000 },
+      { timeoutMs: 60_000 },
     );
   const beginPlan = async (selections: Selection[], token?: string, datacenter = "dc1"): Promise<string> => {
     const input = { snapshotId, clusterId, datacenter, selections, token };

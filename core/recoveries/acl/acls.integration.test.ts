@@ -8,7 +8,7 @@ import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
 import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import type { RecoverableKind, Selection } from "../contract.ts";
+import { type RecoverableKind, type Selection, selectionsMax } from "../contract.ts";
 
 // Each result is judged by requests with the applications' own tokens.
 
@@ -303,15 +303,16 @@ describe("deleted tokens", () => {
     }
   });
 
-  it("come back by the thousand with one selection, named in the audit log, and no secret is told", async () => {
+  it("come back by the hundreds with one selection, named in the audit log, and no secret is told", async () => {
     await acl.policy("fleet");
     const tokens: AppToken[] = [];
-    while (tokens.length < 1_000)
-      tokens.push(...(await Promise.all(Array.from({ length: 20 }, () => acl.token(["fleet"])))));
+    // More than can be selected one by one, or named in one audit entry. Larger numbers only take longer.
+    while (tokens.length <= selectionsMax)
+      tokens.push(...(await Promise.all(Array.from({ length: 10 }, () => acl.token(["fleet"])))));
     const snapshot = await take();
     await removeTokens(...tokens);
     const { id, counts } = await snapshot.restore(missing("acl-token"));
-    expect(counts.applied).toBe(1_000);
+    expect(counts.applied).toBe(tokens.length);
     expect(new Set(await acl.reads("fleet", ...tokens))).toEqual(new Set([200]));
     await snapshot.expectNoChange(missing("acl-token"));
 
@@ -320,5 +321,5 @@ describe("deleted tokens", () => {
     expect(tokens.filter(({ SecretID }) => told.has(SecretID))).toEqual([]);
     const audited = uuids(JSON.stringify(await room.snapkeep().auditRows()));
     expect(tokens.filter(({ AccessorID }) => !audited.has(AccessorID))).toEqual([]);
-  }, 480_000);
+  });
 });
