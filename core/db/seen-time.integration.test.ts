@@ -53,3 +53,20 @@ it("continues after a restart, regardless of the clocks", async () => {
   expect(second.nowMs()).toBe(begin + 2 * hourMs);
   await second.stop();
 });
+
+it("doesn't go back behind the last snapshot after a crash, but ignores the times of old versions", async () => {
+  await (await start()).stop();
+  const row = (id: string, seenMs: number, startedMs: number) =>
+    ({
+      ...{ id, state: "verified", source: "manual", mode: "consistent" },
+      ...{ clusterName: "prod", byName: "ada", correlationId: id },
+      ...{ takenAt: new Date(startedMs), startedAt: new Date(startedMs), seenAt: new Date(seenMs) },
+    }) as const;
+  const wrong = begin + 900 * hourMs;
+  await db.prisma.snapshot.createMany({
+    data: [row("last", begin + 50_000, begin), row("old", wrong, wrong)],
+  });
+  const time = await start();
+  expect(time.nowMs()).toBe(begin + 50_000);
+  await time.stop();
+});

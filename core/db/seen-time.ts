@@ -13,7 +13,7 @@ const saveEveryMs = 60_000;
  */
 export async function createSeenTime({ db, clock, log }: { db: Database; clock: Clock; log: Logger }) {
   const stored = Number((await readSetting(db.prisma, key)) ?? Number.NaN);
-  const beganMs = Number.isFinite(stored) ? stored : clock.nowMs();
+  const beganMs = Number.isFinite(stored) ? Math.max(stored, await lastArrivalMs(db)) : clock.nowMs();
   const startedMs = clock.monotonicMs();
   const nowMs = (): number => Math.floor(beganMs + clock.monotonicMs() - startedMs);
   const save = (): Promise<void> => writeSetting(db.prisma, key, String(nowMs()));
@@ -34,4 +34,14 @@ export async function createSeenTime({ db, clock, log }: { db: Database; clock: 
       await save().catch((error: unknown) => log.warn({ err: error }, failure));
     },
   };
+}
+
+/**
+ * After a crash or a restore, the saved time can be before the last snapshot's, and the next one would look older. Rows
+ * from before this time was recorded have that of the wall clock instead, which may have been wrong.
+ */
+async function lastArrivalMs({ prisma }: Database): Promise<number> {
+  const [found] = await prisma.$queryRaw<{ at: string | Date | null }[]>`
+    SELECT MAX("seenAt") AS "at" FROM "Snapshot" WHERE "seenAt" <> "startedAt"`;
+  return found?.at ? new Date(found.at).getTime() : 0;
 }
