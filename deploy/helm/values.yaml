@@ -30,13 +30,14 @@ ingress:
   host: ""
   className: ""
   tlsSecretName: ""
-  # Your controller has to allow bodies of any size, no buffering, and 30 minutes for a response (docs/install.md). With
-  # "nginx" in className, the chart adds the annotations of ingress-nginx for that.
+  # Your controller has to allow bodies of any size, no buffering, and 30 minutes for a response (docs/install.md).
   annotations: {}
+  # Adds the annotations of ingress-nginx for that. Other controllers ignore them.
+  nginxAnnotations: true
 
 # Restores the latest backup from a destination if the volume is new. Arguments of `snapkeep backup --restore`, such as
 # ["s3://acme-consul/snapkeep/", "--recovery-key", "/run/secrets/snapkeep/recovery-key"], with the keys of the bucket in secretName.
-# Only for SQLite. If Snapkeep was running in another Kubernetes cluster, turn that off first.
+# Only for SQLite, so several instances ignore it. If Snapkeep was running in another Kubernetes cluster, turn that off first.
 restoreFrom: []
 
 storage:

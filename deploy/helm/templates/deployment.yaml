@@ -9,9 +9,6 @@
 {{- fail "Several instances need PostgreSQL. Put SNAPKEEP_DATABASE_URL into the secret of secretName." }}
 {{- end }}
 {{- end }}
-{{- if and $several .Values.restoreFrom }}
-{{- fail "restoreFrom restores a SQLite database, and several instances need PostgreSQL. Remove restoreFrom." }}
-{{- end }}
 {{- $given := dict }}
 {{- with .Values.ingress.host }}
 {{- $_ := set $given "SNAPKEEP_BASE_URL" (printf "https://%s" .) }}
@@ -73,7 +70,7 @@ spec:
           labelSelector:
             matchLabels: *labels
       {{- end }}
-      {{- with .Values.restoreFrom }}
+      {{- with and (not $several) .Values.restoreFrom }}
       initContainers:
         - name: restore
           image: {{ $.Values.image | quote }}

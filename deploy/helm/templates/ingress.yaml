@@ -2,9 +2,8 @@
 {{- if .host }}
 {{- $annotations := deepCopy (.annotations | default dict) }}
 {{- $prefix := "nginx.ingress.kubernetes.io/proxy-" }}
-{{- /* Earlier versions of the chart set these for every class. An upgrade keeps them. */}}
-{{- $before := dig "metadata" "annotations" dict (lookup "networking.k8s.io/v1" "Ingress" $.Release.Namespace $.Release.Name) }}
-{{- if or (contains "nginx" .className) (hasKey $before (print $prefix "body-size")) }}
+{{- /* Released values rely on these, whatever the class is called. Other controllers ignore them. */}}
+{{- if ne (toString .nginxAnnotations) "false" }}
 {{- range $name, $value := dict "body-size" "0" "buffering" "off" "request-buffering" "off" "read-timeout" "1800" "send-timeout" "1800" }}
 {{- $annotations = merge $annotations (dict (print $prefix $name) $value) }}
 {{- end }}
