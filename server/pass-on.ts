@@ -1,6 +1,6 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
-import { tunnelMark } from "#core/runtime/index.ts";
+import { tunnelMarks } from "#core/runtime/index.ts";
 import { forwardedHeader, type Sign } from "./forwarded.ts";
 import { endWhenSent } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
@@ -17,10 +17,15 @@ const ofConnection = ["connection", "keep-alive", "proxy-connection", "upgrade",
 /** Another instance and the open connections to it. */
 export type Peer = { address: URL; agent: Agent };
 
-/** @param address from the database, so that the network can't talk this instance out of a tunnel */
-export function createPeer(address: string, sign: Sign): Peer {
+/**
+ * @param address from the database, so that the network can't talk this instance out of a required tunnel
+ * @param onPlain called if a preferred tunnel is refused
+ */
+export function createPeer(address: string, sign: Sign, onPlain: () => void): Peer {
   const url = new URL(address);
-  if (url.hash === tunnelMark) return { address: url, agent: createTunnelAgent(sign, connectMs) };
+  if (url.hash === tunnelMarks.required) return { address: url, agent: createTunnelAgent(sign, connectMs) };
+  if (url.hash === tunnelMarks.preferred)
+    return { address: url, agent: createTunnelAgent(sign, connectMs, onPlain) };
   const { Agent } = url.protocol === "https:" ? https : http;
   return { address: url, agent: new Agent({ keepAlive: true }) };
 }

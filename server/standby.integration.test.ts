@@ -6,7 +6,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
-import { tunnelMark } from "#core/runtime/index.ts";
+import { tunnelMarks } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
@@ -60,11 +60,14 @@ afterAll(async () => {
 let standby: Standby;
 let server: Server;
 let origin: string;
+let logged: string[];
 beforeEach(async () => {
-  standby = createStandby({ ...proxies, signature: () => sign, log: createLogger("silent") });
+  logged = [];
+  const log = createLogger("warn", { write: (line) => void logged.push(line) });
+  standby = createStandby({ ...proxies, signature: () => sign, log });
   server = serverWith(standby.listener);
   origin = await listen(server);
-  standby.follow({ active: `${active}${tunnelMark}`, fault: null });
+  standby.follow({ active: `${active}${tunnelMarks.preferred}`, fault: null });
 });
 afterEach(() => {
   server.closeAllConnections();
@@ -151,7 +154,8 @@ it.each([
 });
 
 it.each([
-  ["is encrypted", tunnelMark, false],
+  ["is encrypted", tunnelMarks.required, false],
+  ["is encrypted without the setting, too", tunnelMarks.preferred, false],
   ["is plain HTTP for an earlier version, which has no tunnel", "", true],
 ])("what is passed on %s", async (_, mark, isReadable) => {
   let seen = "";
@@ -177,10 +181,39 @@ it.each([
   let requests = 0;
   const other = serverWith((_req, res) => void res.end(String(++requests)));
   prepare(other);
-  standby.follow({ active: `${await listen(other)}${tunnelMark}`, fault: null });
+  standby.follow({ active: `${await listen(other)}${tunnelMarks.required}`, fault: null });
   expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
     503, 503, 0,
   ]);
+  other.close();
+});
+
+it.each([
+  ["refuses CONNECT", "HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"],
+  ["closes the connection at CONNECT", ""],
+])("behind a proxy that %s, requests are passed on in plain HTTP, with one warning", async (_, refusal) => {
+  const mesh = serverWith((req, res) => {
+    const { method, url, headers } = req;
+    req.pipe(request(`${active}${url}`, { method, headers, agent: false }, (answer) => answer.pipe(res)));
+  });
+  mesh.on("connect", (_req, socket) => socket.end(refusal));
+  standby.follow({ active: `${await listen(mesh)}${tunnelMarks.preferred}`, fault: null });
+  expect(await Promise.all([ask(`${origin}/page`), ask(`${origin}/readyz`)])).toEqual([
+    [200, "/page for 127.0.0.9"],
+    [200, "standing by\n"],
+  ]);
+  expect(logged).toEqual([expect.stringContaining("aren't encrypted")]);
+  standby.follow({ active: null, fault: null });
+  mesh.close();
+});
+
+it("never changes to plain HTTP after a tunnel has worked", async () => {
+  const other = serverWith((_req, res) => void res.setHeader("Connection", "close").end());
+  acceptTunnels(other, () => sign);
+  standby.follow({ active: `${await listen(other)}${tunnelMarks.preferred}`, fault: null });
+  expect((await ask(`${origin}/page`))[0]).toBe(200);
+  other.removeAllListeners("connect");
+  expect((await ask(`${origin}/page`))[0]).toBe(503);
   other.close();
 });
 

@@ -57,8 +57,18 @@ export function createStandby({ signature, log, ...proxies }: StandbyOptions) {
 
   function activePeer(): Peer | null {
     const sign = signature();
-    if (seen.active !== null && sign !== null) peer ??= createPeer(seen.active, sign);
+    if (seen.active !== null && sign !== null) peer ??= createPeer(seen.active, sign, warnOfPlain);
     return peer;
+  }
+
+  let plainTo: Peer | null = null;
+  function warnOfPlain(): void {
+    if (plainTo === peer) return;
+    plainTo = peer;
+    log.warn(
+      { address: peer?.address.origin },
+      "requests to the active instance aren't encrypted, because CONNECT is refused on the way. With a proxy or a service mesh between instances, set SNAPKEEP_INSTANCE_ENCRYPTION=false. Otherwise, set it to true",
+    );
   }
 
   let warnedOf: Peer | null = null;

@@ -1,7 +1,7 @@
 // Instances talk to each other in TLS, inside a CONNECT request to their usual port. Both sides prove that they have the
 // instance key, so there are no certificates.
 import { Agent, request, type Server } from "node:http";
-import type { Socket } from "node:net";
+import { connect as connectPlain, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type ConnectionOptions, connect, createServer } from "node:tls";
 import type { Sign } from "./forwarded.ts";
@@ -38,33 +38,58 @@ export function acceptTunnels(server: Server, signature: () => Sign | null): voi
   });
 }
 
-/** An agent whose connections are tunnels. A request gets one only after the other side has proven the key. */
-export function createTunnelAgent(sign: Sign, connectMs: number): Agent {
-  type Done = (error: Error | null, socket?: Duplex) => void;
-  function createConnection({ host, port }: { host: string; port: number }, done: Done): undefined {
-    const opening = request({ host, port, method: "CONNECT", path: "snapkeep:0", agent: false });
-    let socket: Socket | null = null;
-    let isSettled = false;
-    function settle(error: Error | null, secure?: Duplex): void {
-      if (isSettled) return;
-      isSettled = true;
-      clearTimeout(timer);
-      if (error !== null) (socket ?? opening).destroy();
-      done(error, secure);
-    }
-    const timer = setTimeout(settle, connectMs, new Error("no connection in time"));
-    opening.on("error", settle).once("connect", ({ statusCode }, opened) => {
-      socket = opened.on("error", settle);
-      if (statusCode !== 200) return settle(new Error(`the response to CONNECT was ${statusCode}`));
-      const options: ConnectionOptions = {
-        ...onlyWithKey,
-        socket,
-        pskCallback: () => ({ identity: "snapkeep", psk: keyOf(sign) }),
-        checkServerIdentity: () => undefined,
-      };
-      const secure = connect(options, () => settle(null, secure)).on("error", settle);
+type Target = { host: string; port: number };
+type Done = (error: Error | null, socket?: Duplex) => void;
+
+/** What a proxy does with CONNECT. An instance always accepts it. */
+class Refused extends Error {}
+
+/**
+ * An agent whose connections are tunnels. A request gets one only after the other side has proven the key.
+ *
+ * @param onPlain allows plain HTTP while CONNECT is refused and has never worked, and is called for each such connection
+ */
+export function createTunnelAgent(sign: Sign, connectMs: number, onPlain?: () => void): Agent {
+  let hasWorked = false;
+  function createConnection({ host, port }: Target, done: Done): undefined {
+    openTunnel({ host, port }, { sign, connectMs }, (error, secure) => {
+      if (error === null) hasWorked = true;
+      if (onPlain === undefined || hasWorked || !(error instanceof Refused)) return done(error, secure);
+      done(null, connectPlain({ host, port, noDelay: true }, onPlain));
     });
-    opening.end();
   }
   return Object.assign(new Agent({ keepAlive: true }), { createConnection });
+}
+
+function openTunnel(
+  target: Target,
+  { sign, connectMs }: { sign: Sign; connectMs: number },
+  done: Done,
+): void {
+  const opening = request({ ...target, method: "CONNECT", path: "snapkeep:0", agent: false });
+  let socket: Socket | null = null;
+  let isSettled = false;
+  function settle(error: Error | null, secure?: Duplex): void {
+    if (isSettled) return;
+    isSettled = true;
+    clearTimeout(timer);
+    if (error !== null) (socket ?? opening).destroy();
+    done(error, secure);
+  }
+  const timer = setTimeout(settle, connectMs, new Error("no connection in time"));
+  opening.on("error", (error: NodeJS.ErrnoException) =>
+    settle(error.code === "ECONNRESET" ? new Refused("there was no response to CONNECT") : error),
+  );
+  opening.once("connect", ({ statusCode }, opened) => {
+    socket = opened.on("error", settle);
+    if (statusCode !== 200) return settle(new Refused(`the response to CONNECT was ${statusCode}`));
+    const options: ConnectionOptions = {
+      ...onlyWithKey,
+      socket,
+      pskCallback: () => ({ identity: "snapkeep", psk: keyOf(sign) }),
+      checkServerIdentity: () => undefined,
+    };
+    const secure = connect(options, () => settle(null, secure)).on("error", settle);
+  });
+  opening.end();
 }

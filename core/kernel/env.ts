@@ -159,8 +159,8 @@ const schema = z.object({
   SNAPKEEP_BASE_URL: origin,
   /** Where other instances on the same database reach this one. Default: its own address. */
   SNAPKEEP_INSTANCE_URL: origin,
-  /** false: other instances connect in plain HTTP, for a service mesh or a proxy between them. */
-  SNAPKEEP_INSTANCE_ENCRYPTION: goBool.transform((value) => value ?? true),
+  /** Whether other instances encrypt what they pass on to this one. Default: unless a proxy between them refuses that. */
+  SNAPKEEP_INSTANCE_ENCRYPTION: goBool,
   /** Whether browsers must use HTTPS for the base URL's host, on every port. */
   SNAPKEEP_HSTS: goBool.transform((value) => value ?? true),
   /** Where to write the first administrator's token: to the output, or to a file in the data folder. */

@@ -98,12 +98,15 @@ function atMostEvery(everyMs: number, work: () => Promise<void>): () => void {
 }
 
 /** Ends the address of an instance that accepts tunnels. Earlier versions ignore it, and have none. */
-export const tunnelMark = "#tunnel";
+export const tunnelMarks = { required: "#tunnel", preferred: "#tunnel-or-plain" };
 
 /** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
 function instanceAddress(env: Env): string {
   const origin = env.SNAPKEEP_INSTANCE_URL ?? ownOrigin(env);
-  return env.SNAPKEEP_INSTANCE_ENCRYPTION && origin.startsWith("http:") ? `${origin}${tunnelMark}` : origin;
+  const { SNAPKEEP_INSTANCE_ENCRYPTION: isWanted } = env;
+  if (isWanted === false || !origin.startsWith("http:")) return origin;
+  // Released settings have to keep working behind a service mesh, which can refuse tunnels.
+  return `${origin}${isWanted === true ? tunnelMarks.required : tunnelMarks.preferred}`;
 }
 
 function ownOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {
