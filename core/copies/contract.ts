@@ -112,6 +112,8 @@ export const destinationList = z.object({
   destinations: z.array(destination),
   /** The folder of the local archives. */
   archivesFolder: z.string(),
+  /** false: Snapkeep's database is on PostgreSQL, and isn't backed up to destinations. */
+  backsUpDatabase: z.boolean(),
 });
 export type DestinationList = z.infer<typeof destinationList>;
 

@@ -43,6 +43,7 @@ export type CopyService = ReturnType<typeof createCopyService>;
 export function createCopyService(deps: {
   /** The folder of the local archives. */
   archivesFolder: string;
+  backsUpDatabase: boolean;
   store: CopyStore;
   places: Places;
   oldDatabase: Pick<OldDatabase, "read">;
@@ -88,6 +89,7 @@ export function createCopyService(deps: {
     list: async (): Promise<DestinationList> => ({
       destinations: await Promise.all((await store.destinations()).map(toView)),
       archivesFolder: deps.archivesFolder,
+      backsUpDatabase: deps.backsUpDatabase,
     }),
     coverage: createCoverage({ store, places, lostWith, clock }),
 

@@ -22,6 +22,7 @@ import {
   createScheduleStore,
 } from "#core/schedules/index.ts";
 import { createBackupStates } from "./backup/state.ts";
+import { databaseUrl } from "./database-url.ts";
 import type { createRecords } from "./records.ts";
 
 const nobody = () => Promise.reject(noSuch("snapshot"));
@@ -82,6 +83,7 @@ export function createLocalPlans({
     archivesFolder,
     oldDatabase: { read: async () => null },
     backups: createBackupStates({ db, env, places }),
+    backsUpDatabase: databaseUrl(env) === null,
     snapshots: { receiveUpload: nobody },
     retention,
   });

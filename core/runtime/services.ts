@@ -206,6 +206,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     oldDatabase,
     retention,
     backups,
+    backsUpDatabase: images !== null,
   });
 
   const facts = createStatusReader({ ...shared, copies: stores.copies, listingTimes });

@@ -24,12 +24,7 @@ const needsWords: Readonly<Record<Needs, string>> = {
 /** Backups of Snapkeep's own database, with what a restore needs. */
 export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
   const { data } = useQuery(destinationsQuery);
-  const used = data?.destinations.filter(({ enabled }) => enabled) ?? [];
-  if (used.length === 0) return null;
-  const backups = used.flatMap(({ backup, ...destination }) =>
-    backup === null ? [] : [{ destination: { ...destination, backup }, backup }],
-  );
-  if (backups.length === 0)
+  if (data?.backsUpDatabase === false)
     return (
       <Panel>
         <PanelHeader title="Snapkeep's database" />
@@ -39,6 +34,11 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
         </PanelBody>
       </Panel>
     );
+  const used = data?.destinations.filter(({ enabled }) => enabled) ?? [];
+  const backups = used.flatMap(({ backup, ...destination }) =>
+    backup === null ? [] : [{ destination: { ...destination, backup }, backup }],
+  );
+  if (backups.length === 0) return null;
   return (
     <Panel>
       <PanelHeader
