@@ -51,6 +51,8 @@ export interface TestRuntimeOptions {
   dataFolder?: string;
   clock?: Clock;
   lease?: RuntimeOptions["lease"];
+  /** Those of another version. */
+  migrationsFolder?: string;
   aroundStore?: RuntimeOptions["aroundStore"];
   drillScheduleEveryMs?: number;
   scheduleEveryMs?: number;
@@ -116,7 +118,7 @@ export async function startRuntime(options: TestRuntimeOptions) {
         keepLog(line);
       },
     }),
-    migrationsFolder,
+    migrationsFolder: options.migrationsFolder ?? migrationsFolder,
     // Only on request, because other tests check the contents of destinations.
     backupsEveryMs: 24 * 3_600_000,
     ...(options.clock === undefined ? {} : { clock: options.clock }),

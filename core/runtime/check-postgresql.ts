@@ -12,11 +12,16 @@ const protectionWords = {
   verified: "encrypted and verified",
 };
 
+const ignoredSchemaWords =
+  "An earlier version ignored ?schema= and created the tables in public. Snapkeep still uses them. Remove the parameter from the URL.";
+
 /** @returns whether it has Snapkeep's data, so that further checks make sense. */
 export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Finding, boolean> {
   const name = "database";
   try {
-    const { address, schema, protection, state } = await examinePostgresql(postgresqlSource(env, url));
+    const { address, schema, protection, state, ignoresSchema } = await examinePostgresql(
+      postgresqlSource(env, url),
+    );
     const reason = reasonToWait(env, state);
     if (reason !== null) {
       yield { name, result: "block", text: reason };
@@ -24,6 +29,7 @@ export async function* checkPostgresql(env: Env, url: string): AsyncGenerator<Fi
     }
     yield { name, result: "pass", text: `${address}, schema ${schema}, ${protectionWords[protection]}` };
     for (const text of warningsOf(env, address, state === "empty")) yield { name, result: "warning", text };
+    if (ignoresSchema) yield { name, result: "warning", text: ignoredSchemaWords };
     return state !== "empty";
   } catch (error) {
     yield { name, result: "block", text: toAppError(error).userMessage };

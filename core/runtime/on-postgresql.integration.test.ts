@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { EventEmitter, once } from "node:events";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { promisify } from "node:util";
@@ -82,7 +82,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     const onWaiting = (next: Seen) => {
       seen = next;
     };
-    const waiting = { env: readEnv(settings), log, url, migrationsFolder, onWaiting };
+    const waiting = { migrationsFolder, ...options, env: readEnv(settings), log, url, onWaiting };
     const active = becomeActive(waiting).then(async (lease) => {
       const consulAddress = consul.server.httpAddress;
       const snapkeep = await startRuntime({ consulAddress, dataFolder, lease, ...options, env: settings });
@@ -98,26 +98,68 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     return lines;
   }
 
-  it("is created, dumped and restored with the commands of the manual, and waits for the whole dump", async () => {
-    const dataFolder = makeTempFolder("snapkeep-data-");
-    // As on a managed server, the administrator is no superuser. The name of the manual's user is taken here.
-    await askPostgres(postgres.url, `CREATE USER "admin" CREATEDB CREATEROLE PASSWORD 'admin'`);
-    const url = `postgresql://keeper:secret@127.0.0.1:${postgres.port}/keeper`;
+  const blocks = (name: string) =>
+    readCommands("postgresql.md")
+      .filter(({ section }) => section === name)
+      .map(({ code }) => code);
+
+  /** Runs commands of the manual. Its name for the user and the database is taken here. */
+  async function withManual(name: string) {
+    // As on a managed server, the administrator is no superuser.
+    await askPostgres(postgres.url, `CREATE USER "${name}_admin" CREATEDB CREATEROLE PASSWORD 'admin'`);
+    const url = `postgresql://${name}:secret@127.0.0.1:${postgres.port}/${name}`;
     const env = {
       NODE_ENV: "test" as const,
       PATH: `${process.env.POSTGRESQL_BIN}:${process.env.PATH}`,
-      ADMIN_URL: `postgresql://admin:admin@127.0.0.1:${postgres.port}/postgres`,
+      ADMIN_URL: `postgresql://${name}_admin:admin@127.0.0.1:${postgres.port}/postgres`,
       PASSWORD: "secret",
       DATABASE_URL: url,
       DUMP: path.join(makeTempFolder("snapkeep-dump-"), "dump"),
     };
     const shell = (code = "false") =>
-      promisify(execFile)("sh", ["-ec", code.replaceAll("snapkeep", "keeper")], { env });
-    const blocks = (name: string) =>
-      readCommands("postgresql.md")
-        .filter(({ section }) => section === name)
-        .map(({ code }) => code);
+      promisify(execFile)("sh", ["-ec", code.replaceAll("snapkeep", name)], { env });
+    return { url, shell };
+  }
 
+  it("is upgraded on two hosts and goes back as the manual says, and only going back keeps earlier snapshots", async () => {
+    const { url, shell } = await withManual("upgrader");
+    const dataFolder = makeTempFolder("snapkeep-data-");
+    const next = { migrationsFolder: path.join(makeTempFolder("snapkeep-next-"), "migrations") };
+    const added = `${next.migrationsFolder}-postgresql/30000101000000_next`;
+    cpSync(postgresqlMigrations, path.dirname(added), { recursive: true });
+    mkdirSync(added);
+    writeFileSync(`${added}/migration.sql`, `CREATE TABLE "Next" ()`);
+    const isMigrated = async () =>
+      (await askPostgres(url, `SELECT to_regclass('"Next"') AS "is"`))[0]?.is !== null;
+
+    await shell(blocks("Create the database")[0]);
+    const previous = await start(url, dataFolder).active;
+    const { id } = await previous.take();
+    await shell(blocks("Back up")[0]);
+    const standby = start(url, dataFolder, next);
+    await expect.poll(() => standby.seen()?.active).toContain("http://");
+    expect(await isMigrated()).toBe(false);
+    await previous.end();
+    const upgraded = await standby.active;
+    const later = await upgraded.take();
+    expect([await isMigrated(), (await upgraded.execute("retention.outlook", {})).oldDatabase]).toEqual([
+      true,
+      null,
+    ]);
+    await expect(start(url, dataFolder).active).rejects.toThrow("newer version");
+    await upgraded.end();
+
+    await shell(blocks("Restore a dump").join("\n"));
+    const back = await start(url, dataFolder).active;
+    expect((await back.listRows()).map((row) => row.id)).toEqual([id]);
+    expect((await back.execute("retention.outlook", {})).oldDatabase).toMatchObject({ snapshots: 1 });
+    await back.end();
+    expect(back.archiveFiles()).toEqual([`${id}.snap`, `${later.id}.snap`].sort());
+  });
+
+  it("is created, dumped and restored with the commands of the manual, and waits for the whole dump", async () => {
+    const dataFolder = makeTempFolder("snapkeep-data-");
+    const { url, shell } = await withManual("keeper");
     await shell(blocks("Create the database")[0]);
     expect(await doctor(url, dataFolder)).toEqual([
       expect.stringMatching(/^pass/),
@@ -125,6 +167,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     ]);
     const first = await start(url, dataFolder).active;
     await first.execute("schedules.save", { ...place, cron: "0 3 1 1 *" });
+    expect(await first.execute("copies.destinations", {})).toMatchObject({ backsUpDatabase: false });
     const { id } = await first.take();
     await first.end();
     await shell(blocks("Back up")[0]);
@@ -150,6 +193,28 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
       env: { SNAPKEEP_NEW_DATABASE: "true" },
     });
     await (await afresh.active).end();
+  });
+
+  it("finds the tables of an earlier version, which ignored the schema of the URL", async () => {
+    const plain = await postgres.createDatabase();
+    const dataFolder = makeTempFolder("snapkeep-data-");
+    const earlier = await start(plain, dataFolder).active;
+    const { id } = await earlier.take();
+    await earlier.end();
+    rmSync(path.join(dataFolder, "postgresql.used"));
+    writeFileSync(path.join(dataFolder, "database.url"), plain);
+    await askPostgres(plain, "CREATE SCHEMA other");
+
+    const url = `${plain}?schema=other`;
+    const upgraded = await start(url, dataFolder).active;
+    expect((await upgraded.listRows()).map((row) => row.id)).toEqual([id]);
+    await upgraded.end();
+    expect(await doctor(url, dataFolder)).toEqual([
+      expect.stringContaining("schema public"),
+      expect.stringContaining("Remove the parameter"),
+    ]);
+    // A second installation must not take the tables of the first one.
+    expect((await doctor(url, makeTempFolder("snapkeep-data-")))[0]).toContain("schema other");
   });
 
   it("waits out an outage, and then takes the snapshot that was due", async () => {

@@ -8,6 +8,7 @@ import { ownAsFolder } from "#core/kernel/owner.ts";
 
 const usedName = "postgresql.used";
 const verifiedName = "postgresql.verified";
+const earlierLine = "An earlier version has used it, which ignored ?schema= in the URL.\n";
 const has = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
 /** Earlier versions left no mark, but the address after a move, or else anchors of an audit log without a SQLite file. */
@@ -17,14 +18,18 @@ const wasUsedUnmarked = (env: Env): boolean =>
 
 export const hasUsedPostgresql = (env: Env): boolean => has(env, usedName) || wasUsedUnmarked(env);
 
+function wasUsedByEarlierVersion(env: Env): boolean {
+  if (!has(env, usedName)) return wasUsedUnmarked(env);
+  return readFileSync(path.resolve(env.SNAPKEEP_DATA, usedName), "utf8").includes(earlierLine);
+}
+
 export function markPostgresqlUsed(env: Env): void {
   if (has(env, usedName)) return;
   const file = path.resolve(env.SNAPKEEP_DATA, usedName);
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(file, "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n", {
-      mode: 0o600,
-    });
+    const text = "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n";
+    writeFileSync(file, wasUsedUnmarked(env) ? `${text}${earlierLine}` : text, { mode: 0o600 });
     ownAsFolder(file);
   } catch {
     // A full disk must not stop the start. The next one tries again.
@@ -46,5 +51,6 @@ export function postgresqlSource(env: Env, url: string): Source {
     }
   }
   // Earlier versions verified every certificate.
-  return { url, verified: { has: (server) => isListed(server) || wasUsedUnmarked(env), add } };
+  const verified = { has: (server: string) => isListed(server) || wasUsedUnmarked(env), add };
+  return { url, verified, keepsTables: env.SNAPKEEP_NEW_DATABASE !== true && wasUsedByEarlierVersion(env) };
 }

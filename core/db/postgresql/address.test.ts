@@ -43,3 +43,11 @@ it("takes what the URL doesn't have from libpq's variables", () => {
     parameters: { sslmode: "disable" },
   });
 });
+
+it.each([
+  ["disable", undefined],
+  ["no-verify", undefined],
+  ["verify-full", "verify-full"],
+])("PGSSLMODE=%s doesn't weaken a URL that names a CA", (PGSSLMODE, sslmode) =>
+  expect(parseAddress("postgresql://db/sk?sslrootcert=ca", { PGSSLMODE }).parameters.sslmode).toBe(sslmode),
+);

@@ -48,10 +48,16 @@ export function parseAddress(url: string, env: Record<string, string | undefined
     password: parameters.password ?? (decoded(password.join(":")) || undefined),
     database: decoded(path) || parameters.dbname,
     parameters: {
-      ...(parameters.ssl === undefined ? { sslmode: env.PGSSLMODE || undefined } : {}),
+      sslmode: defaultMode(parameters, env.PGSSLMODE || undefined),
       ...parameters,
     },
   };
+}
+
+/** In earlier versions, a URL with the file of a certificate was verified, whatever `PGSSLMODE` said. */
+function defaultMode({ ssl, sslrootcert, sslcert }: Address["parameters"], mode: string | undefined) {
+  const namesFile = sslrootcert !== undefined || sslcert !== undefined;
+  return ssl !== undefined || (namesFile && !mode?.startsWith("verify-")) ? undefined : mode;
 }
 
 /** These characters end the host, so the user would be taken for a host, and the password shown in errors. */

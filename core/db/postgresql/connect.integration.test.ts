@@ -172,6 +172,8 @@ describe.skipIf(!hasPostgres)("PostgreSQL as administrators hand it out", () => 
       ["127.0.0.1", "sslmode=disable", /^none$/, /^none$/],
       ["127.0.0.1", "", /^encrypted$/, /^encrypted$/],
       ["127.0.0.1", "sslmode=allow", /^none$/, unknownCa],
+      ["127.0.0.1", "sslmode=allow&sslrootcert=FILE/ca", /^verified$/, /^verified$/],
+      ["localhost", "sslrootcert=FILE/ca&uselibpqcompat=true", /^encrypted$/, otherName],
       ["127.0.0.1", "sslmode=prefer", /^encrypted$/, unknownCa],
       ["127.0.0.1", "sslmode=require", /^encrypted$/, unknownCa],
       ["127.0.0.1", "ssl=true", /^encrypted$/, unknownCa],

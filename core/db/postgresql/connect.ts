@@ -8,6 +8,8 @@ import { tlsAttempts } from "./tls-attempts.ts";
 export type Source = {
   url: string;
   verified?: { has(server: string): boolean; add(server: string): unknown } | undefined;
+  /** Earlier versions ignored the schema of the URL, so their tables are in `public` and have to be found there. */
+  keepsTables?: boolean | undefined;
 };
 
 /** As long as a transaction can take. */
@@ -26,7 +28,10 @@ const isAboutTls = (error: unknown): boolean =>
  * so last.
  * @throws AppError `invalid_input` for an invalid URL
  */
-export function createConnect({ url, verified }: Source, limitMs = statementMs): () => Promise<Connection> {
+export function createConnect(
+  { url, verified, keepsTables = false }: Source,
+  limitMs = statementMs,
+): () => Promise<Connection> {
   const address = parseAddress(url);
   const { parameters } = address;
   let { servers } = address;
@@ -42,7 +47,7 @@ export function createConnect({ url, verified }: Source, limitMs = statementMs):
     const errors: unknown[] = [];
     for (const ssl of attempts) {
       try {
-        const connection = await openConnection(address, { server, ssl, limitMs });
+        const connection = await openConnection(address, { server, ssl, limitMs, keepsTables });
         if (connection.protection === "verified") verified?.add(name);
         return connection;
       } catch (error) {

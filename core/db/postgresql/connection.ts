@@ -34,10 +34,10 @@ const ofDriver = [
   "idle_in_transaction_session_timeout",
 ];
 
-/** @param limitMs for each statement. The server's own limit can't end one on a connection that went silent. */
+/** @param options.limitMs for each statement. The server's own limit can't end one on a connection that went silent. */
 export async function openConnection(
   { user, password, database, parameters }: Address,
-  { server, ssl, limitMs }: { server: Server; ssl: TlsAttempt; limitMs: number },
+  { server, ssl, ...options }: { server: Server; ssl: TlsAttempt; limitMs: number; keepsTables: boolean },
 ): Promise<Connection> {
   const { Client } = await loadDriver();
   const connectMs =
@@ -79,10 +79,10 @@ export async function openConnection(
   try {
     await client.connect();
     const { processID: pid } = client as unknown as { processID: number | null };
-    const session = await prepareSession(within(connectMs), { schema: parameters.schema, pid, limitMs });
+    const session = await prepareSession(within(connectMs), { ...options, schema: parameters.schema, pid });
     return {
       ...session,
-      query: within(limitMs),
+      query: within(options.limitMs),
       protection: protectionOf(client.connection.stream, server),
       isFree: () => isOpen && client.getTransactionStatus() === "I",
       close,

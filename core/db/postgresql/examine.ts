@@ -1,4 +1,4 @@
-import { shownAddress } from "./address.ts";
+import { parseAddress, shownAddress } from "./address.ts";
 import { type Source, withConnection } from "./connect.ts";
 import type { Connection } from "./connection.ts";
 import { type Contents, readContents } from "./contents.ts";
@@ -8,6 +8,8 @@ import { assertServer } from "./migrations.ts";
 export type Examined = Pick<Connection, "schema" | "protection"> & {
   address: string;
   state: Contents["state"];
+  /** Whether the tables are in another schema than the one of the URL. */
+  ignoresSchema: boolean;
 };
 
 /**
@@ -25,5 +27,6 @@ export const examinePostgresql = (source: Source): Promise<Examined> =>
       const { rows } = await query(`SELECT has_schema_privilege($1, 'CREATE') AS "may"`, [schema]);
       if (rows[0]?.may !== true) throw foundFault(deniedCode);
     }
-    return { address, schema, protection, state };
+    const ignoresSchema = (parseAddress(source.url).parameters.schema ?? schema) !== schema;
+    return { address, schema, protection, state, ignoresSchema };
   });

@@ -12,6 +12,8 @@ SELECT pg_backend_pid() AS "pid", array_remove(current_schemas(false), 'pg_catal
   set_config('DateStyle', 'ISO, MDY', false), set_config('TimeZone', 'UTC', false),
   set_config('client_encoding', 'UTF8', false), set_config('standard_conforming_strings', 'on', false)`;
 
+const findTables = `SELECT FROM pg_tables WHERE "schemaname" = $1 AND "tablename" = 'AuditHead'`;
+
 /** A pooler would pass these on to other clients. */
 const setOwn = `
 SELECT set_config('default_transaction_isolation', 'read committed', false),
@@ -22,19 +24,23 @@ SELECT set_config('default_transaction_isolation', 'read committed', false),
  * Sets what the code relies on, whatever the defaults of the server, the database and the user are.
  *
  * @param options.schema of the URL. Without it, Snapkeep's tables stay where they are, or go into the user's first schema.
+ * @param options.keepsTables whether existing tables count before a schema of the URL that has none
  * @param options.pid the process that the server named at the start. A pooler invents one.
  */
 export async function prepareSession(
   query: <Row extends QueryResultRow>(text: string, values?: unknown[]) => Promise<{ rows: Row[] }>,
-  options: { schema: string | undefined; pid: number | null; limitMs: number },
+  options: { schema: string | undefined; keepsTables: boolean; pid: number | null; limitMs: number },
 ): Promise<{ schema: string; isReadOnly: boolean }> {
   const [facts] = (await query<Facts>(readFacts)).rows;
-  const schema = options.schema ?? facts?.tablesIn ?? facts?.path[0];
+  let named = options.schema;
+  if (named !== undefined && options.keepsTables && facts?.tablesIn === "public")
+    named = (await query(findTables, [named])).rows.length > 0 ? named : undefined;
+  const schema = named ?? facts?.tablesIn ?? facts?.path[0];
   if (facts === undefined || schema === undefined) throw foundFault(noSchemaCode);
   const { pid, path, isReadOnly } = facts;
   // Other schemas can have tables of the same names.
   const isAlone = path.length === 1 && path[0] === schema;
   if (pid === options.pid) await query(setOwn, [String(options.limitMs), isAlone ? null : quoted(schema)]);
-  else if (options.schema !== undefined && path[0] !== schema) throw foundFault(pooledSchemaCode);
+  else if (named !== undefined && path[0] !== schema) throw foundFault(pooledSchemaCode);
   return { schema, isReadOnly };
 }

@@ -63,11 +63,14 @@ export function tlsAttempts(parameters: Address["parameters"], wasVerified: bool
   const unchecked = { ...full, rejectUnauthorized: false };
   if (mode === undefined) return [unchecked, false];
   if (mode === "no-verify") return [unchecked];
-  if (wasVerified && parameters.uselibpqcompat !== "true") return [full];
+  const wasLikeLibpq =
+    parameters.uselibpqcompat === "true" && parameters.sslmode !== undefined && mode !== "allow";
+  if (wasVerified && !wasLikeLibpq) return [full];
   // Without a CA of its own, the name is checked: everyone can get a certificate from a public CA.
   const byCa = full.ca === undefined ? null : { ...full, checkServerIdentity: () => undefined };
   const byMode: Record<string, TlsAttempt[]> = {
-    allow: [false, byCa ?? unchecked],
+    // The full check comes first, so that a server that passed it with an earlier version is recorded.
+    allow: [full, false, byCa ?? unchecked],
     prefer: [byCa ?? unchecked, false],
     require: [byCa ?? unchecked],
     "verify-ca": [byCa ?? full],
