@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
@@ -118,11 +118,15 @@ it("a host that is rolled back by hours notices it by the newer copies, once", a
     await db.prisma.snapshot.delete({ where: { id: newer } });
     await db.prisma.copy.deleteMany({ where: { snapshotId: newer } });
     await db.close();
+    rmSync(room.snapkeep.archivePath(newer));
   });
   expect(await room.alerts()).toContainEqual(expect.stringContaining("newer than Snapkeep's database"));
   await room.snapkeep.execute("retention.release", {});
   await room.pass(dayMs);
   expect(await room.alerts()).toEqual([expect.stringMatching(/^1 unknown snapshot was found/)]);
+  await expect(room.snapkeep.execute("copies.removeDestination", { id: room.id })).rejects.toThrow(
+    "stored only at this destination",
+  );
 });
 
 it("after a reboot, Snapkeep copies and backs up at once, and deletes a quarter of an hour later", async () => {

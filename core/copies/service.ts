@@ -162,7 +162,7 @@ export function createCopyService(deps: {
       managed.assertFree(id);
       const { length } = await store.onlyThere(id);
       const advice =
-        "Turn off “Remove older local archives” and wait until the archives are back, or delete those snapshots.";
+        "Turn off “Remove older local archives”, accept any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
       if (length > 0) throw conflict(`${onlyThereText(length)} ${advice}`);
       return store.removeDestination(id, tx);
     },

@@ -178,11 +178,16 @@ export function createCopyStore({ prisma, words }: Database) {
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
         ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,
-    /** The names of the archives that exist only in this destination, also if they weren't read yet. */
+    /**
+     * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
+     * they were written while it was in use, because this installation has probably taken them.
+     */
     async onlyThere(destinationId: string): Promise<string[]> {
       const found = await prisma.$queryRaw<{ objectName: string }[]>`
         SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND NOT "c"."isFound" AND "s"."awayAt" IS NOT NULL
+        WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
+          AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
+            AND "c"."takenAt" > (SELECT "createdAt" FROM "Destination" WHERE "id" = "c"."destinationId")))
           AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
