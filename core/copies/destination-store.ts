@@ -1,7 +1,8 @@
-import type { Destination } from "#core/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { HeldFor } from "./names.ts";
+
+export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
 
 const installationKey = "installation";
 
@@ -10,10 +11,10 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
   return {
     destinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }),
     findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
-    putDestination: (row: Destination, tx: Tx) =>
+    putDestination: (row: DestinationRecord, tx: Tx) =>
       tx.destination.upsert({ where: { id: row.id }, create: row, update: row }),
     /** Deletes only the rows; the copies stay. */
-    async removeDestination(id: string, tx: Tx): Promise<Destination> {
+    async removeDestination(id: string, tx: Tx): Promise<DestinationRecord> {
       await tx.copy.deleteMany({ where: { destinationId: id } });
       return tx.destination.delete({ where: { id } });
     },
@@ -26,20 +27,20 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       return (await readSetting(prisma, installationKey)) ?? "";
     },
     /** Unless an administrator has confirmed the location since the destination was read. */
-    hold: ({ id, heldFor }: Destination, why: HeldFor, heldText: string, heldSince: Date) =>
+    hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>
       prisma.destination.updateMany({ where: { id, heldFor }, data: { heldFor: why, heldText, heldSince } }),
-    endHold: ({ id, heldFor, sealedConfig }: Destination) =>
+    endHold: ({ id, heldFor, sealedConfig }: DestinationRecord) =>
       prisma.destination.updateMany({
         where: { id, heldFor, sealedConfig },
         data: { heldFor: null, heldText: null, heldSince: null },
       }),
     /** Unless the address has changed since the destination was read. */
     setMarker: (
-      { id, sealedConfig }: Destination,
-      data: Partial<Pick<Destination, "marker" | "nextMarker">>,
+      { id, sealedConfig }: DestinationRecord,
+      data: Partial<Pick<DestinationRecord, "marker" | "nextMarker">>,
     ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
     /** Nobody reads the copies of a disabled destination. They stop counting when the first check is a day late. */
-    async holdIfUnread({ id, heldFor, checkDays }: Destination, now: Date): Promise<void> {
+    async holdIfUnread({ id, heldFor, checkDays }: DestinationRecord, now: Date): Promise<void> {
       const checkedAt = { lt: new Date(now.getTime() - (checkDays + 1) * dayMs) };
       const where = { destinationId: id, state: "good", checkedAt } as const;
       if (heldFor !== null || (await prisma.copy.findFirst({ where, select: { id: true } })) === null) return;

@@ -1,18 +1,18 @@
 import { type Reach, withinReach } from "#core/access/contract.ts";
-import type { Copy, Destination, Prisma } from "#core/db/generated/client.ts";
+import type { Copy, Prisma } from "#core/db/generated/client.ts";
 import type { Database, Tx } from "#core/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { byDatacenter, withClocks } from "./copy-rules.ts";
 import { createCoverageStore } from "./coverage-store.ts";
-import { createDestinationStore } from "./destination-store.ts";
+import { createDestinationStore, type DestinationRecord } from "./destination-store.ts";
 import { heldSql, toHeldCopy } from "./held-sql.ts";
 import { badCopyStates, type CopyState, type ListedCopyState } from "./names.ts";
 
 export type ListedCopy = CopyRecord & { state: ListedCopyState };
 export type CopyRecord = Copy;
-export type DestinationRecord = Destination;
+export type { DestinationRecord };
 export type CopyStore = ReturnType<typeof createCopyStore>;
 
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];

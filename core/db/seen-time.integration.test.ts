@@ -58,7 +58,7 @@ it("doesn't go back behind the last snapshot after a crash, but ignores the time
   await (await start()).stop();
   const row = (id: string, seenMs: number, startedMs: number) =>
     ({
-      ...{ id, state: "verified", source: "manual", mode: "consistent" },
+      ...({ id, state: "verified", source: "manual", mode: "consistent" } as const),
       ...{ clusterName: "prod", byName: "ada", correlationId: id },
       ...{ takenAt: new Date(startedMs), startedAt: new Date(startedMs), seenAt: new Date(seenMs) },
     }) as const;

@@ -153,7 +153,10 @@ describe("snapkeep changes", () => {
     const { code, out } = await run("changes", "--since", "2h", "--exit-code");
     expect(out).toMatch(/dc1 +1 +0 +8 +a\/\\e$/m);
     expect(code).toBe(1);
-    expect(await run("changes", "--datacenter", "dc2", "--exit-code")).toMatchObject({ code: 0 });
+    expect(await run("changes", "--datacenter", "dc2", "--exit-code")).toMatchObject({
+      code: 2,
+      errors: expect.stringContaining("No datacenter named dc2"),
+    });
     expect(await run("changes", "--since", "yesterday")).toMatchObject({
       code: 2,
       errors: expect.stringMatching(/time span such as 24h/),
