@@ -1,5 +1,6 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
+import { homedir } from "node:os";
 import { S3Client } from "@aws-sdk/client-s3";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -15,6 +16,7 @@ const patienceMs = 60_000;
 
 /** @throws AppError `invalid_input` when the address isn't allowed, or the CA file can't be used. */
 export function connect(config: Extract<PlaceConfig, { kind: "s3" }>, targets: TargetPolicy): S3Client {
+  ensureHome();
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
   const { endpoint, isVirtual } = addressOf(config);
   assertTarget(endpoint, targets);
@@ -45,4 +47,13 @@ function assertTarget(endpoint: string, targets: TargetPolicy): void {
   const literal = endpoint === "" ? null : literalAddress(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.refusal(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
+}
+
+/** The SDK looks for ~/.aws even if it has a key, and fails for a UID without a name, as in many containers. */
+function ensureHome(): void {
+  try {
+    homedir();
+  } catch {
+    process.env.HOME = "/nonexistent";
+  }
 }
