@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { copyFileSync, rmSync } from "node:fs";
+import { copyFileSync, readdirSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
@@ -175,7 +175,7 @@ describe("of restores and drills", () => {
     for (const key of ["a", "b", "c", "d"]) await writeKey(dc1, `big/${key}`, randomBytes(400_000));
     await snapkeep.take();
     await snapkeep.runtime.copy();
-    rmSync(path.join(folder, "snapkeep-destination.json"));
+    for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true });
     await snapkeep.runtime.copy();
     await snapkeep.runtime.watch();
     expect(await shown(snapkeep)).toEqual(

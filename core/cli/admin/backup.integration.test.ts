@@ -138,7 +138,7 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
   });
 
   it("leaves out only files that a start creates again", () => {
-    const known = /^(snapkeep\.db-(wal|shm)|(instance|backup)\.lock|comparisons|drills|reserve)$/;
+    const known = /^(snapkeep\.db-(wal|shm)|(instance|backup)\.lock|comparisons|drills|reserve|starts)$/;
     const held = readdirSync(snapkeep.dataFolder).filter(
       (name) => !isHeldName(name) && !isHeldName(`${name}/a`) && !isHeldName(`${name}/checks/a`),
     );

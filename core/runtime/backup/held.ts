@@ -3,7 +3,7 @@ import path from "node:path";
 
 /**
  * The names of the files in a backup, as in the data folder. Left out are files that a start creates again or removes:
- * comparisons, drills, locks, and copies of the database from before an upgrade.
+ * comparisons, drills, locks, the count of starts, and copies of the database from before an upgrade.
  */
 export const databaseName = "snapkeep.db";
 export const keyName = "secret.key";
