@@ -48,7 +48,7 @@ export async function findWarnings(found: Found): Promise<PlanWarning[]> {
 }
 
 async function vault({ reading: { client, datacenter, token }, wanted, keys }: Found): Promise<Words> {
-  const all = [];
+  const all: ReturnType<typeof vaultWarning>[] = [];
   for (const path of wanted.vaults.filter((one) => keys.written.some((key) => key.startsWith(one))))
     all.push(vaultWarning(path, await isVaultActive(client, datacenter, path, token)));
   return all[0] === undefined ? null : { ...all[0], detail: all.map(({ detail }) => detail).join(" ") };
