@@ -40,10 +40,6 @@ export function createFoundStore({ prisma }: Database) {
       if (row?.archiveSha256) return row.foundIn === null ? "in the history" : "found";
       return (await prisma.deletion.count({ where: { id } })) > 0 ? "deleted" : "unknown";
     },
-    deletedAt: async (id: string): Promise<Date | null> =>
-      (await prisma.snapshot.count({ where: { id } })) > 0
-        ? null
-        : ((await prisma.deletion.findUnique({ where: { id } }))?.at ?? null),
     /** For a snapshot that left the history only because its file or destination did. */
     forgetDeletion: (id: string) => prisma.deletion.deleteMany({ where: { id } }),
     put: ({ id, ...row }: FoundRow, tx: Tx = prisma) =>

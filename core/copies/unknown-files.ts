@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { inspectArchive, kindOfFile, startBytes } from "#core/archive/index.ts";
 import { systemSubject } from "#core/audit/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
+import type { Deletion } from "#core/deletion/index.ts";
 import { createJobQueue } from "#core/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -18,6 +19,7 @@ const archiveName = /\.snap(\.age)?$/i;
 
 export type UnknownFileDeps = {
   found: FoundStore;
+  deletion: Pick<Deletion, "deletedAt">;
   snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
   clusters: Pick<ClusterService, "list">;
   /** Deletes a snapshot, in the name of a destination. */
@@ -88,7 +90,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       }
       const source = await place.open(name);
       if (source === null) return;
-      const leftAt = own && (await found.deletedAt(own.snapshotId));
+      const leftAt = own && (await deps.deletion.deletedAt(own.snapshotId));
       if (own !== null && leftAt !== null) {
         // It stays out of the history, but is listed among the copies, from where a user can bring it back.
         const { report } = await inspectArchive(source).finally(() => source.destroy());

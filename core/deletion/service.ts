@@ -84,6 +84,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await removeArchive(id);
       await store.removeSnapshot(id, new Date(clock.nowMs()));
     },
+    deletedAt: store.deletedAt,
     /** Removes the archives that a deletion on another host has left here. @returns their IDs. */
     async removeDeleted(): Promise<string[]> {
       const removed: string[] = [];
