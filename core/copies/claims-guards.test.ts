@@ -33,7 +33,11 @@ describe("an instance that starts", () =>
     ["waits after a reboot, because it may be a clone", { home: "elsewhere" }, "claim"],
     ["waits if its marker is gone", { marker: null }, "claim"],
     ["waits again if its claim is young", marker(claim, { atMs: nowMs - claimMs + 1 }), "claim"],
-    ["doesn't wait again if nobody has rejected its claim", marker(claim, { atMs: nowMs - claimMs }), "own"],
+    [
+      "doesn't wait again if no other instance has rejected its claim",
+      marker(claim, { atMs: nowMs - claimMs }),
+      "own",
+    ],
     ["is outdated if a later start has written the marker", marker({ number: "6/later" }), "claim", true],
     [
       "is outdated if another instance has written the same count",
@@ -57,7 +61,7 @@ describe("an instance that starts", () =>
     ["stays away if it gave way and is a copy", { hasYielded: true, isCopy: true }, "stay"],
   ]));
 
-describe("an instance that is alone", () =>
+describe("the only instance at a destination", () =>
   table([
     ["leaves its marker", owner(dayMs - 1), "stay"],
     ["writes it again after a day", owner(dayMs), "own"],
@@ -65,7 +69,11 @@ describe("an instance that is alone", () =>
     ["writes it again if the location is behind", { ...owner(), ...marker({ number: "4/before" }) }, "own"],
     ["waits while its claim is young", { ...claimant(claimMs - 1), ...marker(claim) }, "stay"],
     ["deletes once its claim is old enough", { ...claimant(claimMs), ...marker(claim) }, "own"],
-    ["claims again if nobody could see its claim", { ...claimant(claimMs), marker: null }, "claim"],
+    [
+      "claims again if no other instance could see its claim",
+      { ...claimant(claimMs), marker: null },
+      "claim",
+    ],
     ["resumes if the other one didn't reject its claim", { ...yielded(claimMs), ...marker(claim) }, "own"],
   ]));
 

@@ -39,7 +39,7 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       { id, sealedConfig }: DestinationRecord,
       data: Partial<Pick<DestinationRecord, "marker" | "nextMarker">>,
     ) => prisma.destination.updateMany({ where: { id, sealedConfig }, data }),
-    /** Nobody reads the copies of a disabled destination. They stop counting when the first check is a day late. */
+    /** Snapkeep doesn't read the copies of a disabled destination. They stop counting when the first check is a day late. */
     async holdIfUnread({ id, heldFor, checkDays }: DestinationRecord, now: Date): Promise<void> {
       const checkedAt = { lt: new Date(now.getTime() - (checkDays + 1) * dayMs) };
       const where = { destinationId: id, state: "good", checkedAt } as const;

@@ -154,7 +154,7 @@ describe("a location", () => {
     expect(await room.alerts()).toEqual([]);
   });
 
-  it("that can't be read for a day stops counting, and resumes by itself", async () => {
+  it("that can't be read for a day stops counting, and resumes automatically", async () => {
     const room = await newRoom();
     await room.take();
     renameSync(room.disk, `${room.disk}.aside`);

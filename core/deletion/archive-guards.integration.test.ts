@@ -146,7 +146,7 @@ describe("the deletion of a snapshot", () => {
 
 it.each<[string, { deletedMs: number | null; row?: SnapshotChange }, boolean]>([
   ["is removed if its snapshot was deleted on another host", { deletedMs: 1 }, false],
-  ["stays if nobody has deleted its snapshot", { deletedMs: null }, true],
+  ["stays if its snapshot wasn't deleted", { deletedMs: null }, true],
   ["stays if it was put back after the deletion", { deletedMs: 0 }, true],
   ["stays if its snapshot is in the history again", { deletedMs: 1, row: {} }, true],
 ])("an archive that this host finds %s", async (_, { deletedMs, row }, stays) => {

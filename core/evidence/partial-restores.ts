@@ -6,7 +6,7 @@ import type { EvidenceStore, Span } from "./store.ts";
 type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
 type Listed = Evidence["datacenters"][number]["partialRestores"][number];
 
-/** Lists partial restores from the audit log, which alone knows who approved them, and who undid them and why. */
+/** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
 export function listPartialRestores({ entries, plans }: Stored, { from, until }: Span) {
   const plansById = new Map(plans.map((plan) => [plan.id, plan]));
   const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);

@@ -63,7 +63,7 @@ function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">)
     .map((field) => ({ setting: `${kind}.${field}`, before: before[field], after: after[field] }));
 }
 
-/** Changes that need no approval on the pages, but that nobody expects of an import. */
+/** Changes that need no approval on the pages, but that an operator doesn't expect of an import. */
 function lossesIn(changes: readonly SettingChange[]): string[] {
   return changes.flatMap(({ setting, before, after }) => {
     if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))
