@@ -10,6 +10,10 @@ export const healthStates = ["ok", "no_leader", "unreachable", "unknown"] as con
 export const restoreApprovals = ["none", "second-person"] as const;
 export const watchedFoldersMax = 20;
 
+/** The page of a datacenter. */
+export const datacenterHref = ({ clusterId, datacenter }: Datacenter): string =>
+  `/datacenters/${encodeURIComponent(clusterId)}/${encodeURIComponent(datacenter)}`;
+
 type Somewhere = { clusterId: string; datacenter: string | null };
 
 /** Returns a datacenter's own entry, otherwise that of its whole cluster. A disabled entry counts, too. */

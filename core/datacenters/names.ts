@@ -1,0 +1,24 @@
+// Lists and limits, without zod, because the browser imports this file.
+
+/** The first one that applies is the verdict. `unknown`: Consul hasn't been asked yet, or the live check fails. */
+export const verdictKinds = [
+  "unreachable",
+  "no_leader",
+  "removal",
+  "none",
+  "overdue",
+  "loss",
+  "warning",
+  "gap",
+  "unknown",
+  "protected",
+] as const;
+export type VerdictKind = (typeof verdictKinds)[number];
+
+/** Only the verdict `protected` is good. */
+export const tones = ["good", "neutral", "warning", "bad"] as const;
+export type Tone = (typeof tones)[number];
+
+export const timelineRowsMax = 200;
+/** How many names a group of the picked snapshot lists. */
+export const groupNamesMax = 100;
