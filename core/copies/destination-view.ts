@@ -25,6 +25,7 @@ export function createDestinationView(deps: {
     const {
       sealedConfig: _,
       sealedKeys: _keys,
+      databaseChoice: _choice,
       since: __,
       createdAt: ___,
       updatedAt: ____,

@@ -17,6 +17,12 @@ export type CopyState = (typeof copyStates)[number];
  */
 export const restoreNeeds = ["kit", "secret", "kit and secret", "key"] as const;
 
+/**
+ * Whether a destination that isn't for all clusters gets Snapkeep's database. `inherited`: an earlier version sent it
+ * there, and an administrator has yet to decide.
+ */
+export type DatabaseChoice = "chosen" | "refused" | "inherited";
+
 /** Why a destination is on hold. `outdated`: another instance uses it. `confirmed`: an administrator has confirmed the location. */
 export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];

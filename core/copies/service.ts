@@ -136,6 +136,7 @@ export function createCopyService(deps: {
         kind: config?.kind ?? before?.kind ?? "folder",
         sealedConfig,
         sealedKeys: before?.sealedKeys ?? null,
+        databaseChoice: before !== null && isSameScope(before, input) ? before.databaseChoice : null,
         searchedAt: before?.adopts && !isMoved ? before.searchedAt : null,
         searchText: null,
         rulesJson: own.jsonOf(input, before),
@@ -294,4 +295,6 @@ const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: Destinat
   heldText,
   heldSince,
 });
+const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
+  one.clusterId === other.clusterId && one.datacenter === other.datacenter;
 const isSamePlace = (one: PlaceConfig, other: PlaceConfig): boolean => placeWords(one) === placeWords(other);

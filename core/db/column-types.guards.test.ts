@@ -6,7 +6,7 @@ import type { removalStates } from "#core/changes/names.ts";
 import type { Message } from "#core/channels/index.ts";
 import type { ChannelKind, Severity } from "#core/channels/names.ts";
 import type { restoreApprovals } from "#core/clusters/names.ts";
-import type { CopyState, HeldFor } from "#core/copies/names.ts";
+import type { CopyState, DatabaseChoice, HeldFor } from "#core/copies/names.ts";
 import type { DrillPhase, DrillState } from "#core/drills/names.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { ConditionName } from "#core/notifications/find-conditions.ts";
@@ -60,7 +60,11 @@ it("the schema and the features have the same lists", () => {
   >();
   expectTypeOf<ColumnTypes["Copy"]["state"]>().toEqualTypeOf<CopyState>();
   expectTypeOf<ColumnTypes["Delivery"]["kind"]>().toEqualTypeOf<Message["kind"]>();
-  expectTypeOf<ColumnTypes["Destination"]>().toEqualTypeOf<{ kind: PlaceKind; heldFor: HeldFor }>();
+  expectTypeOf<ColumnTypes["Destination"]>().toEqualTypeOf<{
+    kind: PlaceKind;
+    heldFor: HeldFor;
+    databaseChoice: DatabaseChoice;
+  }>();
   expectTypeOf<ColumnTypes["Drill"]["state"]>().toEqualTypeOf<DrillState>();
   expectTypeOf<ColumnTypes["Drill"]["phase"]>().toEqualTypeOf<DrillPhase>();
   expectTypeOf<ColumnTypes["Recovery"]["state"]>().toEqualTypeOf<RecoveryState>();

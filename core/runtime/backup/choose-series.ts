@@ -1,5 +1,5 @@
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { type CopyPlace, createSealedPlace, type Listed } from "#core/storage/index.ts";
+import { createSealedPlace, type Listed, type RemovablePlace } from "#core/storage/index.ts";
 import { anchorsName, databaseName, keyName } from "./held.ts";
 import type { Landing } from "./land.ts";
 import { readSeries, reasonOf, utc } from "./read-series.ts";
@@ -26,7 +26,7 @@ export type ChosenBackup = {
  * @throws AppError with an explanation if none can be used.
  */
 export async function chooseSeries(
-  { opened, listed, where }: { opened: CopyPlace; listed: readonly Listed[]; where: string },
+  { opened, listed, where }: { opened: RemovablePlace; listed: readonly Listed[]; where: string },
   { identities, onBytes }: SeriesChoice,
 ) {
   const place = createSealedPlace(opened, { recipients: [], identities });
