@@ -77,6 +77,8 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "clusters.remove": { id: clusterId },
     "clusters.removeDatacenter": place,
     "clusters.test": { ...cluster, id: clusterId },
+    "protection.markNotNeeded": { clusterId, fact: "copy" },
+    "protection.markNeeded": { clusterId, fact: "copy" },
     "snapshots.list": {},
     "snapshots.get": snapshot,
     "snapshots.summary": {},

@@ -69,6 +69,8 @@ export const operationTable: Record<OperationName, Line> = {
   "clusters.remove": ["change", "cluster.remove", administrator, "place"],
   "clusters.removeDatacenter": ["change", "cluster.remove_datacenter", administrator, "place"],
   "clusters.test": ["act", "cluster.test", administrator, "place", "answer"],
+  "protection.markNotNeeded": ["change", "cluster.not_needed", administrator, "place"],
+  "protection.markNeeded": ["change", "cluster.needed", administrator, "place"],
   "snapshots.list": ["none", "snapshot.list", all, "somewhere"],
   "snapshots.get": ["none", "snapshot.get", all, "place"],
   "snapshots.summary": ["none", "snapshot.summary", all, "somewhere"],

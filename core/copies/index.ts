@@ -1,10 +1,13 @@
 export { createCopier } from "./copier.ts";
 export { createFoundStore } from "./found-store.ts";
 export { createListingTimes } from "./listing-times.ts";
+export { createLostWith } from "./lost-with.ts";
 export { homeOf } from "./marker.ts";
 export { parseCopyName } from "./object-name.ts";
 export { createCopyOperations } from "./operations.ts";
+export { keepingOf } from "./own-rules.ts";
 export { createOwnership } from "./ownership.ts";
-export { createPlaces } from "./places.ts";
+export { createPlaces, type Places } from "./places.ts";
 export { createCopyService } from "./service.ts";
 export { type CopyStore, createCopyStore } from "./store.ts";
+export { isOnHold } from "./views.ts";

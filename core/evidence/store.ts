@@ -18,6 +18,8 @@ const rulesActions = [
   "cluster.edit",
   "cluster.remove",
   "cluster.remove_datacenter",
+  "cluster.not_needed",
+  "cluster.needed",
   "schedule.set",
   "schedule.remove",
   "drill.schedule",

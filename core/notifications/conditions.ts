@@ -20,9 +20,8 @@ import {
   wayOut,
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
-import { changeHref } from "./names.ts";
+import { changeHref, proofDaysMost } from "./names.ts";
 
-const proofDaysMost = 35;
 /** Smaller snapshots are ignored, because new clusters grow quickly. */
 const sizeBytesLeast = 1e6;
 const sizesNeeded = 4;

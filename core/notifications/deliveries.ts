@@ -7,7 +7,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
 import type { ChannelRecord, DeliveryRecord, NotificationStore } from "./store.ts";
@@ -20,6 +20,15 @@ const testWaitMs = 30_000;
 export type Deliveries = ReturnType<typeof createDeliveries>;
 
 export const configContext = (channelId: string): string => `channel:${channelId}`;
+
+/** null: the settings were encrypted with a lost key. */
+export function knownChannelConfig(
+  box: SecretBox,
+  { id, sealedConfig }: ChannelRecord,
+): ChannelConfig | null {
+  const text = openIfFits(box, sealedConfig, configContext(id));
+  return text === null ? null : (JSON.parse(text) as ChannelConfig);
+}
 
 /** Sends saved messages, and retries for one day. */
 export function createDeliveries(deps: {

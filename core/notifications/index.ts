@@ -1,6 +1,7 @@
-export { createDeliveries } from "./deliveries.ts";
+export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
 export { createHeartbeats } from "./heartbeats.ts";
 export { createNotificationOperations } from "./operations.ts";
+export { alertsOf } from "./pending-messages.ts";
 export { createNotificationService } from "./service.ts";
 export { createSnapshotSummaries } from "./snapshot-summaries.ts";
 export { createNotificationStore } from "./store.ts";

@@ -1,6 +1,8 @@
 import type { Message } from "#core/channels/index.ts";
 import { severities } from "#core/channels/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { conditionNames, kindOf } from "./find-conditions.ts";
+import { isHeartbeat } from "./heartbeats.ts";
 import type { AlarmRecord, ChannelRecord } from "./store.ts";
 
 export type SentTimes = Record<string, string>;
@@ -19,6 +21,18 @@ function concerns(
   if (only.length > 0 && !only.includes(alarm.condition)) return false;
   if (clusterId === null) return true;
   return alarm.clusterId === clusterId && (datacenter === null || alarm.datacenter === datacenter);
+}
+
+/** Every condition that a channel gets within its scope, with each of its severities: `overdue critical`. */
+export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
+  if (isHeartbeat(channel.kind)) return new Set();
+  const possible = conditionNames.flatMap((condition) =>
+    severities
+      .slice(0, severities.indexOf(kindOf(condition).worst ?? "warning") + 1)
+      .map((severity) => ({ ...channel, condition, severity })),
+  );
+  const wanted = possible.filter((alert) => concerns(channel, alert));
+  return new Set(wanted.map(({ condition, severity }) => `${condition} ${severity}`));
 }
 
 /**

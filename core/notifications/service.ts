@@ -13,7 +13,7 @@ import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere, type Permission } from "#core/kernel/permission.ts";
-import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type {
@@ -26,7 +26,7 @@ import type {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import { configContext, type Deliveries } from "./deliveries.ts";
+import { configContext, type Deliveries, knownChannelConfig } from "./deliveries.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
@@ -56,9 +56,8 @@ export function createNotificationService(deps: {
   const { store, deliveries, clusters, box, managed, clock } = deps;
 
   async function toView(channel: ChannelRecord): Promise<ChannelView> {
-    const text = openIfFits(box, channel.sealedConfig, configContext(channel.id));
     return toChannel(channel, {
-      config: text === null ? null : (JSON.parse(text) as ChannelConfig),
+      config: knownChannelConfig(box, channel),
       fixed: managed.why(channel.id),
       last: deps.heartbeats.lastPing(channel.id) ?? toLast(await store.lastDelivery(channel.id)),
     });

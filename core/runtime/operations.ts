@@ -11,6 +11,7 @@ import { createDrillOperations } from "#core/drills/index.ts";
 import { createEvidenceOperations } from "#core/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createNotificationOperations } from "#core/notifications/index.ts";
+import { createProtectionOperations } from "#core/protection/index.ts";
 import { createRecoveryOperations } from "#core/recoveries/index.ts";
 import { createRestoreOperations } from "#core/restore/index.ts";
 import { createOutlookOperations, createRetentionOperations } from "#core/retention/index.ts";
@@ -50,6 +51,7 @@ export function createOperations(deps: OperationDeps) {
     ...createEvidenceOperations(deps.evidence),
     ...createTokenOperations(deps.tokens),
     ...createClusterOperations(deps),
+    ...createProtectionOperations({ ...deps, onMarked: () => deps.changes.tell(["datacenters"]) }),
     ...createSnapshotOperations({ ...deps, proxyFault: deps.proxy.fault }),
     ...createApprovalOperations(deps),
     ...createCopyOperations(deps),

@@ -28,6 +28,11 @@ import {
   createSnapshotSummaries,
   createStatusReader,
 } from "#core/notifications/index.ts";
+import {
+  createProtectionService,
+  createProtectionStore,
+  createSettingsReader,
+} from "#core/protection/index.ts";
 import { createRecoveryService, createRecoveryStore } from "#core/recoveries/index.ts";
 import {
   createPreflightChecks,
@@ -210,6 +215,14 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
 
   const facts = createStatusReader({ ...shared, copies: stores.copies, listingTimes });
+  const readSettings = createSettingsReader({ ...base, places });
+  const protection = createProtectionService({
+    ...base,
+    store: createProtectionStore(db),
+    readSettings,
+    copies: stores.copies,
+    places,
+  });
   const link = `${baseUrl}/alerts`;
   const notifying = { ...shared, store: stores.notifications, link };
   const deliveries = createDeliveries(notifying);
@@ -245,6 +258,8 @@ export function createServices(base: Base, options: RuntimeOptions) {
     backups,
     copies,
     facts,
+    readSettings,
+    protection,
     deliveries,
     heartbeats,
     notifications,

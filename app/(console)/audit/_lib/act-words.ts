@@ -18,6 +18,8 @@ const acts: Readonly<Record<string, Verb>> = {
   "audit.export": ["export the", "exported the"],
   "audit.verify": ["verify the hash chain of the", "verified the hash chain of the"],
   "cluster.remove_datacenter": ["remove the datacenter", "removed the datacenter"],
+  "cluster.not_needed": ["mark a gap as not needed in", "marked a gap as not needed in"],
+  "cluster.needed": ["count a gap again in", "counted a gap again in"],
   "copy.bring_back": ["restore the deleted snapshot", "restored the deleted snapshot"],
   "destination.copy_older": ["copy existing snapshots to", "started copying existing snapshots to"],
   "destination.encrypt": ["change the encryption keys of", "changed the encryption keys of"],

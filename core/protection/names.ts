@@ -1,0 +1,16 @@
+// Without zod, because the browser imports this file.
+
+/** The five facts about a datacenter's protection, in the order of its page. */
+export const factNames = ["schedule", "copy", "retention", "drill", "notified"] as const;
+export type FactName = (typeof factNames)[number];
+
+/** `not_needed`: a gap that an administrator has accepted for the whole cluster. */
+export const factStates = ["ok", "gap", "not_needed"] as const;
+
+export const factLabels: Record<FactName, string> = {
+  schedule: "Schedule",
+  copy: "Copy off this host",
+  retention: "Retention",
+  drill: "Restore drill",
+  notified: "Notified",
+};

@@ -1,0 +1,81 @@
+import type { ChannelKind } from "#core/channels/names.ts";
+import { holdsFor } from "#core/clusters/names.ts";
+import type { Timetable } from "#core/kernel/cron.ts";
+import type { Datacenter, Place } from "#core/kernel/permission.ts";
+import type { Rules } from "#core/retention/index.ts";
+
+type InCluster = { clusterId: string; datacenter: string | null };
+
+export type ClusterSettings = {
+  id: string;
+  name: string;
+  /** The Consul that snapshots come from, and that restores go to. */
+  addresses: readonly string[];
+  objectiveMinutes: number;
+  requiresApproval: boolean;
+  removalPercent: number;
+  watchedFolders: readonly string[];
+};
+export type ScheduleSettings = InCluster & Timetable & { id: string; enabled: boolean };
+export type RetentionSettings = InCluster & Rules & { enabled: boolean };
+
+/** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
+export type Lock = { days: number | "rules"; isFinal: boolean };
+export type DestinationSettings = Place & {
+  id: string;
+  name: string;
+  enabled: boolean;
+  /** Without secrets. null: its settings were encrypted with a lost key. */
+  location: string | null;
+  lock: Lock | null;
+  /** null: copies stay as long as their snapshots, plus `outliveDays`. */
+  rules: Rules | null;
+  outliveDays: number;
+  /** After how many days a local archive with a copy there is removed. null: never. */
+  giveUpDays: number | null;
+};
+
+export type ChannelSettings = Place & {
+  id: string;
+  name: string;
+  kind: ChannelKind;
+  enabled: boolean;
+  /** Identifies who gets its messages. It can be a secret. null: its settings were encrypted with a lost key. */
+  recipient: string | null;
+  /** What it gets: `overdue critical`. Empty for a heartbeat. */
+  alerts: ReadonlySet<string>;
+};
+
+/** All settings that protect datacenters. */
+export type Settings = {
+  clusters: readonly ClusterSettings[];
+  schedules: readonly ScheduleSettings[];
+  retentions: readonly RetentionSettings[];
+  destinations: readonly DestinationSettings[];
+  channels: readonly ChannelSettings[];
+};
+
+/** How a datacenter is protected: how often, how long, where, how locked, and who is told. Entries can be disabled. */
+export type Protection = {
+  cluster: ClusterSettings;
+  schedule: ScheduleSettings | null;
+  retention: RetentionSettings | null;
+  destinations: readonly DestinationSettings[];
+  channels: readonly ChannelSettings[];
+};
+
+/** The settings that apply to a datacenter, whichever row they come from. null: its cluster doesn't exist. */
+export function protectionOf(settings: Settings, place: Datacenter): Protection | null {
+  const cluster = settings.clusters.find(({ id }) => id === place.clusterId);
+  if (cluster === undefined) return null;
+  const covers = ({ clusterId, datacenter }: Place): boolean =>
+    (clusterId ?? place.clusterId) === place.clusterId &&
+    (datacenter ?? place.datacenter) === place.datacenter;
+  return {
+    cluster,
+    schedule: holdsFor(settings.schedules, place),
+    retention: holdsFor(settings.retentions, place),
+    destinations: settings.destinations.filter(covers),
+    channels: settings.channels.filter(covers),
+  };
+}

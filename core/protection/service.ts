@@ -1,0 +1,86 @@
+import { type CopyStore, createLostWith, isOnHold, type Places } from "#core/copies/index.ts";
+import type { Tx } from "#core/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Fact, NotNeeded } from "./contract.ts";
+import { factsOf, type State } from "./facts.ts";
+import type { FactName } from "./names.ts";
+import { protectionOf, type Settings } from "./protection.ts";
+import type { ProtectionStore } from "./store.ts";
+
+export type ProtectionService = ReturnType<typeof createProtectionService>;
+type Status = Datacenter & Pick<State, "lastGood" | "lastProven">;
+
+const keyOf = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }): string =>
+  `${clusterId}/${datacenter}`;
+
+/** The five facts of datacenters, and the gaps that are not needed. */
+export function createProtectionService(deps: {
+  store: ProtectionStore;
+  readSettings: () => Promise<Settings>;
+  copies: Pick<CopyStore, "destinations" | "latest">;
+  places: Pick<Places, "knownConfigOf">;
+  archivesFolder: string;
+  clock: Clock;
+}) {
+  const { store, copies, places, clock } = deps;
+  const lostWith = createLostWith(deps.archivesFolder);
+
+  /** Copies in a destination on hold don't count. */
+  async function readCopies(now: Date) {
+    const all = await copies.destinations();
+    const lost = await Promise.all(all.map((one) => lostWith(one.kind, places.knownConfigOf(one))));
+    const away = all.filter((_, at) => lost[at] === null);
+    const names = new Map(away.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
+    const latest = new Map<string, State["latestAway"]>();
+    for (const row of names.size === 0 ? [] : await copies.latest(now)) {
+      const [destinationName, takenAt] = [names.get(row.destinationId), new Date(row.latestAt)];
+      if (destinationName !== undefined && takenAt > (latest.get(keyOf(row))?.takenAt ?? 0))
+        latest.set(keyOf(row), { takenAt, destinationName });
+    }
+    return { awayIds: new Set(away.map(({ id }) => id)), latest };
+  }
+
+  return {
+    /**
+     * The five facts of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
+     * datacenter whose cluster was just removed has none.
+     */
+    async factsOf(statuses: readonly Status[]): Promise<Fact[][]> {
+      const now = new Date(clock.nowMs());
+      const settings = await deps.readSettings();
+      const all = statuses.map((status) => ({ status, protection: protectionOf(settings, status) }));
+      const scheduled = all.flatMap(({ status: { datacenter }, protection }) =>
+        protection?.schedule?.enabled ? [{ scheduleId: protection.schedule.id, datacenter }] : [],
+      );
+      const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [keyOf(run), run]));
+      const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
+      const { awayIds, latest } = await readCopies(now);
+      const marks = await store.marks();
+      return all.map(({ status, protection }) => {
+        const its = {
+          latestRun: runs.get(keyOf(status)) ?? null,
+          latestAway: latest.get(keyOf(status)) ?? null,
+        };
+        const state = { ...status, ...its, nowMs: now.getTime(), awayIds, lastDeliveries };
+        return protection === null ? [] : factsOf(protection, state, marks[status.clusterId] ?? {});
+      });
+    },
+
+    /** @param by null: the gap counts again. @returns whether it was marked before. */
+    async mark(
+      { clusterId, fact }: { clusterId: string; fact: FactName },
+      by: Omit<NotNeeded, "at"> | null,
+      tx: Tx,
+    ): Promise<boolean> {
+      const all = await store.marks(tx);
+      const { [fact]: before, ...others } = all[clusterId] ?? {};
+      const at = new Date(clock.nowMs()).toISOString();
+      await store.putMarks(
+        { ...all, [clusterId]: by === null ? others : { ...others, [fact]: { ...by, at } } },
+        tx,
+      );
+      return before !== undefined;
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { z } from "zod";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { RunState } from "#core/schedules/names.ts";
+import { notNeeded } from "./contract.ts";
+import { factNames } from "./names.ts";
+
+const marksKey = "gaps-not-needed";
+const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
+/** The gaps that are not needed, by cluster ID. */
+export type Marks = z.infer<typeof marks>;
+
+export type LatestRun = { state: RunState; dueAt: Date };
+export type ProtectionStore = ReturnType<typeof createProtectionStore>;
+
+/** Each function is one query, however many datacenters there are. */
+export function createProtectionStore({ prisma, words }: Database) {
+  return {
+    marks: async (tx: Tx = prisma): Promise<Marks> =>
+      marks.parse(JSON.parse((await readSetting(tx, marksKey)) ?? "{}")),
+    putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
+
+    /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */
+    latestRuns: async (
+      places: readonly { scheduleId: string; datacenter: string }[],
+      upTo: Date,
+    ): Promise<(LatestRun & Datacenter)[]> => {
+      const rows = await prisma.$queryRawUnsafe<(Datacenter & { state: RunState; dueAt: string | Date })[]>(
+        `SELECT "r"."clusterId", "r"."datacenter", "r"."state", "r"."dueAt" FROM ${words.elements("?", "p")}
+        JOIN "ScheduleRun" AS "r" ON "r"."id" = (
+          SELECT "id" FROM "ScheduleRun" ${words.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
+          WHERE "scheduleId" = "p"."value" ->> 'scheduleId' AND "datacenter" = "p"."value" ->> 'datacenter'
+            AND "dueAt" <= ? AND "state" NOT IN ('running', 'skipped')
+          ORDER BY "dueAt" DESC LIMIT 1)`,
+        JSON.stringify(places),
+        upTo,
+      );
+      return rows.map((row) => ({ ...row, dueAt: new Date(row.dueAt) }));
+    },
+
+    /** The latest attempt of each channel. A message that waits after an attempt has failed so far. */
+    async lastDeliveries(channelIds: readonly string[]) {
+      const rows = await prisma.$queryRawUnsafe<{ channelId: string; state: string; at: string | Date }[]>(
+        `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${words.texts("?")}) AS "c"
+        JOIN "Delivery" AS "d" ON "d"."id" = (
+          SELECT "id" FROM "Delivery" WHERE "channelId" = "c"."value" AND "attempts" > 0
+          ORDER BY "at" DESC, "id" DESC LIMIT 1)`,
+        JSON.stringify(channelIds),
+      );
+      return new Map(
+        rows.map(({ channelId, state, at }) => [
+          channelId,
+          { hasFailed: state !== "sent", at: new Date(at) },
+        ]),
+      );
+    },
+  };
+}
