@@ -3,6 +3,7 @@ import { recordKinds } from "#core/archive/contract.ts";
 import { keyName } from "#core/contents/contract.ts";
 import { removal } from "./removal-contract.ts";
 
+export * from "./loss-contract.ts";
 export * from "./names.ts";
 export * from "./removal-contract.ts";
 

@@ -4,6 +4,7 @@ export { createRemovalOperations } from "./removal-operations.ts";
 export { createRemovalStore } from "./removal-store.ts";
 export { lostWords } from "./removal-words.ts";
 export { createRemovals, type OwnWrites } from "./removals.ts";
+export { createRoutine, routineMs, type Summary, type Unusual } from "./routine.ts";
 export { findLost } from "./rule.ts";
 export { createChangeService } from "./service.ts";
 export { createChangeStore } from "./store.ts";

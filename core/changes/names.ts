@@ -23,3 +23,55 @@ export function changeWords({ added, changed, removed }: Counts): string {
   );
   return words.length > 0 ? words.join(" ") : "0";
 }
+
+/** The record types whose removal can be a loss. Consul writes and removes the others as it works. */
+export const lossKinds = [
+  "kv",
+  "acl-policy",
+  "acl-role",
+  "config-entry",
+  "intention",
+  "prepared-query",
+  "acl-token",
+  "acl-auth-method",
+  "acl-binding-rule",
+  "node",
+  "service",
+] as const;
+export type LossKind = (typeof lossKinds)[number];
+
+/**
+ * off: by the cluster's setting. waiting: there is no current result, or no snapshot to compare with. checked: every
+ * list was read. partial: the token can't read every list. failed: Consul or the snapshot's index could not be read.
+ */
+export const liveCheckStates = ["off", "waiting", "checked", "partial", "failed"] as const;
+
+const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
+  kv: ["key", "keys"],
+  "acl-policy": ["ACL policy", "ACL policies"],
+  "acl-role": ["ACL role", "ACL roles"],
+  "config-entry": ["config entry", "config entries"],
+  intention: ["intention", "intentions"],
+  "prepared-query": ["prepared query", "prepared queries"],
+  "acl-token": ["ACL token", "ACL tokens"],
+  "acl-auth-method": ["auth method", "auth methods"],
+  "acl-binding-rule": ["binding rule", "binding rules"],
+  node: ["node", "nodes"],
+  service: ["service instance", "service instances"],
+};
+
+const listed = (words: readonly string[]): string =>
+  words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
+
+/** `keys and nodes`. */
+export const kindWords = (kinds: readonly LossKind[]): string =>
+  listed(kinds.map((kind) => lossNouns[kind][1]));
+
+/** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
+export function lossWords(parts: readonly { kind: LossKind; count: number }[]): string {
+  const words = lossKinds.flatMap((kind) => {
+    const count = parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0);
+    return count === 0 ? [] : [`${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`];
+  });
+  return listed(words);
+}

@@ -1,0 +1,126 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { ChangePlace, SnapshotChange } from "./contract.ts";
+import { type LossKind, lossKinds } from "./names.ts";
+
+/** What the rule reads of a summary. */
+export type Summary = Pick<SnapshotChange, "takenAt"> & {
+  kinds: readonly Pick<SnapshotChange["kinds"][number], "kind" | "added" | "changed" | "removed">[];
+  mostlyIn: readonly ChangePlace[];
+  removedFrom: readonly ChangePlace[];
+};
+
+/** The part of a summary's removals, or of its additions and changes, that isn't routine. */
+export type Unusual = {
+  places: ChangePlace[];
+  /** By record type, with the keys of `places` as `kv`. */
+  kinds: { kind: LossKind; count: number }[];
+  count: number;
+  /** Ten or more records, or any ACL policy, role or config entry. */
+  leads: boolean;
+};
+
+/** How far back the rule looks. */
+export const routineMs = 7 * dayMs;
+const timesLeast = 3;
+
+/** From how many records of a type on a loss leads the verdict. */
+export const leadsFrom = (kind: LossKind): number =>
+  kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
+
+export const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
+  parts.reduce((sum, { count }) => sum + count, 0) >= leadsFrom("kv") ||
+  parts.some(({ kind, count }) => count >= leadsFrom(kind));
+
+/** The first two levels of folders in a name: `a/b/` for `a/b/c/d`, and `a/` for the key `a/b`. */
+export const folderOf = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
+
+/**
+ * Tells routine from losses. A removal is routine if the same folder or record type lost at least half as many in three
+ * summaries of the seven days before. Additions and changes are judged in the same way. Summaries leave out locks.
+ * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
+ */
+export function createRoutine(history: readonly Summary[]) {
+  const removed = createJudge(history, "removedFrom", (counts) => counts.removed);
+  const written = createJudge(history, "mostlyIn", (counts) => counts.added + counts.changed);
+  return {
+    /** The removals that are losses. */
+    lostIn: removed,
+    /** The additions and changes that aren't routine. */
+    writtenIn: written,
+  };
+}
+
+type Counts = Pick<ChangePlace, "added" | "changed" | "removed">;
+/** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
+type Amount = { name: string; group: string; count: number };
+type Seen = Amount & { atMs: number };
+
+function createJudge(
+  history: readonly Summary[],
+  list: "removedFrom" | "mostlyIn",
+  countOf: (counts: Counts) => number,
+): (summary: Summary) => Unusual {
+  const foldersIn = (summary: Summary): Amount[] => {
+    const counts = new Map<string, number>();
+    for (const place of summary[list]) {
+      const name = folderOf(place.text);
+      counts.set(name, (counts.get(name) ?? 0) + countOf(place));
+    }
+    return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
+  };
+  const kindsIn = (summary: Summary) =>
+    summary.kinds.flatMap((counts) => {
+      const kind = lossKinds.find((one) => one === counts.kind && one !== "kv");
+      return kind === undefined ? [] : [{ kind, name: kind, group: kind, count: countOf(counts) }];
+    });
+  let groups: Map<string, Seen[]> | undefined;
+
+  return (summary) => {
+    groups ??= groupBy(
+      history
+        .flatMap((one) => {
+          const atMs = Date.parse(one.takenAt);
+          return [...foldersIn(one), ...kindsIn(one)].map((amount) => ({ ...amount, atMs }));
+        })
+        .filter(({ count }) => count > 0)
+        .sort((a, b) => b.atMs - a.atMs),
+      ({ group }) => group,
+    );
+    const atMs = Date.parse(summary.takenAt);
+    const isUnusual = (one: Amount) => one.count > 0 && !isRoutine(one, atMs, groups?.get(one.group) ?? []);
+    const folders = foldersIn(summary).filter(isUnusual);
+    const keys = folders.reduce((sum, { count }) => sum + count, 0);
+    const others = kindsIn(summary).filter(isUnusual);
+    const kinds = [
+      ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
+      ...others.map(({ kind, count }) => ({ kind, count })),
+    ];
+    const places = summary[list].filter(
+      (place) => countOf(place) > 0 && folders.some(({ name }) => name === folderOf(place.text)),
+    );
+    return {
+      places,
+      kinds,
+      count: kinds.reduce((sum, { count }) => sum + count, 0),
+      leads: isLeading(kinds),
+    };
+  };
+}
+
+/**
+ * Folders such as `builds/1041/` are removed only once, so other folders of the same first level count, too. Each of
+ * them counts once, so that one busy folder doesn't make the loss of its neighbour routine.
+ * @param earlier of the same group, newest first
+ */
+function isRoutine({ name, group, count }: Amount, atMs: number, earlier: readonly Seen[]): boolean {
+  const times = new Set<number>();
+  const neighbours = new Set<string>();
+  for (const one of earlier) {
+    if (one.atMs < atMs - routineMs) break;
+    if (one.atMs >= atMs || one.count * 2 < count || neighbours.has(one.name)) continue;
+    if (one.name !== name && one.name !== group) neighbours.add(one.name);
+    if (times.add(one.atMs).size >= timesLeast) return true;
+  }
+  return false;
+}
