@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -69,6 +70,19 @@ afterEach(() => snapkeep?.remove());
 afterAll(async () => {
   await proxy?.stop();
   await consul?.stop();
+});
+
+it("is found from the stored counts if the earlier archive and its index aren't here", async () => {
+  rmSync(snapkeep.archivePath(full));
+  rmSync(snapkeep.archivePath(full).replace(/snap$/, "contents"));
+  await empty();
+  const wiped = await take(minuteMs);
+  expect(await removal()).toMatchObject({ state: "suspected" });
+  // What changed is unknown, so no page says that nothing did.
+  const { rows, waiting } = await snapkeep.execute("changes.list", place);
+  expect({ isListed: rows.some(({ id }) => id === wiped), waiting }).toEqual({ isListed: false, waiting: 1 });
+  await checkRemovals();
+  expect((await alerts()).open).toContain("removal");
 });
 
 it("raises an alert once a second snapshot agrees, and is over when the records are back", async () => {

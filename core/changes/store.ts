@@ -23,6 +23,8 @@ const uncompared = {
   recordChangesJson: null,
   NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
 };
+/** A row with `beforeId` but without `beforeAt` has only counts: the index of the earlier snapshot wasn't there. */
+const compared = { OR: [{ beforeId: null }, { beforeAt: { not: null } }] };
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
 /** Damaged snapshots, and those compared with one of them. */
@@ -50,7 +52,7 @@ export function createChangeStore({ prisma, words }: Database) {
     tx.snapshot.updateMany({ where: { id: { in: ids } }, data: { recordChangesJson: null } });
 
   return {
-    find: (id: string) => prisma.snapshotChange.findUnique({ where: { id } }),
+    find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...compared } }),
     put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
       tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
     /** Whether this is the latest good snapshot that Snapkeep took there. */
@@ -122,7 +124,7 @@ export function createChangeStore({ prisma, words }: Database) {
 
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { AND: [placeOf(filter), behind("takenAt", after), withinReach(filter.reach)] },
+        where: { AND: [placeOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),

@@ -23,6 +23,7 @@ const keptMs = 400 * dayMs;
 const atOnce = 20;
 /** When to retry an unreadable index, because its archive folder may be available again. */
 const againMs = 3_600_000;
+const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
 
 export type SummariesDeps = {
   db: Database;
@@ -68,21 +69,24 @@ export function createSummaries(deps: SummariesDeps) {
     const earlier = await store.before(snapshot);
     const after = await open(snapshot.id);
     const before = earlier === null ? null : await open(earlier.id);
-    if (after === null || (before === null && earlier !== null)) return false;
-    const { kinds, mostlyIn, removedFrom } = await summarizeChanges(before, after);
+    if (after === null) return false;
+    // After a restore of Snapkeep, the earlier index is gone. Its counts in the database are enough to judge.
+    const isCompared = before !== null || earlier === null;
+    const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
     const { mode, state } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
     const counts = await countRecords(after, cluster?.watchedFolders);
     const isTaken = mode !== "file" && state === "verified";
     const isJudged = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
     const isNew = isJudged && (await store.find(snapshot.id)) === null;
+    if (!isCompared && !isNew) return false;
     const verdict = isJudged ? await removals.judge({ ...snapshot, counts }) : null;
     const row = {
       ...snapshot,
       countsJson: JSON.stringify(counts),
       isTaken,
       beforeId: earlier?.id ?? null,
-      beforeAt: earlier?.takenAt ?? null,
+      beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
       kindsJson: JSON.stringify(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
       removedFromJson: JSON.stringify(removedFrom),
@@ -90,11 +94,12 @@ export function createSummaries(deps: SummariesDeps) {
     const totals = { ...totalsOf(kinds), isFirst: before === null };
     await db.transaction(async (tx) => {
       await store.put(verdict === null ? row : { ...row, removalId: await verdict(tx) }, tx);
+      if (!isCompared) return;
       await snapshots.setRecordChanges(snapshot.id, totals, tx);
       await store.compareNextAgain(snapshot, tx);
     });
-    if (isNew) await deps.onNew(snapshot.id);
-    return true;
+    if (isNew && isCompared) await deps.onNew(snapshot.id);
+    return isCompared;
   }
 
   /** Runs one comparison at a time, for all callers. */
