@@ -42,3 +42,8 @@ export function someOf(names: readonly string[], shown = 3): string {
   const first = names.slice(0, shown).join(", ");
   return names.length > shown ? `${first} and ${formatCount(names.length - shown)} more` : first;
 }
+
+/** Adds quotes for a POSIX shell only if needed. */
+export function shellQuote(text: string): string {
+  return /^[A-Za-z0-9._:/=@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

@@ -1,5 +1,6 @@
 import type { IdentityReport } from "#core/archive/identity/index.ts";
 import type { Outcome } from "#core/consul/index.ts";
+import { shellQuote } from "#core/kernel/words.ts";
 import {
   type Found,
   type NextStep,
@@ -82,7 +83,7 @@ export function nextSteps(
   const back: NextStep = {
     title: "To roll back, restore the safety snapshot",
     text: "Use a token that is valid now.",
-    command: `snapkeep restore ${safetyFile}`,
+    command: `snapkeep restore ${shellQuote(safetyFile ?? "")}`,
   };
   const steps = [
     ...(outcome === "unproven" ? [compare] : []),

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { backupCommands } from "./backup-script.ts";
 
@@ -18,8 +19,28 @@ describe("backupCommands", () => {
     expect(commands?.map(({ command }) => command)).toEqual([
       "CONSUL_HTTP_ADDR=https://keep.example/consul/prod consul snapshot save -datacenter eu backup.snap",
       "CONSUL_HTTP_ADDR=https://keep.example consul snapshot save -datacenter eu backup.snap",
-      'curl --fail -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -o backup.snap "https://keep.example/consul/prod/v1/snapshot?dc=eu"',
+      `curl --fail -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" -o backup.snap 'https://keep.example/consul/prod/v1/snapshot?dc=eu'`,
     ]);
+  });
+
+  it("gives a shell every name as one word", () => {
+    const odd = "a b'; $(echo c) `echo d` !e";
+    const named = [{ id: "c-3", name: odd, datacenters: [odd] }];
+    const [consul, , curl] = backupCommands([grant("backup", "c-3", odd)], named, origin) ?? [];
+    const programs = `consul() { printf '%s\\n' "$CONSUL_HTTP_ADDR" "$@"; }; curl() { printf '%s\\n' "$@"; };`;
+    const wordsOf = (command = "") =>
+      String(execFileSync("sh", ["-c", `${programs} ${command}`])).split("\n");
+    const address = `${origin}/consul/${encodeURIComponent(odd)}`;
+    expect(wordsOf(consul?.command)).toEqual([
+      address,
+      "snapshot",
+      "save",
+      "-datacenter",
+      odd,
+      "backup.snap",
+      "",
+    ]);
+    expect(wordsOf(curl?.command).at(-2)).toBe(`${address}/v1/snapshot?dc=${encodeURIComponent(odd)}`);
   });
 
   it("doesn't offer an address without a cluster to a token of several", () => {

@@ -87,7 +87,7 @@ describe("toSections", () => {
     expect(curl("get-snapshots-id-archive")).toBe(`curl ${token} -OJ ${at}/snapshots/ID/archive`);
     expect(curl("head-snapshots-id-archive")).toBe(`curl -I ${token} ${at}/snapshots/ID/archive`);
     expect(curl("post-snapshots-upload")).toBe(
-      `curl ${token} -H "Content-Type: application/octet-stream" --data-binary @backup.snap "${at}/snapshots/upload?fileName=FILE_NAME"`,
+      `curl ${token} -H "Content-Type: application/octet-stream" --data-binary @backup.snap '${at}/snapshots/upload?fileName=FILE_NAME'`,
     );
     expect(curl("delete-tokens-id")).toBe(`curl -X DELETE ${token} ${at}/tokens/ID`);
   });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { consulCommand, curlCommand, shellQuote } from "./commands.ts";
+import { shellQuote } from "#core/kernel/words.ts";
+import { consulCommand, curlCommand } from "./commands.ts";
 
 const plain = { address: "10.0.3.11:8500", datacenter: "dc1", stale: false, ownCa: false };
 

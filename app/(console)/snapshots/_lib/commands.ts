@@ -1,3 +1,5 @@
+import { shellQuote } from "#core/kernel/words.ts";
+
 export type TakeCommandInput = {
   /** A value for CONSUL_HTTP_ADDR: host:port, http://, https:// or unix:///path. */
   address: string | null;
@@ -8,11 +10,6 @@ export type TakeCommandInput = {
 };
 
 const fallbackAddress = "127.0.0.1:8500";
-
-/** Adds quotes for a POSIX shell only if needed. */
-export function shellQuote(text: string): string {
-  return /^[A-Za-z0-9._:/=@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}
 
 const fileName = (datacenter: string): string => shellQuote(`${datacenter.replaceAll("/", "_")}.snap`);
 
