@@ -75,23 +75,31 @@ export function createCoverage(deps: {
         return its !== null && (last === null || its > last) ? its : last;
       }, null);
 
+    const datacenters = seen.map((place) => ({
+      clusterId: place.clusterId,
+      clusterName: place.clusterName,
+      datacenter: place.datacenter,
+      snapshots: Number(place.snapshots),
+      onlyHere: Number(place.onlyHere),
+      latestAt: toIso(place.latestAt),
+      latestAwayAt: toIso(latestAway(place)),
+      copies: copiesOf(place),
+    }));
+    const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
+    /** The name of another cluster's destination can reveal that cluster. */
+    const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
+      clusterId === null || inUse.has(id) || touches(reach, { clusterId, datacenter });
+
     return {
-      destinations: destinations.map(({ record, lostWith }) => ({
-        id: record.id,
-        name: record.name,
-        lostWith,
-        isSealed: places.isSealed(record),
-      })),
-      datacenters: seen.map((place) => ({
-        clusterId: place.clusterId,
-        clusterName: place.clusterName,
-        datacenter: place.datacenter,
-        snapshots: Number(place.snapshots),
-        onlyHere: Number(place.onlyHere),
-        latestAt: toIso(place.latestAt),
-        latestAwayAt: toIso(latestAway(place)),
-        copies: copiesOf(place),
-      })),
+      destinations: destinations
+        .filter(({ record }) => isSeen(record))
+        .map(({ record, lostWith }) => ({
+          id: record.id,
+          name: record.name,
+          lostWith,
+          isSealed: places.isSealed(record),
+        })),
+      datacenters,
       troubles: (await store.troubles())
         .filter((one) => touches(reach, one))
         // The destination's own message already explains why they fail.

@@ -1,9 +1,20 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { mkdirSync } from "node:fs";
+import path from "node:path";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
 import { reservePorts } from "#testing/free-ports.ts";
-import { administrator, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { inputsFor } from "#testing/operation-inputs.ts";
+import { operationTable } from "#testing/operation-table.ts";
+import {
+  administrator,
+  type OperationName,
+  personWith,
+  startRuntime,
+  type TestRuntime,
+} from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // What the database's queries leave out for a role in one cluster. matrix.integration.test.ts has the permissions.
@@ -59,4 +70,32 @@ it("a snapshot's history hides other clusters from users without a role there", 
     snapkeep.execute("audit.custody", { id: snapshotId }, caller).then(JSON.stringify);
   expect(await seen(administrator)).toContain(world.foreign.snapshotId);
   expect(await seen(person)).not.toContain(world.foreign.snapshotId);
+});
+
+it("no response to a role in one cluster names anything of another one", async () => {
+  const folder = makeTempFolder("snapkeep-limited-");
+  onTestFinished(() => removeTempFolder(folder));
+  for (const [name, { clusterId }] of Object.entries(world)) {
+    mkdirSync(path.join(folder, name));
+    const config = { kind: "folder", path: path.join(folder, name) } as const;
+    await snapkeep.execute("copies.saveDestination", { name: `nas of ${name}`, clusterId, config });
+  }
+  await snapkeep.runtime.copy();
+  await snapkeep.runtime.watch();
+  const inputs = inputsFor(world.own);
+  const reads = (Object.keys(operationTable) as OperationName[]).filter(
+    (name) => operationTable[name][0] === "none",
+  );
+  const responses = new Map<string, string>();
+  for (const role of ["viewer", "restorer", "administrator"] as const)
+    for (const name of reads) {
+      const user = { ...personWith(role), grants: [inOwn(role)] };
+      const response = await snapkeep
+        .execute(name, inputs[name], user)
+        .catch((error: Error) => error.message);
+      responses.set(`${name} as ${role}`, JSON.stringify(response));
+    }
+  expect(responses.get("copies.coverage as viewer")).toContain("nas of own");
+  const foreign = new RegExp(`foreign|${world.foreign.clusterId}|${world.foreign.snapshotId}`);
+  expect([...responses].filter(([, text]) => foreign.test(text))).toEqual([]);
 });

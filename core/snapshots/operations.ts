@@ -58,7 +58,7 @@ export function createSnapshotOperations(deps: {
       auditAction: "snapshot.get",
       seenWith: "snapshot.read",
       target: (_, input) => targetOf(input.id),
-      run: (_, input) => snapshots.get(input.id),
+      run: ({ reach }, input) => snapshots.get(input.id, reach),
     }),
     "snapshots.summary": operation({
       api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],

@@ -99,8 +99,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     return found;
   }
 
-  const detailOf = async (found: SnapshotRecord): Promise<SnapshotDetail> => ({
-    ...toSnapshotDetail(found, progressOf(found.id), await store.copiesOf(found)),
+  const detailOf = async (found: SnapshotRecord, reach: Reach = null): Promise<SnapshotDetail> => ({
+    ...toSnapshotDetail(found, progressOf(found.id), await store.copiesOf(found, reach)),
     ...remoteArchives.progressOf(found.id),
   });
 
@@ -117,7 +117,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       const found = await store.page(input, reach);
       return { ...found, rows: found.rows.map((found) => toSnapshotRow(found, progressOf(found.id))) };
     },
-    get: async (id: string): Promise<SnapshotDetail> => detailOf(await row(id)),
+    get: async (id: string, reach?: Reach): Promise<SnapshotDetail> => detailOf(await row(id), reach),
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
     async placeOf(id: string): Promise<Place> {
       const place = await store.placeOf(id);

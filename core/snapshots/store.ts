@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { Reach } from "#core/access/contract.ts";
+import { type Reach, withinReach } from "#core/access/contract.ts";
 import type { Prisma, Snapshot } from "#core/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import type { StartedBy } from "#core/jobs/index.ts";
@@ -93,9 +93,9 @@ export function createSnapshotStore(db: Database) {
     remove: (id: string, tx: Tx = prisma) => tx.snapshot.deleteMany({ where: { id } }),
     removeFailed: (id: string, tx: Tx) => tx.snapshot.deleteMany({ where: { id, state: "failed" } }),
     /** Other snapshots with the same archive. */
-    async copiesOf({ id, archiveSha256 }: SnapshotRecord): Promise<string[]> {
+    async copiesOf({ id, archiveSha256 }: SnapshotRecord, reach: Reach): Promise<string[]> {
       if (archiveSha256 === null) return [];
-      const where = { archiveSha256, ...kept, NOT: { id } };
+      const where = { archiveSha256, ...kept, NOT: { id }, AND: [withinReach(reach)] };
       const found = await prisma.snapshot.findMany({
         where,
         orderBy: newestFirst,
