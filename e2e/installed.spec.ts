@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync } from "node:fs";
+import { chmodSync, chownSync, copyFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { DrillPage } from "#core/drills/contract.ts";
@@ -30,6 +30,12 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const env = { NODE_ENV: "production" as const, PATH: process.env.PATH ?? "", HOME: home };
   const file = path.join(folder, stdout.trim().split("\n").at(-1) ?? "");
   await run("npm", ["install", "--offline", "--no-audit", "--no-fund", file], { ...as, cwd: home, env });
+
+  // Its SBOM has the packages of the server, the pages and the driver, and none of the tools.
+  const sbom = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/sbom.cdx.json"), "utf8");
+  const names = (JSON.parse(sbom) as { components: { name: string }[] }).components.map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(["undici", "pg", "@mantine/core", "next", "better-sqlite3"]));
+  expect(names.filter((name) => /vitest|playwright|typescript/.test(name))).toEqual([]);
 
   const args = [path.join(home, "node_modules", ".bin", "snapkeep"), "serve"];
   const snapkeep = await startSnapkeep(

@@ -8,6 +8,7 @@ import { bindingOf, driverFile, lockName } from "./driver.mjs";
 import { nextFiles } from "./next-files.mjs";
 import { noticeOf, packageFolderOf, packagesOfPages } from "./notice.mjs";
 import { driverLock } from "./other-drivers.mjs";
+import { sbomName, sbomOf } from "./sbom.mjs";
 
 /** Files that only Next's next build needs. */
 const besidePages = /^(?:cache|types|diagnostics|build|trace.*|turbopack|lock|dev|required-server-files.*)$/;
@@ -70,4 +71,5 @@ export function completeAppFolder(folder, { bundled, traced }) {
     ...carried.flatMap((file) => packageFolderOf(file) ?? []),
   ];
   writeFileSync(path.join(folder, "NOTICE"), noticeOf(packages, files));
+  writeFileSync(path.join(folder, sbomName), `${JSON.stringify(sbomOf(packages, files), null, 2)}\n`);
 }

@@ -35,7 +35,7 @@ function licenceOf(folder) {
 }
 
 /** Next contains other packages under its own paths, each with its license. */
-function carriedByNext(files) {
+export function carriedByNext(files) {
   const folders = files.flatMap(
     (file) => /^node_modules\/next\/dist\/compiled\/.+(?=\/)/.exec(file)?.[0] ?? [],
   );
