@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Counted, findLost, follow, type Standing, usualAt, usualDays } from "./rule.ts";
+import { type Counted, findLost, follow, referencesAt, type Standing, usualDays } from "./rule.ts";
 
 // A year of made-up datacenters in ordinary operation, in steps of ten minutes.
 const stepMs = 600_000;
@@ -134,9 +134,9 @@ function alertsOf(
       if (isRaised) alerts.push(at);
       open.removal = next.lost.length === 0 ? null : { ...open.removal, ...next };
     } else {
-      const known = usualAt(now.atMs, history, []);
-      const lost = known === null ? [] : findLost(now.counts, known, 50);
-      if (known !== null && lost.length > 0)
+      const known = referencesAt(now.atMs, history, []);
+      const lost = findLost(now.counts, known, 50);
+      if (lost.length > 0)
         open.removal = { state: "suspected", startedMs: now.atMs, lost, usual: known.usual };
     }
     if (open.removal === null) history.unshift(now);

@@ -16,7 +16,7 @@ import type { RemovalsPage, removalsInput } from "./contract.ts";
 import type { RemovalStore } from "./removal-store.ts";
 import { toLost, toUsual, viewOf } from "./removal-view.ts";
 import { lostWords } from "./removal-words.ts";
-import { findLost, follow, hasUsual, type Lost, type Reason, usualAt, usualDays } from "./rule.ts";
+import { findLost, follow, hasUsual, type Lost, type Reason, referencesAt, usualDays } from "./rule.ts";
 import type { RemovalRecord } from "./store.ts";
 
 export type Removals = ReturnType<typeof createRemovals>;
@@ -122,8 +122,8 @@ export function createRemovals(deps: RemovalDeps) {
     const { clusterId, datacenter, takenAt, counts } = one;
     const { history, reasons, restore } = await usualBefore(one, takenAt, counts);
     const lostWith = (all: readonly Reason[]) => {
-      const known = usualAt(takenAt.getTime(), history, all);
-      return { usual: known?.usual ?? {}, lost: known === null ? [] : findLost(counts, known, percent) };
+      const references = referencesAt(takenAt.getTime(), history, all);
+      return { usual: references.usual, lost: findLost(counts, references, percent) };
     };
     const explained = restore === null ? reasons : [...reasons, restore.reason];
     const { usual, lost } = lostWith(explained);
@@ -264,7 +264,7 @@ export function createRemovals(deps: RemovalDeps) {
       const now = new Date(clock.nowMs());
       const { history, reasons, restore } = await usualBefore(place, now);
       const all = restore === null ? reasons : [...reasons, restore.reason];
-      const usual = usualAt(now.getTime(), history, all)?.usual ?? {};
+      const { usual } = referencesAt(now.getTime(), history, all);
       const latest = (await findFull(place, usual, []))?.id ?? null;
       // Small losses raise no alert, but users may still need the snapshot.
       const before = new Set([(await findFull(place, usual))?.id ?? ""]);

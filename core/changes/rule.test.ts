@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { type Counted, findLost, follow, hasUsual, type Reason, usualAt } from "./rule.ts";
+import { type Counted, findLost, follow, hasUsual, type Reason, referencesAt } from "./rule.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");
 
@@ -13,8 +13,7 @@ const hourly = (days: number, keysAt: (hoursAgo: number) => number): Counted[] =
 
 /** The reported loss if this number of keys is left. */
 function lostWith(keys: number, history: Counted[], reasons: Reason[] = [], percent = 50) {
-  const known = usualAt(now, history, reasons);
-  return known === null ? null : findLost({ keys, nodes: 20 }, known, percent);
+  return findLost({ keys, nodes: 20 }, referencesAt(now, history, reasons), percent);
 }
 
 describe("a removal", () => {
@@ -56,19 +55,39 @@ describe("a removal", () => {
   });
 
   it("is also that nothing is left of a datacenter that has just grown", () => {
-    const grown = hourly(5, (ago) => (ago > 24 ? 2 : 6_000));
+    const grown = hourly(5, (ago) => (ago > 1 ? 2 : 6_000));
     expect(lostWith(0, grown)).toEqual([{ name: "keys", usual: 6_000, left: 0 }]);
     expect(lostWith(5, grown)).toEqual([]);
   });
 
-  it("isn't looked for in the first two days, nor where it is turned off", () => {
-    expect(
-      lostWith(
-        0,
-        hourly(1, () => 100),
-      ),
-    ).toBeNull();
-    expect(lostWith(0, [])).toBeNull();
+  it.each<[string, (hoursAgo: number) => number, number, number | null]>([
+    ["one early snapshot was small", (ago) => (ago > 20 * 24 ? 3 : 403), 3, 403],
+    ["the month's lowest count is gone, too", (ago) => (ago > 20 * 24 ? 20 : 403), 3, 403],
+    ["exactly a tenth is left", (ago) => (ago > 3 ? 3 : 400), 40, 400],
+    ["more than a tenth is left", (ago) => (ago > 3 ? 3 : 400), 41, null],
+    ["the records are younger than three hours", (ago) => (ago > 2 ? 3 : 400), 3, null],
+    ["the count was as low an hour ago", (ago) => (ago === 2 || ago > 99 ? 3 : 400), 3, null],
+    ["nine records are gone", (ago) => (ago > 99 ? 1 : 10), 1, null],
+  ])("is measured by the last three hours, too: %s", (_name, keysAt, left, usual) => {
+    expect(lostWith(left, hourly(21, keysAt))).toEqual(usual === null ? [] : [{ name: "keys", usual, left }]);
+  });
+
+  it("isn't that a fleet scales down for its first night", () => {
+    const references = { usual: {}, recent: { nodes: 200, services: 800, acl: 50 } };
+    const lost = findLost({ nodes: 12, services: 50, acl: 2 }, references, 50);
+    expect(lost.map(({ name }) => name)).toEqual(["acl"]);
+  });
+
+  it("needs nine tenths gone in the first two days", () => {
+    const day = hourly(1, () => 100);
+    expect(lostWith(10, day)).toHaveLength(1);
+    expect(lostWith(11, day)).toEqual([]);
+    expect(lostWith(0, day.slice(0, 2))).toEqual([]);
+    expect(lostWith(0, [])).toEqual([]);
+  });
+
+  it("follows the cluster's percentage", () => {
+    expect(lostWith(8, month, [], 5)).toEqual([]);
     expect(lostWith(0, month, [], 0)).toEqual([]);
     expect(lostWith(79, month, [], 80)).toHaveLength(1);
   });

@@ -1,11 +1,11 @@
 import type { RecordCounts } from "#core/archive/changes/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 
 /** Missing records: the usual number, and how many are left. */
 export type Lost = { name: string; usual: number; left: number };
 
 /** Smaller losses raise no alert, whatever their share. */
-const fewerLeast = 10;
+export const fewerLeast = 10;
 /** A snapshot with this share of the usual number counts as full. */
 const fullShare = 0.9;
 
@@ -18,25 +18,39 @@ export function lowestOf(all: readonly RecordCounts[]): RecordCounts {
   return lowest;
 }
 
+/** The counts that a new snapshot is compared with. A type that one of them lacks isn't judged by it. */
+export type References = {
+  /** The lowest counts of the month. */
+  usual: RecordCounts;
+  /** The lowest counts of the last hours. */
+  recent?: RecordCounts;
+  /** The counts of the previous snapshot. */
+  last?: RecordCounts;
+};
+
+/** The percentage of the recent count up to which a type counts as wiped out. */
+const wipedPercent = 10;
+/** Fleets scale down by nine tenths every night, so only the month's counts say what is usual for them. */
+const scaling: readonly string[] = ["nodes", "services"];
+
 /**
- * Finds the types with too few records: less than the given share of the usual number and at least 10 fewer, or none if
- * the last snapshot had 10 or more. Without the second rule, a datacenter that was created within the month could lose
- * everything unnoticed.
+ * Finds the types that lack at least ten records, and that have a tenth of the recent number at most, less than the
+ * given share of the usual number, or none at all. The usual number isn't enough: one small early snapshot keeps it low
+ * for a month.
  * @param percent the share that must be left; 0 disables the check
  */
-export function findLost(
-  now: RecordCounts,
-  { usual, last }: { usual: RecordCounts; last: RecordCounts },
-  percent: number,
-): Lost[] {
+export function findLost(now: RecordCounts, { usual, recent, last }: References, percent: number): Lost[] {
   if (percent === 0) return [];
   return Object.entries(now).flatMap(([name, left]) => {
-    const normal = usual[name];
-    // The usual number is not known yet.
-    if (normal === undefined) return [];
-    if (left * 100 < normal * percent && normal - left >= fewerLeast) return [{ name, usual: normal, left }];
-    const before = last[name] ?? 0;
-    return left === 0 && before >= fewerLeast ? [{ name, usual: before, left }] : [];
+    const isWiped = (had: number) =>
+      !scaling.includes(name) && left * 100 <= had * Math.min(percent, wipedPercent);
+    const rules = [
+      [recent?.[name], isWiped],
+      [usual[name], (had: number) => left * 100 < had * percent],
+      [last?.[name], () => left === 0 && name in usual],
+    ] as const;
+    const [had] = rules.find(([had = 0, isLost]) => had - left >= fewerLeast && isLost(had)) ?? [];
+    return had === undefined ? [] : [{ name, usual: had, left }];
   });
 }
 
@@ -57,8 +71,10 @@ export function hasUsual(counts: RecordCounts, usual: RecordCounts, lost?: reado
 
 /** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
 const todayMs = dayMs;
-/** There are no alerts in the first two days of a datacenter. */
+/** Nothing is usual yet in the first two days of a datacenter. */
 const newMs = 2 * dayMs;
+/** Records that existed for a shorter time, such as a burst of leases, can go without an alert. */
+const recentMs = 3 * hourMs;
 export const usualDays = 31;
 
 /** A snapshot by Snapkeep, with its counts. */
@@ -74,20 +90,38 @@ export type Reason = {
 };
 
 /**
- * The usual counts: the lowest ones of the past 30 days, without today.
- * @param history earlier snapshots, newest first, without those of a removal. Snapshots older than `usualDays` only
- * count if there is no newer one.
- * @returns null in the first two days
+ * Finds what a snapshot is compared with.
+ * @param history earlier snapshots, newest first, without those of a removal
  */
-export function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]) {
+export function referencesAt(
+  nowMs: number,
+  history: readonly Counted[],
+  reasons: readonly Reason[],
+): References {
   const [last] = history;
-  const oldest = history.at(-1);
+  if (last === undefined) return { usual: {} };
+  return {
+    usual: usualAt(nowMs, history, reasons),
+    recent: recentAt(nowMs, history, reasons),
+    last: lower(last.counts, last.atMs, reasons),
+  };
+}
+
+/** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
+function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
   const before = history.filter(({ atMs }) => atMs <= nowMs - todayMs);
   const [newest] = before;
-  if (last === undefined || newest === undefined || (oldest?.atMs ?? nowMs) > nowMs - newMs) return null;
-  const recent = before.filter(({ atMs }) => atMs >= nowMs - usualDays * dayMs);
-  const usual = lowestOf((recent.length > 0 ? recent : [newest]).map(({ counts }) => counts));
-  return { usual: lower(usual, newest.atMs, reasons), last: lower(last.counts, last.atMs, reasons) };
+  if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) return {};
+  const month = before.filter(({ atMs }) => atMs >= nowMs - usualDays * dayMs);
+  const usual = lowestOf((month.length > 0 ? month : [newest]).map(({ counts }) => counts));
+  return lower(usual, newest.atMs, reasons);
+}
+
+/** The lowest counts since the newest snapshot that is at least three hours old. */
+function recentAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
+  const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
+  const since = history.slice(0, first + 1);
+  return lower(lowestOf(since.map(({ counts }) => counts)), since.at(-1)?.atMs ?? nowMs, reasons);
 }
 
 /** Lowers the counts by everything that was explained since then. */
@@ -120,7 +154,7 @@ export function follow(
   { atMs, counts }: Counted,
   { percent, removalCheckMs }: { percent: number; removalCheckMs: number },
 ): Pick<Standing, "lost" | "state"> {
-  const found = findLost(counts, { usual, last: {} }, percent);
+  const found = findLost(counts, { usual }, percent);
   if (state === "suspected")
     return { lost: found, state: atMs - startedMs >= removalCheckMs ? "open" : "suspected" };
   const stillLost = lost.flatMap(({ name, usual }) => {

@@ -11,7 +11,7 @@ export function fewerLine(
   { snapshot, live }: { snapshot: RecordCounts; live: RecordCounts },
   percent: number,
 ): LookedLine | null {
-  const lost = findLost(snapshot, { usual: live, last: {} }, percent);
+  const lost = findLost(snapshot, { usual: live }, percent);
   if (lost.length === 0) return null;
   return warning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {
     reason: lost.map(({ name }) => name).join(" "),
