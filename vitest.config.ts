@@ -7,8 +7,8 @@ const integration = "**/*.integration.test.ts";
  */
 const onBoth = [
   "core/**/*guards",
-  "core/audit/{hosts,odd-texts,pages,segments,service,verify}",
-  "core/changes/{changes,removals}",
+  "core/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
+  "core/changes/{changes,growth,removals}",
   "core/clusters/seen",
   "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
   "core/retention/{holds,retention}",

@@ -139,6 +139,7 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "contents.revealRecord": { ...snapshot, kind: "node", identity: "n", reason },
     "changes.get": snapshot,
     "changes.list": {},
+    "changes.suggestFolders": { clusterId },
     "changes.findKeys": { q: "a" },
     "removals.list": {},
     "removals.confirm": { id: removalId, reason },

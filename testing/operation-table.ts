@@ -131,6 +131,7 @@ export const operationTable: Record<OperationName, Line> = {
   "contents.revealRecord": ["act", "secret.reveal", restorer, "place", "contents"],
   "changes.get": ["none", "snapshot.changes", all, "place"],
   "changes.list": ["none", "snapshot.changes", all, "somewhere", "contents"],
+  "changes.suggestFolders": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "changes.findKeys": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "removals.list": ["none", "removal.list", all, "somewhere"],
   "removals.confirm": ["change", "removal.confirm", administrator, "place"],

@@ -21,6 +21,8 @@ type Deps = {
   clock: Clock;
   folder: string;
   folderFiles: FolderFiles;
+  /** The last entry that every receiver has. Later ones must stay in the database. */
+  sentThrough: () => Promise<number>;
   entriesPerSegment?: number;
 };
 
@@ -53,7 +55,7 @@ export function createSegments(deps: Deps) {
     const lastEntry = firstEntry + size - 1;
     // The last row is usually too recent, so the others needn't be read.
     const [end] = await store.chainRows(lastEntry, lastEntry, 1);
-    if (end === undefined || timeOf(end) >= cutoff) return null;
+    if (end === undefined || timeOf(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
     const rows = await store.chainRows(firstEntry, lastEntry, size);
     const previousHash = before?.lastHash ?? firstPreviousHash;
     const lastHash = checked(rows, firstEntry, previousHash, seals);

@@ -14,6 +14,7 @@ import type {
   LastChainReport,
 } from "./contract.ts";
 import { exportRows } from "./export.ts";
+import { createFeeds, type Receiver } from "./feeds.ts";
 import { createFolderFiles } from "./folder-files.ts";
 import { openIntentsSql } from "./lookups-sql.ts";
 import { prepareChain } from "./prepare.ts";
@@ -36,6 +37,7 @@ export type AuditDeps = {
   /** The folder for archived segments. */
   folder: string;
   anchors?: AnchorSettings;
+  receivers?: readonly Receiver[];
   /** Only for tests. */
   entriesPerSegment?: number;
   /** Only for tests: the name of this host. */
@@ -63,7 +65,8 @@ export function createAuditService(deps: AuditDeps) {
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? nowhere;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
-  const segments = createSegments({ ...deps, store, seals, folderFiles });
+  const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
+  const segments = createSegments({ ...deps, store, seals, folderFiles, sentThrough: feeds.sentThrough });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
   let restsUntilMs = 0;
@@ -96,6 +99,7 @@ export function createAuditService(deps: AuditDeps) {
     custody,
     correlated: reads.correlated,
     anchors,
+    feeds,
 
     /** Before anything is written: in the start that upgrades, chains the older rows; looks at the end of the chain. */
     async prepare(): Promise<void> {

@@ -1,3 +1,5 @@
+export { createGrowth, type Growth } from "./growth.ts";
+export { jumpOf, type SizeChange } from "./growth-rule.ts";
 export { createChangeOperations } from "./operations.ts";
 export { createRemovalChecks } from "./removal-check.ts";
 export { createRemovalOperations } from "./removal-operations.ts";

@@ -7,6 +7,8 @@ import {
   changesPage,
   findKeysInput,
   foundKeys,
+  suggestedFolders,
+  suggestFoldersInput,
 } from "./contract.ts";
 import type { ChangeService } from "./service.ts";
 
@@ -36,6 +38,15 @@ export function createChangeOperations(deps: {
       ...reading,
       target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
       run: (context, input) => summaries.page(input, context.reach),
+    }),
+    "changes.suggestFolders": operation({
+      api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
+      uses: "contents",
+      input: suggestFoldersInput,
+      output: suggestedFolders,
+      ...reading,
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: (context, { clusterId }) => summaries.suggestFolders(clusterId, context.reach),
     }),
     "changes.findKeys": operation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],

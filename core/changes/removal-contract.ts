@@ -41,3 +41,10 @@ export const confirmRemovalInput = z.object({
   id: z.string().min(1).max(60),
   reason: z.string().trim().min(3, "Enter a reason").max(500, "At most 500 characters"),
 });
+
+export const suggestFoldersInput = z.object({ clusterId: z.string().min(1).max(60) });
+/** Folders worth watching, largest first. `hiddenBy`: the folder with most of the datacenter's keys. */
+export const suggestedFolders = z.object({
+  folders: z.array(z.object({ folder: z.string(), keys: z.number(), hiddenBy: z.string() })),
+});
+export type SuggestedFolders = z.infer<typeof suggestedFolders>;

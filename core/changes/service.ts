@@ -10,6 +10,7 @@ import type { RemovalStore } from "./removal-store.ts";
 import { viewOf } from "./removal-view.ts";
 import { toBars, toChange } from "./rows.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
+import { createFolderSuggestions } from "./suggest-folders.ts";
 
 export type ChangeService = ReturnType<typeof createChangeService>;
 
@@ -34,6 +35,7 @@ export function createChangeService(deps: {
 
   return {
     findKeys,
+    suggestFolders: createFolderSuggestions(deps),
     async get(id: string): Promise<SnapshotChange | null> {
       const found = await store.find(id);
       return found === null ? null : ((await toChanges([found]))[0] ?? null);

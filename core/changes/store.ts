@@ -129,10 +129,13 @@ export function createChangeStore({ prisma, words }: Database) {
         take: limit + 1,
       }),
     /** The datacenters that have good snapshots, by name. */
-    async places(reach: Reach, limit: number): Promise<Datacenter[]> {
+    async places(reach: Reach, limit: number, clusterId?: string): Promise<Datacenter[]> {
       const found = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
-        where: { AND: [good, withinReach(reach)], NOT: { OR: [{ clusterId: null }, { datacenter: null }] } },
+        where: {
+          AND: [good, withinReach(reach), clusterId === undefined ? {} : { clusterId }],
+          NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
+        },
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
         take: limit,
       });
@@ -171,6 +174,18 @@ export function createChangeStore({ prisma, words }: Database) {
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
         select: { beforeAt: true, takenAt: true, kindsJson: true },
       }),
+    /** The size of the latest archive up to a time, or of the first one if all are later. */
+    async sizeAt({ clusterId, datacenter }: Datacenter, at: Date) {
+      const where = { clusterId, datacenter, isTaken: true, archiveBytes: { not: null } };
+      const select = { takenAt: true, archiveBytes: true };
+      const found =
+        (await prisma.snapshotChange.findFirst({
+          where: { ...where, takenAt: { lte: at } },
+          orderBy: newestFirst,
+          select,
+        })) ?? (await prisma.snapshotChange.findFirst({ where, orderBy: { takenAt: "asc" }, select }));
+      return found && { atMs: found.takenAt.getTime(), bytes: Number(found.archiveBytes) };
+    },
     waiting: (filter: ChangeFilter) =>
       prisma.snapshot.count({ where: { AND: [placeOf(filter), withinReach(filter.reach), uncompared] } }),
 

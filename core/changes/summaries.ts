@@ -73,7 +73,7 @@ export function createSummaries(deps: SummariesDeps) {
     // After a restore of Snapkeep, the earlier index is gone. Its counts in the database are enough to judge.
     const isCompared = before !== null || earlier === null;
     const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
-    const { mode, state } = await snapshots.get(snapshot.id);
+    const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
     const counts = await countRecords(after, cluster?.watchedFolders);
     const isTaken = mode !== "file" && state === "verified";
@@ -84,6 +84,7 @@ export function createSummaries(deps: SummariesDeps) {
     const row = {
       ...snapshot,
       countsJson: JSON.stringify(counts),
+      archiveBytes,
       isTaken,
       beforeId: earlier?.id ?? null,
       beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,

@@ -10,7 +10,7 @@ import { teams } from "./teams.ts";
 import { webhook } from "./webhook.ts";
 
 export { type AlarmText, type Message, titleOf } from "./message.ts";
-export { postJson } from "./send-http.ts";
+export { postJson, sendHttp } from "./send-http.ts";
 
 /**
  * Sends a message through one channel.

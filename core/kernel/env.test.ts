@@ -191,6 +191,7 @@ describe("a secret of the environment", () => {
     "SNAPKEEP_SECRET",
     "SNAPKEEP_OIDC_CLIENT_SECRET",
     "SNAPKEEP_AUDIT_ANCHOR_URL",
+    "SNAPKEEP_AUDIT_AUTHORIZATION",
     "CONSUL_HTTP_AUTH",
   ] as const;
   const inFile = "https://anchor.example.com/a-secret-that-a-file-holds";

@@ -32,6 +32,10 @@ const origin = text.transform((value, ctx) => {
   }
   return url.origin;
 });
+function isWebhook(value: string): boolean {
+  const url = URL.canParse(value) ? new URL(value) : null;
+  return url !== null && /^https?:$/.test(url.protocol) && `${url.username}${url.password}` === "";
+}
 /** Addresses and networks, separated by commas. */
 const networks = text
   .transform((value) => value?.split(/[\s,]+/).filter((one) => one !== ""))
@@ -102,6 +106,8 @@ const fileSecrets = [
   "SNAPKEEP_SECRET",
   "SNAPKEEP_OIDC_CLIENT_SECRET",
   "SNAPKEEP_AUDIT_ANCHOR_URL",
+  "SNAPKEEP_AUDIT_URL",
+  "SNAPKEEP_AUDIT_AUTHORIZATION",
   "CONSUL_HTTP_AUTH",
 ] as const;
 
@@ -213,6 +219,18 @@ const schema = z.object({
   SNAPKEEP_REQUESTS_PER_MINUTE: whole(10).default(1_200),
   /** Whether clusters and webhooks can be on private and loopback addresses, where Consul usually is. */
   SNAPKEEP_PRIVATE_TARGETS: goBool.transform((value) => value ?? true),
+  /** true: every audit entry also goes to standard output, as a line of JSON. */
+  SNAPKEEP_AUDIT_STDOUT: goBool,
+  /** A webhook that gets every audit entry, and the Authorization header for it. */
+  SNAPKEEP_AUDIT_URL: text.refine((value) => value === undefined || isWebhook(value), {
+    message:
+      "must be a URL like https://siem.example.com/snapkeep, with a password in SNAPKEEP_AUDIT_AUTHORIZATION",
+  }),
+  SNAPKEEP_AUDIT_URL_FILE: text,
+  SNAPKEEP_AUDIT_AUTHORIZATION: text.refine((value) => value === undefined || /^[ -~]+$/.test(value), {
+    message: "must be one line like Bearer TOKEN",
+  }),
+  SNAPKEEP_AUDIT_AUTHORIZATION_FILE: text,
   SNAPKEEP_AUDIT_ANCHOR_FILE: text,
   SNAPKEEP_AUDIT_ANCHOR_URL: text,
   SNAPKEEP_AUDIT_ANCHOR_URL_FILE: text,

@@ -1,4 +1,6 @@
 import type { ApprovalStore } from "#core/approvals/index.ts";
+import type { AuditService } from "#core/audit/index.ts";
+import type { Growth } from "#core/changes/index.ts";
 import type { Severity } from "#core/channels/names.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { Destination } from "#core/copies/contract.ts";
@@ -15,7 +17,9 @@ export type Known = SystemStatus & {
   /** Sources for data that only one entry needs. */
   ask: {
     approvals: Pick<ApprovalStore, "list">;
+    audit: { feeds: Pick<AuditService["feeds"], "failing"> };
     clusters: Pick<ClusterService, "list">;
+    growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "newestEnded">;
     oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;

@@ -21,10 +21,10 @@ import {
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
 import { changeHref, proofDaysMost } from "./names.ts";
+import { sizeProblems } from "./size-problems.ts";
 
-/** Smaller snapshots are ignored, because new clusters grow quickly. */
-const sizeBytesLeast = 1e6;
-const sizesNeeded = 4;
+/** Longer than the restart of a log collector. */
+const feedPatienceMs = 15 * minuteMs;
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
 const restoreDays = 7;
 /** A backup is due every ten minutes. */
@@ -152,21 +152,7 @@ export const conditions = {
       };
     }),
   },
-  /** For archives that are three times as large as earlier ones. `removal` covers missing records. */
-  size: {
-    label: "Unusual size",
-    find: inEach(({ sizes: [newest, ...before], lastGood }, name) => {
-      if (newest === undefined || before.length < sizesNeeded) return null;
-      const usual = [...before].sort((a, b) => a - b)[Math.floor(before.length / 2)] ?? newest;
-      if (newest <= usual * 3 || newest - usual < sizeBytesLeast) return null;
-      return {
-        severity: "warning",
-        title: `The latest snapshot of ${name} is ${bytesText(newest)} instead of the usual ${bytesText(usual)}.`,
-        detail: "Check whether something writes too much.",
-        action: link("Open", `/snapshots/${lastGood?.id ?? ""}`),
-      };
-    }),
-  },
+  size: { label: "Unusual size", find: sizeProblems },
   clock: {
     label: "Snapshot dated in the future",
     worst: "notice",
@@ -379,6 +365,19 @@ export const conditions = {
       } as const;
       return [...found, { key: "key", said }];
     },
+  },
+  "audit-feed": {
+    label: "Audit entries not sent",
+    seenWith: "audit.read",
+    find: ({ ask, nowMs }) =>
+      ask.audit.feeds.failing().map(({ name, fault }): Found => {
+        const key = `audit-feed/${name}`;
+        if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs)
+          return { key, said: "as before" };
+        const title = `Audit entries since ${utc(fault.since)} could not be sent to ${name}.`;
+        const detail = `${fault.text} Snapkeep keeps them, and tries again every minute.`;
+        return { key, said: { severity: "warning", title, detail, action: link("Audit log", "/audit") } };
+      }),
   },
   certificate: {
     label: "CA certificate expiring",

@@ -172,7 +172,11 @@ export function createWatch(deps: WatchDeps) {
 function linkOf([alarm, ...others]: readonly AlarmRecord[], all: string): string {
   if (!alarm?.actionJson || others.length > 0) return all;
   const action = JSON.parse(alarm.actionJson) as ConditionAction;
-  return action.kind === "link" ? new URL(action.href, all).href : all;
+  if (action.kind !== "link") return all;
+  const url = new URL(action.href, all);
+  // Snapkeep can't check who reads a channel, so no message names a folder of keys.
+  url.searchParams.delete("prefix");
+  return url.href;
 }
 
 const isChanged = (known: AlarmRecord, row: Omit<Condition, "action"> & { actionJson: string }): boolean =>

@@ -98,6 +98,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     restores,
     recoveries,
     audit.anchors,
+    audit.feeds,
     chainWatch,
   ];
   for (const worker of workers) worker.start();
@@ -169,7 +170,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       ]);
       await scheduler.stop();
       // Includes the entries of the jobs that have just ended.
-      await audit.anchors.stop();
+      await Promise.all([audit.anchors.stop(), audit.feeds.stop()]);
       await clusters.close();
       await base.seenTime.stop();
       await databaseOrigin.stop();

@@ -14,6 +14,7 @@ import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { createTokenService, createTokenStore } from "#core/tokens/index.ts";
+import { auditReceivers } from "./audit-receivers.ts";
 
 export type RecordsDeps = {
   env: Env;
@@ -44,6 +45,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
       everyMs: env.SNAPKEEP_AUDIT_ANCHOR_MINUTES * 60_000,
       post: (url, anchor) => postJson(url, anchor, targets),
     },
+    receivers: auditReceivers(env, targets),
   });
   const managed = createManagedSettings();
   const clusters = createClusterService({

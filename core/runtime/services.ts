@@ -3,6 +3,7 @@ import { createApprovalStore } from "#core/approvals/index.ts";
 import {
   createChangeService,
   createChangeStore,
+  createGrowth,
   createRemovalStore,
   createRemovals,
   createSummaries,
@@ -240,6 +241,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     stores,
     proxy,
     ownWrites,
+    growth: createGrowth({ store: stores.changes, contents }),
     removals,
     summaries,
     summarizer,

@@ -53,7 +53,12 @@ function ClusterForm({ saved, onClose }: { saved: ClusterView | null; onClose: (
         error={form.fieldErrors.objectiveMinutes}
         onChange={(objectiveMinutes) => form.setDraft({ ...form.draft, objectiveMinutes })}
       />
-      <RemovalFields draft={form.draft} onChange={form.setDraft} errors={form.fieldErrors} />
+      <RemovalFields
+        clusterId={saved?.id}
+        draft={form.draft}
+        onChange={form.setDraft}
+        errors={form.fieldErrors}
+      />
       <ApprovalField
         value={form.draft.restoreApproval}
         onChange={(restoreApproval) => form.setDraft({ ...form.draft, restoreApproval })}

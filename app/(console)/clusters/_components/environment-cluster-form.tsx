@@ -31,7 +31,7 @@ export function EnvironmentClusterForm({ saved, onClose }: { saved: ClusterView;
         error={fieldErrors.objectiveMinutes}
         onChange={(objectiveMinutes) => setDraft({ ...draft, objectiveMinutes })}
       />
-      <RemovalFields draft={draft} onChange={setDraft} errors={fieldErrors} />
+      <RemovalFields clusterId={saved.id} draft={draft} onChange={setDraft} errors={fieldErrors} />
     </ActionForm>
   );
 }

@@ -4,11 +4,18 @@ import { WholeNumber } from "#app/_ui/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";
+import { SuggestedFolders } from "./suggested-folders.tsx";
 
-type Props = { draft: ClusterDraft; onChange: (draft: ClusterDraft) => void; errors: FieldErrors };
+type Props = {
+  /** undefined: the cluster is new. */
+  clusterId: string | undefined;
+  draft: ClusterDraft;
+  onChange: (draft: ClusterDraft) => void;
+  errors: FieldErrors;
+};
 
 /** When missing records raise an alert. */
-export function RemovalFields({ draft, onChange, errors }: Props) {
+export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
   const { removalPercent, watchedFolders } = draft;
   return (
     <>
@@ -40,6 +47,13 @@ export function RemovalFields({ draft, onChange, errors }: Props) {
         classNames={{ input: css.pem ?? "" }}
         onChange={(event) => onChange({ ...draft, watchedFolders: event.currentTarget.value })}
       />
+      {clusterId !== undefined && removalPercent > 0 && (
+        <SuggestedFolders
+          clusterId={clusterId}
+          watched={watchedFolders}
+          onChange={(watched) => onChange({ ...draft, watchedFolders: watched })}
+        />
+      )}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { formatNumber } from "#app/_ui/format.ts";
-import { kindWords } from "#app/_ui/record-words.ts";
+import { kindWords } from "#core/archive/names.ts";
 import type { KindDifference } from "#core/comparisons/contract.ts";
 
 export type Kind = KindDifference["kind"];

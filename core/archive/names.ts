@@ -1,4 +1,4 @@
-import type { RecordKind } from "#core/archive/contract.ts";
+import type { RecordKind } from "./records/visitor.ts";
 
 type Words = { title: string; one: string; many: string };
 

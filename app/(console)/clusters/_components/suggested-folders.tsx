@@ -1,0 +1,43 @@
+"use client";
+import { Button, Group, Input } from "@mantine/core";
+import { IconPlus } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { apiQuery } from "#app/_client/api-query.ts";
+import type { SuggestedFolders as Suggested } from "#core/changes/contract.ts";
+import { countOf } from "#core/kernel/words.ts";
+
+type Props = { clusterId: string; watched: string; onChange: (watched: string) => void };
+
+/** Offers to watch the folders whose loss a larger folder would hide. */
+export function SuggestedFolders({ clusterId, watched, onChange }: Props) {
+  const { data } = useQuery(
+    apiQuery<Suggested>("clusters", "/suggested-folders", { input: { clusterId }, every: false }),
+  );
+  const lines = watched.split("\n").flatMap((line) => line.trim() || []);
+  const open =
+    data?.folders.filter(({ folder }) => !lines.some((line) => [line, `${line}/`].includes(folder))) ?? [];
+  if (open[0] === undefined) return null;
+  return (
+    <div>
+      <Input.Description mb={6} style={{ overflowWrap: "anywhere" }}>
+        Most keys are in <code>{open[0].hiddenBy}</code>, so deleting these folders would raise no critical
+        alert.
+      </Input.Description>
+      <Group gap={6}>
+        {open.map(({ folder, keys }) => (
+          <Button
+            key={folder}
+            variant="default"
+            size="compact-sm"
+            maw="100%"
+            leftSection={<IconPlus size={14} aria-hidden />}
+            aria-label={`Watch ${folder}, ${countOf(keys, "key")}`}
+            onClick={() => onChange([...lines, folder].join("\n"))}
+          >
+            {folder}
+          </Button>
+        ))}
+      </Group>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import { createServer, type IncomingMessage } from "node:http";
+import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { startRuntime } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
+import type { AuditEntry } from "./contract.ts";
+
+const authorization = "Splunk 0b9c2f4e-a-secret";
+let status: number;
+let received: AuditEntry[];
+let last: IncomingMessage;
+const siem = createServer(async (request, response) => {
+  const lines = (await text(request)).trimEnd().split("\n");
+  last = request;
+  if (status === 200) received.push(...lines.map((line) => JSON.parse(line) as AuditEntry));
+  response.writeHead(status).end(`you sent ${request.headers.authorization}`);
+});
+beforeAll(() => new Promise<void>((resolve) => siem.listen(0, "127.0.0.1", resolve)));
+beforeEach(() => {
+  [status, received] = [200, []];
+});
+afterAll(() => void siem.close());
+
+it("a webhook gets every entry in order, also those of an outage and a restart, which raise an alert", async () => {
+  const host = `127.0.0.1:${(siem.address() as AddressInfo).port}`;
+  const env = { SNAPKEEP_AUDIT_URL: `http://${host}/raw`, SNAPKEEP_AUDIT_AUTHORIZATION: authorization };
+  let passedMs = 0;
+  const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
+  let snapkeep = await startRuntime({ consulAddress: "", env, clock });
+  onTestFinished(() => snapkeep.remove());
+  const createToken = (name: string) =>
+    snapkeep.execute("tokens.create", { name, grants: [{ role: "viewer" }] });
+  const alert = async () => {
+    await snapkeep.runtime.watch();
+    const { alarms } = await snapkeep.execute("alerts.list", {});
+    return alarms.find(({ condition, endedAt }) => condition === "audit-feed" && endedAt === null) ?? null;
+  };
+  await createToken("before");
+  await waitFor(
+    "the first entry",
+    async () => received.find(({ target }) => target.includes("before")) ?? null,
+  );
+  expect(last.headers).toMatchObject({ authorization, "content-type": "application/x-ndjson" });
+
+  status = 503;
+  await createToken("during");
+  passedMs += 16 * minuteMs;
+  const raised = await waitFor("the alert", alert);
+  expect(raised.title).toContain(`could not be sent to ${host}`);
+  expect(JSON.stringify(raised)).not.toContain("a-secret");
+
+  await snapkeep.stop();
+  status = 200;
+  snapkeep = await startRuntime({ consulAddress: "", env, clock, dataFolder: snapkeep.dataFolder });
+  await waitFor("the end of the alert", async () => ((await alert()) === null ? true : null));
+  await createToken("last");
+  const { rows } = await snapkeep.execute("audit.list", {});
+  await snapkeep.stop();
+  const idOf = ({ entry, hash }: Pick<AuditEntry, "entry" | "hash">) => `${entry} ${hash}`;
+  expect(received.map(idOf)).toEqual(rows.toSorted((a, b) => a.entry - b.entry).map(idOf));
+});
+
+it("entries stay in the database until they are sent, in requests of a limited size", async () => {
+  const requests: string[] = [];
+  const receivers = [{ name: "siem", send: async (lines: string) => void requests.push(lines) }];
+  const room = await openAuditRoom({ receivers, entriesPerSegment: 2 });
+  onTestFinished(room.close);
+  const changes = { before: {}, after: { text: "x".repeat(200_000) } };
+  for (let count = 0; count < 4; count += 1) await room.audit.write(actOf({ changes }), "ok");
+  room.now.ms += 10 * dayMs;
+  for (const archivedThrough of [null, 2, 4]) {
+    expect(await room.audit.archive(1)).toMatchObject({ archivedThrough });
+    await room.audit.feeds.send();
+  }
+  expect(requests.map((lines) => lines.match(/^\{"log":"audit","entry":\d/gm)?.length)).toEqual([2, 2]);
+});

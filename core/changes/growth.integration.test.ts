@@ -1,0 +1,66 @@
+import { randomBytes } from "node:crypto";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/durations.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul } from "#testing/consul-http.ts";
+import { writeKeys } from "#testing/recovery-room.ts";
+import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+
+let consul: SingleServer;
+let snapkeep: TestRuntime;
+let passedMs = 0;
+
+const fill = (folder: string, count: number, bytes = 10) =>
+  writeKeys(
+    consul.target(),
+    Array.from({ length: count }, (_, at) => ({
+      key: `${folder}${at}`,
+      value: randomBytes(bytes).toString("base64"),
+    })),
+  );
+
+/** Two weeks in which Vault's leases pile up, with a retention that leaves two snapshots. */
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+  const begin = Date.now();
+  snapkeep = await startRuntime({
+    consulAddress: consul.server.httpAddress,
+    clock: { nowMs: () => begin + passedMs, monotonicMs: () => performance.now() + passedMs },
+  });
+  await snapkeep.execute("retention.save", { clusterId, last: 2 });
+  for (const [folder, count] of Object.entries({ "vault/logical/": 30, "vault/core/": 5, "config/": 12 }))
+    await fill(folder, count);
+  for (let day = 0; day < 14; day += 2) {
+    for (const role of ["web", "db"]) await fill(`vault/sys/expire/${role}-${day}/`, 20, 10_000);
+    await callConsul(consul.target(), "DELETE", "/v1/kv/jobs/?recurse");
+    await fill(`jobs/${day}/`, 15);
+    passedMs += 2 * dayMs;
+    await snapkeep.take();
+    await snapkeep.runtime.summarize();
+    await snapkeep.runtime.sweep();
+  }
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  await consul?.stop();
+});
+
+it("steady growth raises an alert that names the record type and the folder, although the early snapshots are gone", async () => {
+  expect((await snapkeep.listRows()).length).toBeLessThan(4);
+  await snapkeep.runtime.watch();
+  const { alarms } = await snapkeep.execute("alerts.list", {});
+  expect(alarms.find(({ condition }) => condition === "size")).toMatchObject({
+    title: expect.stringMatching(
+      /^The snapshots of dc1 in default have grown from 1\.\d MB to 2\.\d MB since /,
+    ),
+    detail: expect.stringMatching(/^KV keys take (99|100)% of it \(342 records\)/),
+    action: { label: "Open vault/sys/expire/" },
+  });
+});
+
+it("suggests watching the folders that the leases hide, except for tiny ones and those that turn over", async () => {
+  expect((await snapkeep.execute("changes.suggestFolders", { clusterId })).folders).toEqual([
+    { folder: "vault/logical/", keys: 30, hiddenBy: "vault/sys/" },
+    { folder: "config/", keys: 12, hiddenBy: "vault/sys/" },
+  ]);
+});
