@@ -80,6 +80,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: changePasswordInput,
       output: endedOthers,
+      signIn: "recent",
       auditAction: "account.change_password",
       target,
       run: async (context, input) => {
@@ -95,6 +96,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: withPassword,
       output: totpBegun,
+      signIn: "enrolling",
       auditAction: "account.begin_code",
       target,
       run: async (context, input) => {
@@ -106,6 +108,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: confirmTotpInput,
       output: recoveryCodes,
+      signIn: "enrolling",
       auditAction: "account.set_up_code",
       target,
       run: async ({ caller, tx }, { code }) => {
@@ -120,6 +123,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: withPassword,
       output: nothing,
+      signIn: "recent",
       auditAction: "account.remove_code",
       target,
       run: async (context, input) => {
@@ -132,6 +136,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: withPassword,
       output: recoveryCodes,
+      signIn: "recent",
       auditAction: "account.new_recovery_codes",
       target,
       run: async (context, input) => {
@@ -156,6 +161,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: withPassword,
       output: passkeyOptions,
+      signIn: "enrolling",
       auditAction: "account.begin_passkey",
       target,
       run: async (context, input) => {
@@ -167,6 +173,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: finishPasskeyInput,
       output: passkeyView,
+      signIn: "enrolling",
       auditAction: "account.add_passkey",
       target,
       detail: (input) => input.name,
@@ -188,6 +195,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...own,
       input: passkeyRef,
       output: passkeyRef,
+      signIn: "recent",
       auditAction: "account.remove_passkey",
       target,
       run: async ({ caller, tx }, { id }) => {

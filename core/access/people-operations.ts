@@ -17,6 +17,7 @@ const from = ({ request }: ActContext) => (request.door === "cli" ? "command lin
 /** The common settings of all changes to users, who belong to no cluster. */
 const change = {
   permission: "access.manage",
+  signIn: "recent",
   audit: "change",
   auditFields: ["name", "grants", "breakGlass", "disabled"],
 } as const;

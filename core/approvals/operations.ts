@@ -28,6 +28,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     "approvals.agree": operation({
       api: ["POST /approvals/{id}/agree", "Approve a change"],
       ...common,
+      signIn: "recent",
       auditAction: "approval.agree",
       run: async (context, { id }) => {
         await approvals.agree(id, context);

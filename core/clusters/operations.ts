@@ -178,6 +178,7 @@ export function createClusterOperations(deps: {
       output: clusterView,
       permission: "cluster.manage",
       audit: "change",
+      signIn: "recent",
       auditAction: "cluster.add",
       auditFields,
       target: (_, input) => ({
@@ -200,6 +201,7 @@ export function createClusterOperations(deps: {
       output: clusterView.extend({ waiting }),
       permission: "cluster.manage",
       audit: "change",
+      signIn: "recent",
       auditAction: "cluster.edit",
       seenWith,
       auditFields,
@@ -222,6 +224,7 @@ export function createClusterOperations(deps: {
       output: clusterRef.extend({ waiting }),
       permission: "cluster.manage",
       audit: "change",
+      signIn: "recent",
       auditAction: "cluster.remove",
       seenWith,
       auditFields,
@@ -246,6 +249,7 @@ export function createClusterOperations(deps: {
       output: datacenterRef,
       permission: "cluster.manage",
       audit: "change",
+      signIn: "recent",
       auditAction: "cluster.remove_datacenter",
       seenWith,
       target: async (_, { clusterId, datacenter }) => ({

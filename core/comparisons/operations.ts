@@ -120,6 +120,7 @@ export function createComparisonOperations(deps: {
       output: valueDifference,
       permission: "secret.reveal",
       audit: "act",
+      signIn: "recent",
       auditAction: "secret.reveal",
       seenWith,
       target: (_, input) => targetOf(input.id),

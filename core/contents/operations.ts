@@ -35,6 +35,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
   const revealing = {
     seenWith,
     permission: "secret.reveal" as const,
+    signIn: "recent" as const,
     audit: "act" as const,
     auditAction: "secret.reveal",
   };

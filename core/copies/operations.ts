@@ -86,6 +86,7 @@ export function createCopyOperations(deps: {
       input: saveDestinationInput,
       output: savedRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.set",
       auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
@@ -117,6 +118,7 @@ export function createCopyOperations(deps: {
       input: destinationRef,
       output: savedRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.remove",
       auditFields,
       target: (_, { id }) => targetOf(id),
@@ -133,6 +135,7 @@ export function createCopyOperations(deps: {
       ...managing,
       input: destinationRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.copy_older",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
@@ -157,6 +160,7 @@ export function createCopyOperations(deps: {
       ...managing,
       input: destinationRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.confirm",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
@@ -172,6 +176,7 @@ export function createCopyOperations(deps: {
       ...managing,
       input: destinationRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.accept",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
@@ -188,6 +193,7 @@ export function createCopyOperations(deps: {
       input: destinationRef,
       output: recoveryKit,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.make_kit",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
@@ -197,6 +203,7 @@ export function createCopyOperations(deps: {
       ...managing,
       input: confirmKitInput,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.encrypt",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id, recoveryKey }) => {

@@ -11,6 +11,7 @@ const statuses: Record<ErrorCode, number> = {
   too_large: 413,
   rate_limited: 429,
   cancelled: 499,
+  confirmation_required: 403,
   ticket_invalid: 403,
   range_invalid: 416,
   archive_invalid: 422,

@@ -8,6 +8,7 @@ export type ErrorCode =
   | "invalid_input"
   | "unauthenticated"
   | "forbidden"
+  | "confirmation_required"
   | "not_found"
   | "conflict"
   | "too_large"
@@ -41,6 +42,7 @@ export const errorTable: Record<ErrorCode, Row> = {
   invalid_input: { status: 400, logLevel: "debug", expected: true },
   unauthenticated: { status: 401, logLevel: "debug", expected: true },
   forbidden: { status: 403, logLevel: "info", expected: true },
+  confirmation_required: { status: 403, logLevel: "debug", expected: true },
   not_found: { status: 404, logLevel: "debug", expected: true },
   conflict: { status: 409, logLevel: "info", expected: true },
   too_large: { status: 413, logLevel: "info", expected: true },

@@ -10,6 +10,13 @@ import type { Grant, Permission, Place } from "./permission.ts";
 export type Rights = { grants: readonly Grant[]; within?: readonly Grant[] };
 
 /**
+ * What the sign-in policy still asks of a session. `enrollment`: the user has to set up two-factor
+ * authentication. `two-factor`: the user has it, but this session didn't use it. `recent`: the last sign-in
+ * is too long ago for some operations.
+ */
+export type SessionLack = "enrollment" | "two-factor" | "recent";
+
+/**
  * Who calls an operation. `system` is Snapkeep itself (start-up, recovery, schedules) and the command line on
  * its host.
  */
@@ -23,6 +30,8 @@ export type Caller =
       sessionId: string;
       /** "password", "password and code", "passkey", or the provider's name. */
       signedInWith: string;
+      /** If unset, the session meets the sign-in policy for every operation. */
+      lacks?: SessionLack;
     } & Rights)
   | ({
       kind: "token";
@@ -187,6 +196,12 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   output: Output;
   /** null: every signed-in caller. */
   permission: Permission | null;
+  /**
+   * What a session needs, if the sign-in policy asks for it. If unset, two-factor authentication. `recent`:
+   * also a recent sign-in. `enrolling`: the same, except for users who have to set up two-factor
+   * authentication first. `any`: nothing. API tokens and the command line need none of these.
+   */
+  signIn?: "recent" | "enrolling" | "any";
   audit: AuditMode;
   /** The limited resource of `limits.ts` that it uses. If unset, it only reads and writes a few rows. */
   uses?: Load;

@@ -138,6 +138,7 @@ export function createRestoreOperations(deps: {
       input: startRestoreInput,
       ...running,
       audit: "long-act",
+      signIn: "recent",
       auditAction: "restore.run",
       seenWith: "cluster.read",
       target: newTarget,
@@ -151,6 +152,7 @@ export function createRestoreOperations(deps: {
       input: startRestoreInput,
       ...running,
       audit: "change",
+      signIn: "recent",
       auditAction: "restore.request",
       seenWith: "cluster.read",
       target: newTarget,
@@ -169,6 +171,7 @@ export function createRestoreOperations(deps: {
       ...running,
       permission: "restore.approve",
       audit: "change",
+      signIn: "recent",
       auditAction: "restore.approve",
       target: (_, input) => targetOf(input.id),
       run: async (context, input) => {

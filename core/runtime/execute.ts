@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import { evaluate, type Reach, reachOf, readsForeignWords, type Verdict } from "#core/access/contract.ts";
+import { refusalOfSession } from "#core/access/index.ts";
 import type { AuditService } from "#core/audit/index.ts";
 import type { ActContext, Database, Tx } from "#core/db/index.ts";
 import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
@@ -73,6 +74,8 @@ export function createExecute(deps: Deps) {
 const onlyWhenAsked = () =>
   new AppError({ code: "forbidden", userMessage: "This can't be loaded together with a page." });
 
+const forbidden = (reason: string) => new AppError({ code: "forbidden", userMessage: `${reason}.` });
+
 /** A quiet operation writes entries for refusals alone. */
 const withoutRows = (deps: Deps): Deps => ({ ...deps, audit: { ...deps.audit, write: async () => 0 } });
 
@@ -129,11 +132,11 @@ async function perform(
     },
   });
   const call: Call = { operation, subject, context };
+  const lacking = refusalOfSession(caller, operation.signIn);
+  if (lacking?.code === "unauthenticated") return refuse(deps, call, raw, lacking);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
   const somewhere = verdictOf(caller, operation.permission, null);
-  if (!somewhere.allowed) {
-    return refuse(deps, call, raw, `${somewhere.reason}.`);
-  }
+  if (!somewhere.allowed) return refuse(deps, call, raw, forbidden(somewhere.reason));
 
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
@@ -142,6 +145,8 @@ async function perform(
   try {
     const target = await findTarget(deps, call, input);
     await authorise(deps, call, target);
+    // Last, so that users only confirm an action that they are allowed to perform.
+    if (lacking !== null) return await refuse(deps, call, raw, lacking);
     const output = await runAudited(deps, call, input);
     for (const work of later) deps.later === undefined ? going.push(work()) : deps.later(work);
     return operation.output.parse(output);
@@ -155,7 +160,7 @@ async function refuse(
   deps: Deps,
   { operation, subject, context }: Call,
   raw: unknown,
-  reason: string,
+  refusal: AppError,
 ): Promise<never> {
   const parsed = operation.input.safeParse(raw);
   if (parsed.success) {
@@ -163,8 +168,8 @@ async function refuse(
     const target = await load().catch(() => null);
     if (target !== null) subject.target = target;
   }
-  await deps.audit.write(subject, "denied", reason);
-  throw new AppError({ code: "forbidden", userMessage: reason });
+  await deps.audit.write(subject, "denied", refusal.userMessage);
+  throw refusal;
 }
 
 /** Loads the target. Only the audit log distinguishes an unknown target from a forbidden one. */
@@ -200,7 +205,7 @@ async function authorise(deps: Deps, { operation, subject }: Call, target: Opera
   await deps.audit.write(subject, "denied", `${verdict.reason}.`);
   const hidden =
     operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.places).allowed;
-  throw hidden ? noSuch(target.kind) : new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+  throw hidden ? noSuch(target.kind) : forbidden(verdict.reason);
 }
 
 /** Only the named fields that exist on at least one side. */

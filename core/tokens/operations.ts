@@ -20,6 +20,7 @@ export function createTokenOperations(tokens: TokenService) {
       output: createdToken,
       permission: "token.make",
       audit: "change",
+      signIn: "recent",
       auditAction: "token.create",
       auditFields,
       target: (_, input) => ({ kind: "token", id: null, label: input.name }),
@@ -36,6 +37,7 @@ export function createTokenOperations(tokens: TokenService) {
       output: tokenRef,
       permission: "token.make",
       audit: "change",
+      signIn: "recent",
       auditAction: "token.revoke",
       auditFields,
       target: async (context, input) => {

@@ -46,6 +46,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       output: repairedNodes,
       permission: "restore.run",
       audit: "act",
+      signIn: "recent",
       auditAction: "restore.repair_nodes",
       target: (_, input) => targetOf(input.id),
       reason: (input) => input.reason,

@@ -1,0 +1,33 @@
+import type { z } from "zod";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Caller, Operation } from "#core/kernel/operation.ts";
+
+type Need = Operation<z.ZodType, z.ZodType, unknown>["signIn"];
+
+/**
+ * Why the sign-in policy keeps this caller from an operation with this need, or null. A session without required
+ * two-factor authentication counts as not signed in.
+ */
+export function refusalOfSession(caller: Caller, need?: Need): AppError | null {
+  if (caller.kind !== "person" || caller.lacks === undefined || need === "any") return null;
+  switch (caller.lacks) {
+    case "enrollment":
+      return need === "enrolling" ? null : notSignedIn("Set it up to continue.");
+    // Such a session can't enroll, or the password would be enough to add an app and get past the passkey.
+    case "two-factor":
+      return notSignedIn("Sign in with it to continue.");
+    case "recent":
+      return need === undefined ? null : confirmationRequired();
+    default:
+      return caller.lacks satisfies never;
+  }
+}
+
+const notSignedIn = (todo: string) =>
+  new AppError({ code: "unauthenticated", userMessage: `Two-factor authentication is required. ${todo}` });
+
+const confirmationRequired = () =>
+  new AppError({
+    code: "confirmation_required",
+    userMessage: "This action requires a recent sign-in. Confirm your identity to continue.",
+  });
