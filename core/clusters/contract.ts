@@ -60,6 +60,8 @@ export const clusterInput = z.object({
     .array(z.string().min(1, "Enter a folder, e.g. config/").max(500, "At most 500 characters"))
     .max(watchedFoldersMax, `At most ${watchedFoldersMax} folders`)
     .optional(),
+  /** Whether the live check reads the names in its datacenters. undefined keeps the value; initially true. */
+  liveCheck: z.boolean().optional(),
 });
 export type ClusterInput = z.input<typeof clusterInput>;
 
@@ -87,6 +89,7 @@ export const clusterView = z.object({
   restoreApproval: z.enum(restoreApprovals),
   removalPercent: z.number(),
   watchedFolders: z.array(z.string()),
+  liveCheck: z.boolean(),
   createdAt: z.string(),
   updatedAt: z.string(),
 });

@@ -62,6 +62,7 @@ export function createEnvironmentCluster({
         restoreApproval: env.SNAPKEEP_RESTORE_APPROVAL,
         removalPercent: before?.removalPercent ?? firstWatching.removalPercent,
         watchedJson: before?.watchedJson ?? firstWatching.watchedJson,
+        liveCheck: before?.liveCheck ?? firstWatching.liveCheck,
         createdAt: before?.createdAt ?? now,
         updatedAt: now,
       };

@@ -64,6 +64,7 @@ function reductionText(before: ClusterView, input: z.output<typeof clusterInput>
     return removalPercent === 0
       ? "turn off the alert for removed records"
       : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`;
+  if (before.liveCheck && input.liveCheck === false) return "turn off the live check";
   return before.watchedFolders.every((folder) => watchedFolders.includes(folder))
     ? null
     : "stop watching a folder";
@@ -91,6 +92,7 @@ export function createClusterOperations(deps: {
     "objectiveMinutes",
     "restoreApproval",
     "removalPercent",
+    "liveCheck",
   ];
   const seenWith = "cluster.read" as const;
   /** Disabling approvals, or removing the cluster with them, needs approval, too. */

@@ -230,11 +230,12 @@ export function createClusterService(deps: {
 
 /** The settings that decide when missing records raise an alert. */
 function watching(
-  { removalPercent, watchedFolders }: Input,
-  before: Pick<ClusterRow, "removalPercent" | "watchedJson">,
+  { removalPercent, watchedFolders, liveCheck }: Input,
+  before: Pick<ClusterRow, "removalPercent" | "watchedJson" | "liveCheck">,
 ) {
   return {
     removalPercent: removalPercent ?? before.removalPercent,
+    liveCheck: liveCheck ?? before.liveCheck,
     watchedJson:
       watchedFolders === undefined ? before.watchedJson : JSON.stringify([...new Set(watchedFolders)]),
   };

@@ -2,7 +2,7 @@ import type { Cluster } from "#core/db/generated/client.ts";
 import type { Database, Tx } from "#core/db/index.ts";
 
 /** When missing records raise an alert, for a new cluster. */
-export const firstWatching = { removalPercent: 50, watchedJson: "[]" };
+export const firstWatching = { removalPercent: 50, watchedJson: "[]", liveCheck: true };
 
 export type ClusterRow = Cluster;
 

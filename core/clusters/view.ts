@@ -35,6 +35,7 @@ export function toView(found: ClusterRow): ClusterView {
     restoreApproval: found.restoreApproval,
     removalPercent: found.removalPercent,
     watchedFolders: parseTexts(found.watchedJson),
+    liveCheck: found.liveCheck,
     createdAt: found.createdAt.toISOString(),
     updatedAt: found.updatedAt.toISOString(),
   };

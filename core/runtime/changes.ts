@@ -32,6 +32,8 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Drill: ["drills", "snapshots"],
   DrillSchedule: ["drills"],
   Lease: [],
+  // Most writes only renew the time of the check, so its writer announces the others.
+  LossReport: [],
   Passkey: ["account"],
   Recovery: ["recoveries"],
   Removal: ["datacenters", "snapshots"],

@@ -18,6 +18,7 @@ export type ClusterDraft = {
   restoreApproval: ClusterView["restoreApproval"];
   removalPercent: number;
   watchedFolders: string;
+  liveCheck: boolean;
 };
 
 // The same as the server's own defaults.
@@ -39,6 +40,7 @@ export function newDraft(): ClusterDraft {
     restoreApproval: "none",
     removalPercent: removalPercentDefault,
     watchedFolders: "",
+    liveCheck: true,
   };
 }
 
@@ -57,6 +59,7 @@ export function draftOf(cluster: ClusterView): ClusterDraft {
     restoreApproval: cluster.restoreApproval,
     removalPercent: cluster.removalPercent,
     watchedFolders: cluster.watchedFolders.join("\n"),
+    liveCheck: cluster.liveCheck,
   };
 }
 
@@ -94,6 +97,7 @@ export function toInput(draft: ClusterDraft): ClusterInput {
     objectiveMinutes: draft.objectiveMinutes,
     restoreApproval: draft.restoreApproval,
     removalPercent: draft.removalPercent,
+    liveCheck: draft.liveCheck,
     watchedFolders: draft.watchedFolders.split("\n").filter((line) => line !== ""),
   };
 }

@@ -1,5 +1,5 @@
 "use client";
-import { Textarea } from "@mantine/core";
+import { Switch, Textarea } from "@mantine/core";
 import { WholeNumber } from "#app/_ui/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
@@ -54,6 +54,12 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
           onChange={(watched) => onChange({ ...draft, watchedFolders: watched })}
         />
       )}
+      <Switch
+        label="Live check"
+        description="Reads the names of keys and records about once a minute, so that a loss shows before the next snapshot."
+        checked={draft.liveCheck}
+        onChange={(event) => onChange({ ...draft, liveCheck: event.currentTarget.checked })}
+      />
     </>
   );
 }
