@@ -1,7 +1,7 @@
 // npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
 // --runs N           rounds per figure (5)
 // --only a,b         of take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
-// keys, answers, audit, history, take-over, schedules, copies, crowd, pages
+// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 import { statfsSync } from "node:fs";
@@ -31,6 +31,7 @@ import { measureSchedules } from "./bench/schedule-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
+import { measureYears } from "./bench/year-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle, bundleInto } from "./lib/bundle.mjs";
@@ -61,6 +62,7 @@ const names = [
   "copies",
   "crowd",
   "pages",
+  "years",
 ];
 
 /**
@@ -212,6 +214,7 @@ async function measureAll({ runs, size, wanted }, room, consulBinary) {
     const options = { ...size, environment: room.environment() };
     await add("A thousand schedules", () => measureSchedules(options));
   }
+  if (wanted("years")) await add("Made-up years", measureYears);
   if (wanted("copies")) {
     const options = { runs, megabytes: size.copied, environment: room.environment() };
     await add("Copies in a bucket", () => measureCopies(options));
