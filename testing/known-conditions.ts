@@ -10,6 +10,7 @@ export const nobodyAsked: Known["ask"] = {
   oldDatabase: { view: async () => null },
   restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
   backups: async () => [],
+  databaseUses: async () => [],
   managed: { doubt: () => null },
   proxyFault: async () => null,
   isChecked: () => true,

@@ -122,6 +122,7 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "copies.accept": { id: "e-nothing" },
     "copies.confirmDestination": { id: "e-nothing" },
     "copies.copyOlder": { id: "e-nothing" },
+    "copies.chooseDatabase": { id: "e-nothing", getsDatabase: true },
     "copies.beginKeys": { id: "e-nothing" },
     "copies.confirmKeys": { id: "e-nothing", recoveryKey: "x" },
     "copies.test": { id: "e-nothing" },

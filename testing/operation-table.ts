@@ -114,6 +114,7 @@ export const operationTable: Record<OperationName, Line> = {
   "copies.confirmDestination": ["change", "destination.confirm", administrator, "everywhere"],
   "copies.accept": ["change", "destination.accept", administrator, "everywhere"],
   "copies.copyOlder": ["change", "destination.copy_older", administrator, "everywhere"],
+  "copies.chooseDatabase": ["change", "destination.choose_database", administrator, "everywhere"],
   "copies.beginKeys": ["change", "destination.make_kit", administrator, "everywhere"],
   "copies.confirmKeys": ["change", "destination.encrypt", administrator, "everywhere"],
   "copies.test": ["act", "destination.test", administrator, "everywhere", "answer"],

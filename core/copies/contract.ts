@@ -1,7 +1,14 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/retention/contract.ts";
 import { placeConfig, placeKinds } from "#core/storage/contract.ts";
-import { coverageStates, heldReasons, listedCopyStates, lostWith, restoreNeeds } from "./names.ts";
+import {
+  coverageStates,
+  databaseUses,
+  heldReasons,
+  listedCopyStates,
+  lostWith,
+  restoreNeeds,
+} from "./names.ts";
 
 export * from "./names.ts";
 
@@ -36,6 +43,14 @@ export const saveDestinationInput = z.object({
 export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
 export const destinationRef = z.object({ id: z.string().min(1).max(60) });
 
+export const chooseDatabaseInput = destinationRef.extend({
+  /**
+   * true: it gets Snapkeep's database, which has the addresses and encrypted tokens of all clusters, password hashes and
+   * the audit log. If it is encrypted, its recovery kit opens all of that. false: its backups of the database are deleted.
+   */
+  getsDatabase: z.boolean(),
+});
+
 export const destination = z.object({
   id: z.string(),
   name: z.string(),
@@ -65,7 +80,11 @@ export const destination = z.object({
   lostWith: z.enum(lostWith).nullable(),
   counts: z.object({ good: z.number(), waiting: z.number(), bad: z.number() }),
   bytes: z.number(),
-  /** Backups of Snapkeep's own database. Null on PostgreSQL: its administrator backs it up. */
+  /** In an encrypted destination, Snapkeep's files that weren't encrypted at the last listing. */
+  unencrypted: z.object({ copies: z.number(), backupFiles: z.number() }),
+  /** Whether and why it gets Snapkeep's own database. */
+  databaseUse: z.enum(databaseUses),
+  /** Backups of that database. Null if it gets none, as on PostgreSQL, whose administrator backs it up. */
   backup: z
     .object({
       /** When the latest one was written, and why the next one can't be. */

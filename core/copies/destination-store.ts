@@ -1,10 +1,12 @@
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { HeldFor } from "./names.ts";
+import { type UnencryptedFiles, unencryptedFiles } from "./unencrypted.ts";
 
 export type DestinationRecord = Awaited<ReturnType<Tx["destination"]["findFirstOrThrow"]>>;
 
 const installationKey = "installation";
+const unencryptedKey = (id: string): string => `unencrypted:${id}`;
 
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
@@ -25,6 +27,15 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       if (known !== null) return known;
       await writeSetting(prisma, installationKey, make());
       return (await readSetting(prisma, installationKey)) ?? "";
+    },
+    /** What the last listing of an encrypted destination found. null: everything is encrypted. */
+    async unencrypted(id: string): Promise<UnencryptedFiles | null> {
+      const text = await readSetting(prisma, unencryptedKey(id));
+      return text === null ? null : unencryptedFiles.parse(JSON.parse(text));
+    },
+    async noteUnencrypted(id: string, found: UnencryptedFiles | null): Promise<void> {
+      if (found === null) await prisma.setting.deleteMany({ where: { key: unencryptedKey(id) } });
+      else await writeSetting(prisma, unencryptedKey(id), JSON.stringify(found));
     },
     /** Unless an administrator has confirmed the location since the destination was read. */
     hold: ({ id, heldFor }: DestinationRecord, why: HeldFor, heldText: string, heldSince: Date) =>

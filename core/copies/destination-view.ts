@@ -13,11 +13,11 @@ const lostPlaceText =
 
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
-  store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted">;
+  store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
   places: Pick<Places, "isSealed" | "keysOf" | "knownConfigOf">;
   managed: Managed;
   /** For Snapkeep's database. */
-  backups: { stateOf(destination: DestinationRecord): Promise<Destination["backup"]> };
+  backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
 }) {
   const { store, places, managed, backups, lostWith } = deps;
@@ -39,6 +39,7 @@ export function createDestinationView(deps: {
     } = record;
     const counts = await store.counts(record.id);
     const config = places.knownConfigOf(record);
+    const plain = await store.unencrypted(record.id);
     const isHeld = isOnHold(record);
     const lostText = config === null ? lostPlaceText : places.keysOf(record)?.areLost ? lostKeysText : null;
     const count = (...states: CopyState[]) =>
@@ -64,7 +65,8 @@ export function createDestinationView(deps: {
       copiedAt: good?._max.copiedAt?.toISOString() ?? null,
       checkedAt: good?._min.checkedAt?.toISOString() ?? null,
       lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,
-      backup: await backups.stateOf(record),
+      ...(await backups.viewOf(record)),
+      unencrypted: { copies: plain?.copies ?? 0, backupFiles: plain?.backupFiles ?? 0 },
       hold: !isHeld
         ? null
         : {

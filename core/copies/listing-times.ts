@@ -14,6 +14,8 @@ type Listed = {
   offsetMs: number;
   /** Whether the rows matched the location, and nothing has put that in doubt since. */
   isCurrent: boolean;
+  /** The longest wait for the next listing. */
+  waitMs: number;
   failure: { sinceMs: number; text: string } | null;
 };
 
@@ -35,7 +37,7 @@ export function createListingTimes(clock: Clock) {
       if (last === null) return true;
       const hasFilesToRead = destination.adopts || destination.searchText !== null;
       const everyMs = !last.isCurrent ? pauseMs : hasFilesToRead ? hourMs : dayMs;
-      return clock.monotonicMs() - last.atMs >= everyMs;
+      return clock.monotonicMs() - last.atMs >= Math.min(everyMs, last.waitMs);
     },
     /** Rules must not count copies that may not exist. */
     isCurrent: (destination: DestinationRecord): boolean => lastOf(destination)?.isCurrent ?? false,
@@ -49,6 +51,7 @@ export function createListingTimes(clock: Clock) {
         atMs,
         offsetMs: clock.nowMs() - atMs,
         isCurrent: true,
+        waitMs: dayMs,
         failure,
       });
     },
@@ -58,6 +61,11 @@ export function createListingTimes(clock: Clock) {
       if (last === undefined) return;
       last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };
       last.isCurrent &&= text === null;
+    },
+    /** Asks for an earlier listing, without doubting the last one. */
+    again(id: string, waitMs: number): void {
+      const last = listed.get(id);
+      if (last !== undefined) last.waitMs = waitMs;
     },
     doubt(id: string): void {
       const last = listed.get(id);

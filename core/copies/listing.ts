@@ -1,11 +1,12 @@
 import type { Deletion } from "#core/deletion/index.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import type { CopyPlace } from "#core/storage/index.ts";
 import type { ListingTimes } from "./listing-times.ts";
 import { isCopyName } from "./object-name.ts";
 import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
-import type { DestinationRecord } from "./store.ts";
+import type { CopyStore, DestinationRecord } from "./store.ts";
+import { countUnencrypted } from "./unencrypted.ts";
 import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 
 const faultsMost = 5;
@@ -13,12 +14,19 @@ const betweenEveryMs = 15_000;
 /** Longer than any upload, including those of other installations. The lock of a test has ended by then. */
 const leftoverMs = 25 * hourMs;
 
+/** After encryption was turned on, waiting copies come first, and a new backup of the database takes about this long. */
+const replacingMs = 2 * minuteMs;
+
 export type ListingDeps = ReconcileDeps &
-  UnknownFileDeps & { listingTimes: ListingTimes; deletion: Pick<Deletion, "removeLeftovers"> };
+  UnknownFileDeps & {
+    store: Pick<CopyStore, "noteUnencrypted" | "unencrypted">;
+    listingTimes: ListingTimes;
+    deletion: Pick<Deletion, "removeLeftovers">;
+  };
 
 /** Lists a destination when that is due, reads its unknown files, and removes what a killed process left there. */
 export function createListing(deps: ListingDeps) {
-  const { found, listingTimes, deletion, clock, log } = deps;
+  const { store, found, listingTimes, deletion, clock, log } = deps;
   const unknownFiles = createUnknownFiles(deps);
 
   /** @returns the first error, or null. */
@@ -63,6 +71,13 @@ export function createListing(deps: ListingDeps) {
     }
   }
 
+  async function noteUnencrypted({ id }: DestinationRecord, { unencrypted }: Listing): Promise<void> {
+    const before = await store.unencrypted(id);
+    if (before === null && unencrypted.length === 0) return;
+    await store.noteUnencrypted(id, countUnencrypted(unencrypted, before !== null));
+    if (unencrypted.length > 0) listingTimes.again(id, before === null ? replacingMs : hourMs);
+  }
+
   return {
     dropLost: unknownFiles.dropLost,
     /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
@@ -80,6 +95,7 @@ export function createListing(deps: ListingDeps) {
       if (listing === null) return listingTimes.doubt(destination.id);
       const hasFailed = listing instanceof Error;
       listingTimes.end(destination, hasFailed ? listing.userMessage : null);
+      if (!hasFailed) await noteUnencrypted(destination, listing);
       const text = hasFailed ? fullText(listing) : await readUnknown(destination, place, listing, between);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");

@@ -23,6 +23,22 @@ export const restoreNeeds = ["kit", "secret", "kit and secret", "key"] as const;
  */
 export type DatabaseChoice = "chosen" | "refused" | "inherited";
 
+type Scope = { clusterId: string | null; datacenter: string | null };
+export const isForAll = ({ clusterId, datacenter }: Scope): boolean =>
+  clusterId === null && datacenter === null;
+/** The database has data of all clusters, so a destination for a part of them only gets it by an administrator's choice. */
+export const getsDatabase = (destination: Scope & { databaseChoice: DatabaseChoice | null }): boolean =>
+  isForAll(destination) ||
+  destination.databaseChoice === "chosen" ||
+  destination.databaseChoice === "inherited";
+
+/**
+ * Why a destination gets Snapkeep's database: it is for all clusters (`automatic`), or see `DatabaseChoice`. `left`: it
+ * no longer gets it, but still has backups.
+ */
+export const databaseUses = ["automatic", "chosen", "inherited", "left", "none"] as const;
+export type DatabaseUse = (typeof databaseUses)[number];
+
 /** Why a destination is on hold. `outdated`: another instance uses it. `confirmed`: an administrator has confirmed the location. */
 export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];

@@ -7,6 +7,7 @@ import { everywhere } from "#core/kernel/permission.ts";
 import { effect } from "#core/retention/contract.ts";
 import {
   broughtBack,
+  chooseDatabaseInput,
   confirmKitInput,
   copyListInput,
   copyPage,
@@ -181,6 +182,23 @@ export function createCopyOperations(deps: {
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
         await copies.accept(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.chooseDatabase": operation({
+      api: [
+        "POST /destinations/{id}/database",
+        "Decide whether a destination for one cluster gets Snapkeep's database, which has data of all clusters",
+      ],
+      ...managing,
+      input: chooseDatabaseInput,
+      audit: "change",
+      auditAction: "destination.choose_database",
+      auditFields: ["databaseChoice"],
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id, getsDatabase }) => {
+        const { before, after } = await copies.chooseDatabase(id, getsDatabase, context.tx);
+        context.changed(before, after);
         return { id };
       },
     }),

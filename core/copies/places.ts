@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import type { Deletion } from "#core/deletion/index.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
@@ -37,6 +38,13 @@ export function createPlaces({
     isSealed(destination: DestinationRecord): boolean {
       const keys = keysOf(destination);
       return keys !== null && (keys.areLost || keys.used.length > 0);
+    },
+    /** Identifies the current recovery kit. null: there is none. */
+    kitOf(destination: DestinationRecord): string | null {
+      const recipient = keysOf(destination)?.used[0]?.recovery;
+      return recipient === undefined
+        ? null
+        : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
     },
     /** null where the key of its settings is lost. */
     knownConfigOf({ id, sealedConfig }: DestinationRecord): PlaceConfig | null {

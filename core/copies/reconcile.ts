@@ -10,6 +10,7 @@ import { parseCopyName } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
 import type { Places } from "./places.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
+import { isUnencrypted } from "./unencrypted.ts";
 
 export type ReconcileDeps = {
   store: Pick<CopyStore, "create" | "updateIf">;
@@ -28,6 +29,8 @@ export type Listing = {
   unknown: Listed[];
   /** The rows of files that other programs have removed. Remove them last, so that renamed files are known by then. */
   removed: string[];
+  /** The names of Snapkeep's files that aren't encrypted, if the destination is. */
+  unencrypted: string[];
 };
 
 const archivedText = "The copy was moved to an archive storage class.";
@@ -48,7 +51,12 @@ export async function reconcile(
 ): Promise<Listing | null> {
   const { found, ownership, log } = deps;
   const files = new Map<string, Listed>();
-  for await (const file of place.list()) if (!isOwnFile(file.name)) files.set(file.name, file);
+  const isSealed = deps.places.isSealed(destination);
+  const unencrypted: string[] = [];
+  for await (const file of place.list()) {
+    if (!isOwnFile(file.name)) files.set(file.name, file);
+    if (isSealed && isUnencrypted(file.name)) unencrypted.push(file.name);
+  }
   // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
   await ownership.whyHeld(destination, place, { atOnce: true }).catch(() => undefined);
   if (!ownership.isRight(destination)) return null;
@@ -74,7 +82,11 @@ export async function reconcile(
 
   const toRead: Listed[] = [];
   for (const file of unknown.values()) if (await mustRead(deps, destination, file)) toRead.push(file);
-  return { unknown: toRead.sort((a, b) => b.changedAt.getTime() - a.changedAt.getTime()), removed };
+  return {
+    unknown: toRead.sort((a, b) => b.changedAt.getTime() - a.changedAt.getTime()),
+    removed,
+    unencrypted,
+  };
 }
 
 /** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */

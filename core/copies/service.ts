@@ -25,7 +25,7 @@ import { createDestinationView } from "./destination-view.ts";
 import { beginKeys, confirmKeys } from "./keys.ts";
 import { createLostWith } from "./lost-with.ts";
 import { assertNothingLeftBehind, onlyThereText } from "./move.ts";
-import { badCopyStates } from "./names.ts";
+import { badCopyStates, isForAll } from "./names.ts";
 import { assertNoOverlap } from "./no-overlap.ts";
 import { createOwnRules } from "./own-rules.ts";
 import type { Places } from "./places.ts";
@@ -49,7 +49,7 @@ export function createCopyService(deps: {
   oldDatabase: Pick<OldDatabase, "read">;
   deletion: Pick<Deletion, "readCopy" | "removeTrial">;
   /** For Snapkeep's database. */
-  backups: { stateOf(destination: DestinationRecord): Promise<Destination["backup"]> };
+  backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   clusters: ClusterService;
   snapshots: Pick<SnapshotService, "receiveUpload">;
   retention: Pick<RetentionService, "rulesAt">;
@@ -180,6 +180,16 @@ export function createCopyService(deps: {
     async accept(id: string, tx: Tx): Promise<void> {
       if ((await store.accept((await find(id)).id, tx)) === 0)
         throw conflict("The destination has no snapshots that wait to be accepted.");
+    },
+
+    /** Decides whether a destination that isn't for all clusters gets Snapkeep's database. */
+    async chooseDatabase(id: string, getsDatabase: boolean, tx: Tx) {
+      const before = await find(id);
+      if (!deps.backsUpDatabase) throw conflict("Snapkeep doesn't back up a database on PostgreSQL.");
+      if (isForAll(before)) throw conflict("A destination for all clusters always gets Snapkeep's database.");
+      const after: DestinationRecord = { ...before, databaseChoice: getsDatabase ? "chosen" : "refused" };
+      await store.putDestination(after, tx);
+      return { before, after };
     },
 
     /** Makes new keys. @returns the recovery kit's, which is kept nowhere. */

@@ -18,12 +18,16 @@ parentPort.postMessage(found);`;
 
 /**
  * Reads the whole database once in a separate thread, so that a large one doesn't block requests.
+ * @param isAwaited whether the check keeps the process running.
  * @returns the first problem as reported by SQLite, or null if there is none or the check was ended.
  */
-export function checkDatabase(file: string): { fault: Promise<string | null>; end: () => Promise<unknown> } {
+export function checkDatabase(
+  file: string,
+  { isAwaited = false } = {},
+): { fault: Promise<string | null>; end: () => Promise<unknown> } {
   const driver = createRequire(import.meta.url).resolve("better-sqlite3");
   const worker = new Worker(program, { eval: true, workerData: { driver, file } });
-  worker.unref();
+  if (!isAwaited) worker.unref();
   const fault = new Promise<string | null>((resolve) => {
     worker.once("message", (found: string) => resolve(found === "ok" ? null : found));
     worker.once("error", () => resolve(null));
@@ -32,9 +36,11 @@ export function checkDatabase(file: string): { fault: Promise<string | null>; en
   return { fault, end: () => worker.terminate() };
 }
 
+export const inOneLine = (fault: string): string => fault.replace(/\s+/g, " ").trim();
+
 /** The message for a damaged database. */
 export function damagedWords(file: string, fault: string): string {
-  return `The database ${file} is damaged (${fault.replace(/\s+/g, " ").trim()}). Stop Snapkeep, keep a copy of the file and restore a backup with snapkeep backup --restore.`;
+  return `The database ${file} is damaged (${inOneLine(fault)}). Stop Snapkeep, keep a copy of the file and restore a backup with snapkeep backup --restore.`;
 }
 
 /** Converts SQLite's error for damaged data, however it is wrapped, to a message with the next steps. */

@@ -3,6 +3,7 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
+import { inOneLine } from "./check.ts";
 import { isDamaged, openFault, wordsOf } from "./open-fault.ts";
 import { keyMarkIn } from "./stored-key-mark.ts";
 
@@ -74,6 +75,24 @@ export function factsOfCopy(copy: string): {
       stored: idsWhere(`"state" IN ('verified', 'stale')`),
       away: idsWhere(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
     };
+  } finally {
+    db.close();
+  }
+}
+
+/** Reads a whole copy. `damage`: the first problem that SQLite finds. `installation`: the ID that its markers carry. */
+export function examineCopy(copy: string): { damage: string | null; installation: string | null } {
+  // A read-only connection would leave its log files behind.
+  const db = new Sqlite(copy, { fileMustExist: true });
+  try {
+    const found = String(db.pragma("quick_check(1)", { simple: true }));
+    if (found !== "ok") return { damage: inOneLine(found), installation: null };
+    const id = db.prepare(`SELECT "value" FROM "Setting" WHERE "key" = 'installation'`).pluck().get();
+    return { damage: null, installation: typeof id === "string" ? id : null };
+  } catch (error) {
+    const isNotOurs = error instanceof Sqlite.SqliteError && error.code === "SQLITE_ERROR";
+    if (!isDamaged(error) && !isNotOurs) throw openFault(copy, error);
+    return { damage: wordsOf(error), installation: null };
   } finally {
     db.close();
   }

@@ -2,6 +2,7 @@ import { closeSync, fstatSync, openSync, read as readCallback } from "node:fs";
 import { promisify } from "node:util";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
+import { checkDatabase, inOneLine } from "./check.ts";
 import type { Database } from "./database.ts";
 import { keyMarkIn } from "./stored-key-mark.ts";
 
@@ -14,6 +15,8 @@ export type DatabaseImage = {
   keyMark: string | null;
   lastEntry: number;
   read(from: number, to: number): Promise<Buffer>;
+  /** The first problem that SQLite finds in the database, or null. */
+  damage(signal: AbortSignal): Promise<string | null>;
 };
 
 /**
@@ -38,6 +41,15 @@ export function createDatabaseImages(db: Database, file: string) {
       return true;
     });
 
+  async function damage(signal: AbortSignal): Promise<string | null> {
+    const { fault, end } = checkDatabase(file, { isAwaited: true });
+    signal.addEventListener("abort", end);
+    const found = await fault;
+    signal.removeEventListener("abort", end);
+    signal.throwIfAborted();
+    return found === null ? null : inOneLine(found);
+  }
+
   return {
     /** One at a time. @throws AppError `conflict` while an old reader is active. */
     async read<T>(work: (image: DatabaseImage) => Promise<T>): Promise<T> {
@@ -57,6 +69,7 @@ export function createDatabaseImages(db: Database, file: string) {
           bytes: fstatSync(handle).size,
           keyMark: keyMarkIn(reader),
           lastEntry: Number(reader.prepare(`SELECT "entry" FROM "AuditHead"`).pluck().get() ?? 0),
+          damage,
           async read(from, to) {
             const piece = Buffer.allocUnsafe(to - from);
             for (let done = 0; done < piece.length; ) {

@@ -1,5 +1,5 @@
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
-export { copyDatabase, factsOfCopy, noteInCopy } from "./copy.ts";
+export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";

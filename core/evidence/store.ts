@@ -29,6 +29,7 @@ const rulesActions = [
   "destination.set",
   "destination.remove",
   "destination.encrypt",
+  "destination.choose_database",
   "destination.confirm",
   "destination.accept",
   "retention.release",

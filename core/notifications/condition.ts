@@ -4,6 +4,7 @@ import type { Growth } from "#core/changes/index.ts";
 import type { Severity } from "#core/channels/names.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { Destination } from "#core/copies/contract.ts";
+import type { DatabaseUse } from "#core/copies/names.ts";
 import type { DrillStore } from "#core/drills/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
@@ -25,6 +26,10 @@ export type Known = SystemStatus & {
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. */
     backups: () => Promise<readonly ({ id: string; name: string } & Destination["backup"])[]>;
+    /** Whether each destination gets the database. `fault`: why refused backups couldn't be deleted. */
+    databaseUses: () => Promise<
+      readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
+    >;
     managed: Pick<Managed, "doubt">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */

@@ -20,6 +20,7 @@ import {
   wayOut,
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
+import { exposures, withoutBackup } from "./exposures.ts";
 import { changeHref, proofDaysMost } from "./names.ts";
 import { sizeProblems } from "./size-problems.ts";
 
@@ -355,7 +356,8 @@ export const conditions = {
         const detail = fault ?? "";
         return { key: `backup/${id}`, said: { severity: "warning", title, detail, action: toDestinations } };
       });
-      if (all.length === 0 || all.some(({ needs }) => needs !== "key")) return found;
+      if (all.length === 0) return withoutBackup(ask);
+      if (all.some(({ needs }) => needs !== "key")) return found;
       const said = {
         severity: "notice",
         title: "If this host is lost, the stored Consul tokens can't be recovered.",
@@ -379,6 +381,7 @@ export const conditions = {
         return { key, said: { severity: "warning", title, detail, action: link("Audit log", "/audit") } };
       }),
   },
+  exposure: { label: "Readable data in a destination", seenWith: "destination.manage", find: exposures },
   certificate: {
     label: "CA certificate expiring",
     find: ({ own, nowMs }) =>

@@ -66,6 +66,8 @@ export type SnapkeepStatus = {
     unaccepted: number;
     fault: string | null;
     unchecked: number;
+    /** Files that stayed readable in an encrypted destination. */
+    unencrypted: Awaited<ReturnType<CopyStore["unencrypted"]>>;
   }[];
 };
 
@@ -81,7 +83,10 @@ export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
   snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "newestFileAt" | "summary" | "unlisted">;
-  copies: Pick<CopyStore, "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unlocked">;
+  copies: Pick<
+    CopyStore,
+    "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
+  >;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
   clock: Clock;
 }) {
@@ -125,7 +130,8 @@ export function createStatusReader(deps: {
       const { id, name, enabled, heldFor } = destination;
       const fault = enabled && heldFor === null ? deps.listingTimes.faultOf(destination) : null;
       const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
-      return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked };
+      const unencrypted = await copies.unencrypted(id);
+      return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };
     });
     return Promise.all(found);
   }

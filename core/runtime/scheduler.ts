@@ -72,7 +72,13 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     ...services,
     store: stores.notifications,
     facts: services.facts.fresh,
-    ask: { ...services, ...stores, backups: backups.states, proxyFault: services.proxy.fault },
+    ask: {
+      ...services,
+      ...stores,
+      backups: backups.states,
+      databaseUses: backups.uses,
+      proxyFault: services.proxy.fault,
+    },
   });
   services.changes.listen((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();

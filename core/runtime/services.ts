@@ -193,14 +193,14 @@ export function createServices(base: Base, options: RuntimeOptions) {
     onSurprise: listingTimes.doubt,
     home: homeOf(dataFolder),
   });
-  const { destinations } = stores.copies;
   const backups =
     images === null
       ? noBackups
       : createDestinationBackups({
           ...base,
           images,
-          destinations,
+          store: stores.copies,
+          oldDatabase,
           places,
           ownership,
           backupsEveryMs: options.backupsEveryMs,

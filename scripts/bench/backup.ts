@@ -38,6 +38,7 @@ async function pack(before: Buffer[] | null) {
       files: [],
       before,
       isSealed: false,
+      sign: () => "",
       dataFolder: folder,
       version: "bench",
       clock: systemClock,

@@ -5,13 +5,17 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { isKeyFileOf, keyFileOf } from "../master-key.ts";
 import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyName } from "./held.ts";
-import { aboutName, blockBytes, changesName, type PartAbout } from "./series.ts";
+import {
+  aboutName,
+  blockBytes,
+  changesName,
+  type HeldFile,
+  type PartAbout,
+  signatureName,
+} from "./series.ts";
 import { createTarFile } from "./tar-file.ts";
 
 const readBytes = 64 * blockBytes;
-
-/** A file in the data folder that never changes. */
-export type HeldFile = PartAbout["files"][number];
 
 /**
  * Writes the next part of a series to a file: the changed blocks of the database, or all of them.
@@ -24,6 +28,7 @@ export async function packPart({
   files,
   before,
   isSealed,
+  sign,
   dataFolder,
   version,
   clock,
@@ -34,6 +39,7 @@ export async function packPart({
   files: readonly HeldFile[];
   before: readonly Buffer[] | null;
   isSealed: boolean;
+  sign: (sums: ReadonlyMap<string, string>) => string;
   dataFolder: string;
   version: string;
   clock: Clock;
@@ -74,6 +80,7 @@ export async function packPart({
       await tar.addBytes(keyName, await readFile(keyFileOf(dataFolder)));
     const bytes = changed.reduce((sum, block) => sum + endOf(block) - block * blockBytes, 0);
     await tar.add(before === null ? databaseName : changesName, bytes, each(changed, read));
+    await tar.addBytes(signatureName, Buffer.from(sign(tar.sums)));
     await tar.finish();
     return sums;
   } catch (error) {

@@ -1,11 +1,11 @@
 import type { Destination } from "#core/copies/contract.ts";
-import type { createPlaces } from "#core/copies/index.ts";
+import type { createPlaces, DestinationRecord } from "#core/copies/index.ts";
+import { type DatabaseUse, getsDatabase } from "#core/copies/names.ts";
 import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 
-type Record = Parameters<ReturnType<typeof createPlaces>["isSealed"]>[0];
 /** The state of the backups in one destination. */
-export type BackupState = NonNullable<Destination["backup"]>;
+type BackupState = NonNullable<Destination["backup"]>;
 const keyOf = (id: string): string => `backup:${id}`;
 
 /** The state of the backups of Snapkeep's own database, by destination. */
@@ -17,16 +17,39 @@ export function createBackupStates(deps: {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
   const faults = new Map<string, string>();
+  const lastAt = (id: string): Promise<string | null> => readSetting(prisma, keyOf(id));
+
+  async function stateOf(destination: DestinationRecord): Promise<BackupState> {
+    const { id } = destination;
+    const needs = needsOf(deps.places.isSealed(destination), hasSecret);
+    return { lastAt: await lastAt(id), fault: faults.get(id) ?? null, needs };
+  }
+  async function databaseUseOf(destination: DestinationRecord): Promise<DatabaseUse> {
+    const { id, databaseChoice } = destination;
+    if (!getsDatabase(destination)) return (await lastAt(id)) === null ? "none" : "left";
+    return databaseChoice === "chosen" || databaseChoice === "inherited" ? databaseChoice : "automatic";
+  }
+
   return {
+    ...{ lastAt, stateOf, databaseUseOf },
     noteDone(id: string, at: Date): Promise<void> {
       faults.delete(id);
       return writeSetting(prisma, keyOf(id), at.toISOString());
     },
     noteFault: (id: string, text: string): unknown => faults.set(id, text),
-    async stateOf(destination: Record): Promise<BackupState> {
-      const { id } = destination;
-      const needs = needsOf(deps.places.isSealed(destination), hasSecret);
-      return { lastAt: await readSetting(prisma, keyOf(id)), fault: faults.get(id) ?? null, needs };
+    /** Call it when the destination has no backups any more. */
+    async forget(id: string): Promise<void> {
+      faults.delete(id);
+      await prisma.setting.deleteMany({ where: { key: keyOf(id) } });
+    },
+    viewOf: async (destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> => ({
+      backup: getsDatabase(destination) ? await stateOf(destination) : null,
+      databaseUse: await databaseUseOf(destination),
+    }),
+    async standingOf(destination: DestinationRecord) {
+      const { id, name, databaseChoice } = destination;
+      const isRefused = databaseChoice === "refused";
+      return { id, name, isRefused, use: await databaseUseOf(destination), fault: faults.get(id) ?? null };
     },
   };
 }

@@ -21,6 +21,7 @@ const acts: Readonly<Record<string, Verb>> = {
   "cluster.not_needed": ["mark a gap as not needed in", "marked a gap as not needed in"],
   "cluster.needed": ["count a gap again in", "counted a gap again in"],
   "copy.bring_back": ["restore the deleted snapshot", "restored the deleted snapshot"],
+  "destination.choose_database": ["decide on database backups in", "decided on database backups in"],
   "destination.copy_older": ["copy existing snapshots to", "started copying existing snapshots to"],
   "destination.encrypt": ["change the encryption keys of", "changed the encryption keys of"],
   "destination.make_kit": ["create a recovery kit for", "created a recovery kit for"],

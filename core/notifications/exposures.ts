@@ -1,0 +1,68 @@
+import { countOf } from "#core/kernel/words.ts";
+import type { Found, Known, Said } from "./condition.ts";
+import { link, toDestinations } from "./condition-words.ts";
+
+type Use = Awaited<ReturnType<Known["ask"]["databaseUses"]>>[number];
+
+const decide = link("Decide…", "/destinations");
+const contents =
+  "The database has the addresses and encrypted tokens of all clusters, password hashes and the audit log.";
+
+function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
+  if (use === "inherited")
+    return {
+      severity: "warning",
+      title: `${name} gets Snapkeep's database, although it isn't for all clusters.`,
+      detail: `${contents} Decide whether the destination should get it. Until then, backups go on, and the earlier ones stay.`,
+      action: decide,
+    };
+  if (use !== "left") return null;
+  const title = `${name} still has backups of Snapkeep's database.`;
+  if (!isRefused) {
+    const detail = `The destination is no longer for all clusters, so it gets no new ones. ${contents} Decide whether to delete the backups.`;
+    return { severity: "warning", title, detail, action: decide };
+  }
+  const detail = fault ?? "Snapkeep deletes them as soon as it can use the destination.";
+  return { severity: fault === null ? "notice" : "warning", title, detail, action: toDestinations };
+}
+
+function unencryptedSaid({ name, unencrypted }: Known["own"]["listings"][number]): Said | null {
+  if (unencrypted === null) return null;
+  const { copies, backupFiles, example, haveStayed } = unencrypted;
+  const what = [
+    ...(copies > 0 ? [countOf(copies, "copy", "copies")] : []),
+    ...(backupFiles > 0 ? [`${countOf(backupFiles, "file")} of database backups`] : []),
+  ].join(" and ");
+  const detail = haveStayed
+    ? "Snapkeep doesn't replace copies without a local archive, locked files, or those of another instance. They stay readable until they are deleted."
+    : "Snapkeep is replacing them.";
+  return {
+    severity: haveStayed ? "warning" : "notice",
+    title: `${name} is encrypted, but still has ${what} without encryption.`,
+    detail: `${detail} One of the files is ${example}.`,
+    action: toDestinations,
+  };
+}
+
+/** Finds destinations in which more can be read than their settings suggest. */
+export async function exposures({ own, ask }: Known): Promise<Found[]> {
+  const all = [
+    ...(await ask.databaseUses()).map((one) => ({ key: `database/${one.id}`, said: databaseSaid(one) })),
+    ...own.listings.map((one) => ({ key: `unencrypted/${one.id}`, said: unencryptedSaid(one) })),
+  ];
+  return all.flatMap(({ key, said }) => (said === null ? [] : [{ key, said }]));
+}
+
+/** The notice that destinations exist, but the loss of this host would take the database with it. */
+export async function withoutBackup(ask: Known["ask"]): Promise<Found[]> {
+  const all = await ask.databaseUses();
+  if (all.length === 0 || all.some(({ use }) => use !== "none" && use !== "left")) return [];
+  const said = {
+    severity: "notice",
+    title: "No destination gets Snapkeep's database.",
+    detail:
+      "If this host is lost, so are users, schedules and the audit log. Add a destination for all clusters, or choose one of the others.",
+    action: toDestinations,
+  } as const;
+  return [{ key: "none", said }];
+}

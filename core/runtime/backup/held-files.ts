@@ -1,0 +1,43 @@
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import path from "node:path";
+import { anchorsName, wholeFilesOf } from "./held.ts";
+import type { HeldFile } from "./series.ts";
+
+/** The folders whose files go to destinations: archived audit entries, and the files of partial restores. */
+const sentFolders = ["audit", "recoveries"];
+
+/** Earlier versions also sent the temporary snapshots with which a restore is compared. */
+export const isSentName = (name: string): boolean => sentFolders.includes(path.posix.dirname(name));
+/** Whether a file contains values of Consul: those that a partial restore writes and replaces. */
+export const hasValues = (name: string): boolean => name.endsWith(".plan");
+export const isAuditName = (name: string): boolean => name.startsWith("audit/");
+
+/** @returns a function that lists the files beside the database. The checksum of each is calculated once. */
+export function createHeldFiles(dataFolder: string): () => Promise<HeldFile[]> {
+  const sums = new Map<string, string>();
+  return async () => {
+    const found: HeldFile[] = [];
+    for (const folder of sentFolders) {
+      for (const file of await wholeFilesOf(path.join(dataFolder, folder))) {
+        const name = `${folder}/${file}`;
+        if (name === anchorsName) continue;
+        const facts = await stat(path.join(dataFolder, name)).catch(() => null);
+        if (facts === null) continue;
+        const key = `${name} ${facts.size} ${facts.mtimeMs}`;
+        const sha256 = sums.get(key) ?? (await sumOf(path.join(dataFolder, name)));
+        sums.set(key, sha256);
+        found.push({ name, sha256 });
+      }
+    }
+    return found;
+  };
+}
+
+export async function sumOf(file: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(file, { highWaterMark: 1024 * 1024 }))
+    hash.update(chunk as Buffer);
+  return hash.digest("hex");
+}
