@@ -161,7 +161,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
       await restoreFromPlace({
         env: readEnv({ ...env, SNAPKEEP_DATA: dataFolder }),
         config: { kind: "folder", path: from.place },
-        identities: printed,
+        identities: from.isSealed ? printed : [],
         onBytes: () => undefined,
       });
       snapkeep = await startRuntime({ ...options(), clock });

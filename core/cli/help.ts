@@ -267,7 +267,7 @@ ${exitCodesText}
 
 const backupHelp = `snapkeep backup FILE [--without-archives]
 snapkeep backup --restore FILE [--without-archives]
-snapkeep backup --restore DESTINATION [--recovery-key FILE]
+snapkeep backup --restore DESTINATION [--recovery-key FILE] [--installation NAME] [--at TIME]
 
 Writes the database, archived audit entries, the instance key and all archives to FILE (tar). Works while the server
 runs. An existing FILE is replaced only after the new one is complete. --restore creates the folder SNAPKEEP_DATA.
@@ -278,6 +278,8 @@ and AZURE_STORAGE_* variables.
 
   --without-archives  skip the archives, which make up most of the size
   --recovery-key      file with the key of the recovery kit, if the destination is encrypted
+  --installation      whose backup to restore, as the command names it. Default: the one that last used the destination
+  --at                restore the latest backup up to this time in UTC, such as "2026-12-24 03:10"
 
   snapkeep backup /mnt/backup/snapkeep.tar
   SNAPKEEP_DATA=/var/lib/snapkeep snapkeep backup --restore /mnt/backup/snapkeep.tar

@@ -19,12 +19,14 @@ import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
+import { choiceFlags, parseChoice } from "./backup-choice.ts";
 import { withRecords } from "./with-records.ts";
 
 const flags = {
   restore: { type: "boolean" },
   "without-archives": { type: "boolean" },
   "recovery-key": { type: "string" },
+  ...choiceFlags,
 } as const;
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
@@ -39,11 +41,17 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const hasSecret = env.SNAPKEEP_SECRET !== undefined;
   try {
     const identities = keysIn(values["recovery-key"]);
+    const choice = parseChoice(values);
+    const place = values.restore === true ? placeNamed(file) : null;
+    if (place === null && (choice.installation ?? choice.until) !== undefined)
+      throw new UsageError("--installation and --at only work with --restore and a destination.");
     if (values.restore !== true) return await write(options, io);
-    const place = placeNamed(file);
     const lines =
       place !== null
-        ? placeLines(await restoreFromPlace({ env, config: place, identities, onBytes }), hasSecret)
+        ? placeLines(
+            await restoreFromPlace({ env, config: place, identities, onBytes, ...choice }),
+            hasSecret,
+          )
         : restoredLines(await restoreBackup(options), withArchives, hasSecret);
     io.progress.hide();
     await io.out.write(`${lines.join("\n")}\n`);
@@ -75,8 +83,7 @@ function keysIn(file: string | undefined): string[] {
 function placeLines(done: PlaceRestore, hasSecret: boolean): string[] {
   const utc = (at: string | Date) => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
   return [
-    `Backups found: ${done.found.map(({ changedAt }) => utc(changedAt)).join(", ")}.`,
-    ...done.faults.map((fault) => visible(fault)),
+    ...done.lines.map((line) => visible(line)),
     `${visible(done.dataFolder)}: restored the database as of ${utc(done.at)}. Changes made later are lost.`,
     ...(done.laterCopies === 0
       ? []

@@ -1,108 +1,63 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { open } from "node:fs/promises";
-import { pipeline } from "node:stream";
-import { text } from "node:stream/consumers";
-import { createGunzip } from "node:zlib";
+import { Readable } from "node:stream";
+import { examineCopy } from "#core/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
 import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
-import type { Landing } from "./land.ts";
+import { isSentName } from "./held-files.ts";
 import { sumOfSums } from "./pack-part.ts";
-import {
-  aboutName,
-  blockBytes,
-  changesName,
-  heldObject,
-  type PartAbout,
-  partAbout,
-  type Series,
-} from "./series.ts";
-import { entriesOf } from "./tar-entries.ts";
+import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
+import { blockBytes, changesName, heldObject, type PartAbout } from "./series.ts";
 
-type Restoring = {
-  place: CopyPlace;
-  series: Series;
-  landing: Landing;
-  faults: string[];
-  onBytes: (bytes: number) => void;
-};
+type Applied = ReadPart & { count: number; fault: string | null };
+export type ReadDatabase = ReadPart & { installation: string | null; faults: string[] };
 
-/** Writes the database and the files of one series. @throws if not even its first part is usable. */
-export async function readSeries(options: Restoring): Promise<{ names: string[]; about: PartAbout }> {
-  const { place, series, landing, faults } = options;
-  let last: { about: PartAbout; beside: string[] } | null = null;
-  for (const [at, { part, name }] of series.parts.entries()) {
+/**
+ * Writes the latest undamaged database of a series.
+ * @returns null if the series begins after the chosen time. @throws if not even its first part is usable.
+ */
+export async function readDatabase(reading: Reading): Promise<ReadDatabase | null> {
+  const all = await applyParts(reading, reading.series.parts.length);
+  if (all === null) return null;
+  const { damage, installation } = await examine(reading, all.about);
+  if (damage === null) return { ...all, installation, faults: all.fault === null ? [] : [all.fault] };
+  // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
+  let [good, bad] = [0, all.count];
+  while (bad - good > 1) {
+    const count = Math.floor((good + bad) / 2);
+    const some = await applyParts(reading, count);
+    if (some !== null && (await examine(reading, some.about)).damage === null) good = count;
+    else bad = count;
+  }
+  const whole = good === 0 ? null : await applyParts(reading, good);
+  const found = whole === null ? null : await examine(reading, whole.about);
+  if (whole === null || found?.damage !== null) throw new Error(`its database is damaged (${damage})`);
+  const fault = `The database was damaged after ${utc(new Date(whole.about.at))} (${damage}).`;
+  return { ...whole, installation: found.installation, faults: [fault] };
+}
+
+/** Applies the first parts, up to an unreadable one. */
+async function applyParts(reading: Reading, most: number): Promise<Applied | null> {
+  for (const name of [databaseName, changesName]) await reading.landing.drop(name);
+  let last: Applied | null = null;
+  for (const [at, part] of reading.series.parts.slice(0, most).entries()) {
     try {
-      if (part !== at) throw new Error(`part ${at} is missing`);
-      last = await applyPart(options, name, part === 0);
+      if (part.part !== at) throw new Error(`part ${at} is missing`);
+      const read = await applyPart(reading, part);
+      if (read === null) break;
+      last = { ...read, count: at + 1, fault: null };
     } catch (error) {
-      if (last === null) throw error;
+      if (last === null || isDiskFull(error)) throw error;
       // Earlier parts are complete, and later ones depend on this one.
-      faults.push(`What changed after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`);
-      break;
+      const fault = `What changed after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`;
+      return { ...last, fault };
     }
   }
-  if (last === null) throw new Error("it has no parts");
-  const { about, beside } = last;
-  await checkDatabase(landing.unfinished(databaseName), about);
-  const names = [databaseName, ...beside];
-  for (const file of about.files) {
-    if (!isHeldName(file.name)) throw new Error(`it names ${file.name}`);
-    const source = await place.open(heldObject(file, series.isSealed));
-    const sum = source === null ? null : await landing.write(file.name, source);
-    if (sum === file.sha256) names.push(file.name);
-    else {
-      faults.push(`${file.name} is ${sum === null ? "missing" : "damaged"}.`);
-      await landing.drop(file.name);
-    }
-  }
-  return { names, about };
+  return last;
 }
 
-/** Reads the whole part before it changes the database. */
-async function applyPart({ place, landing, onBytes }: Restoring, objectName: string, isFirst: boolean) {
-  const source = await place.open(objectName);
-  if (source === null) throw new Error(`${objectName} is missing`);
-  source.on("data", (chunk: Buffer) => onBytes(chunk.length));
-  const beside: string[] = [];
-  let about: PartAbout | null = null;
-  for await (const entry of entriesOf(pipeline(source, createGunzip(), () => undefined))) {
-    const { name } = entry.header;
-    if (name === aboutName) about = partAbout.parse(JSON.parse(await text(entry)));
-    else if (name === (isFirst ? databaseName : changesName)) await landing.write(name, entry);
-    else if (name === anchorsName || name === keyName) {
-      await landing.drop(name);
-      await landing.write(name, entry);
-      beside.push(name);
-    } else throw new Error(`it contains ${name}`);
-  }
-  if (about === null) throw new Error(`${objectName} doesn't say what it is`);
-  if (about.blocks !== null) await applyChanges(landing, about, about.blocks);
-  return { about, beside };
-}
-
-async function applyChanges(landing: Landing, about: PartAbout, blocks: readonly number[]): Promise<void> {
-  const database = await open(landing.unfinished(databaseName), "r+");
-  const changes = await open(landing.unfinished(changesName), "r");
-  try {
-    let from = 0;
-    for (const block of blocks) {
-      const start = block * blockBytes;
-      const piece = Buffer.alloc(Math.min(blockBytes, about.bytes - start));
-      await changes.read(piece, 0, piece.length, from);
-      await database.write(piece, 0, piece.length, start);
-      from += piece.length;
-    }
-    await database.truncate(about.bytes);
-  } finally {
-    await changes.close();
-    await database.close();
-  }
-  await landing.drop(changesName);
-}
-
-async function checkDatabase(file: string, about: PartAbout): Promise<void> {
+async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
+  const file = landing.unfinished(databaseName);
   const sums: Buffer[] = [];
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
     sums.push(
@@ -110,8 +65,41 @@ async function checkDatabase(file: string, about: PartAbout): Promise<void> {
         .update(block as Buffer)
         .digest(),
     );
-  if (sumOfSums(sums) !== about.sum) throw new Error("the database doesn't match its checksum");
+  if (sumOfSums(sums) === about.sum) return examineCopy(file);
+  return { damage: "it doesn't match its checksum", installation: null };
 }
+
+/** Writes the files beside a database. @returns their names, and what is wrong with the others. */
+export async function readFiles({ place, series, landing }: Reading, { about, beside }: ReadPart) {
+  const names: string[] = [];
+  const faults: string[] = [];
+  for (const name of [anchorsName, keyName]) {
+    const content = beside.get(name);
+    if (content === undefined) continue;
+    await landing.write(name, Readable.from([content]));
+    names.push(name);
+  }
+  for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
+    const source = await place.open(heldObject(file, series.isSealed));
+    const unreadable = (error: unknown): string => {
+      if (isDiskFull(error)) throw error;
+      return "";
+    };
+    const sum = source === null ? null : await landing.write(file.name, source).catch(unreadable);
+    if (sum === file.sha256) names.push(file.name);
+    else {
+      faults.push(`${file.name} is ${sum === null ? "missing" : "damaged"}.`);
+      await landing.drop(file.name);
+    }
+  }
+  return { names, faults };
+}
+
+/** An older backup is no answer to a full disk. */
+export const isDiskFull = (error: unknown): boolean =>
+  error instanceof Error &&
+  "code" in error &&
+  ["storage_full", "ENOSPC", "EDQUOT"].includes(String(error.code));
 
 export const reasonOf = (error: unknown): string =>
   isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;

@@ -1,0 +1,74 @@
+import { utc } from "./read-series.ts";
+import { ownerName, type Series } from "./series.ts";
+
+/** What is known before a backup is read. */
+export type Asked = {
+  /** The installation in the destination's marker, and the one that the user has named. */
+  holder: string | null;
+  installation: string | null;
+  until: Date | null;
+  hasKit: boolean;
+  /** Whether the instance key is known. */
+  hasKey: boolean;
+};
+
+export const timesOf = (some: readonly Series[]): string =>
+  some.map(({ changedAt, begunAt }) => utc(changedAt ?? begunAt)).join(", ");
+
+/**
+ * The series that a restore tries, in order. `wanted`: the installation that the database must belong to, because a
+ * series of an earlier version only shows that when it is read.
+ */
+export function candidatesOf(all: readonly Series[], asked: Asked) {
+  const { holder, installation, until, hasKit, hasKey } = asked;
+  const isForKit = hasKit && all.some(({ isSealed }) => isSealed);
+  // A kit only opens the backups of one installation, whichever has written the marker since.
+  const wanted = installation ?? (isForKit ? null : holder);
+  const matching = all.filter(
+    (series) => (wanted === null || mayBeOf(series, wanted)) && (until === null || series.begunAt <= until),
+  );
+  // Everyone who can write to the destination can add an unencrypted backup.
+  const isTrusted = ({ isSealed, owner }: Series): boolean =>
+    !hasKit || isSealed || (!isForKit && hasKey && owner !== null);
+  return {
+    wanted,
+    candidates: matching.filter(isTrusted),
+    /** Names the backups that were left out because of the kit, if they are later than the restored one. */
+    passedOver(restored: Series | null): string[] {
+      const later = restored === null ? matching : matching.slice(0, matching.indexOf(restored));
+      const plain = later.filter((series) => !isTrusted(series));
+      if (plain.length === 0) return [];
+      return [
+        `The recovery kit doesn't belong to these backups, which aren't encrypted: ${timesOf(plain)}. If you trust them, leave out --recovery-key.`,
+      ];
+    },
+  };
+}
+
+const mayBeOf = ({ owner }: Series, wanted: string): boolean =>
+  owner === null ? !wanted.includes("-") : [owner.installation, ownerName(owner)].includes(wanted);
+
+/** Names the owners other than that of the restored series. */
+export function othersLines(all: readonly Series[], restored: Series | null): string[] {
+  const owners = new Map(all.flatMap(({ owner }) => (owner === null ? [] : [[ownerName(owner), owner]])));
+  if (restored?.owner) owners.delete(ownerName(restored.owner));
+  return [...owners].map(([name, { installation }]) => {
+    const times = timesOf(all.filter(({ owner }) => owner !== null && ownerName(owner) === name));
+    const other =
+      installation === restored?.owner?.installation ? "instance of this installation" : "installation";
+    const who = restored?.owner ? `Another ${other}` : `Installation ${name}`;
+    return `${who} has backups here: ${times}. To restore its latest one, add --installation ${name}.`;
+  });
+}
+
+/** Says if nothing proves who wrote a series. */
+export function unsignedWarning({ isSealed, owner }: Series, { hasKey }: Asked): string[] {
+  if (isSealed || (owner !== null && hasKey)) return [];
+  const why =
+    owner === null
+      ? "an earlier version of Snapkeep wrote this backup without a signature"
+      : "the signature of this backup can't be checked without the instance key in SNAPKEEP_SECRET";
+  return [
+    `Warning: ${why}. Everyone who can write to the destination could have changed it. After the start, check the users and API tokens.`,
+  ];
+}
