@@ -96,6 +96,50 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
   }
 });
 
+test("a destination for one datacenter is encrypted before its first file, and gets the database only by choice", async ({
+  page,
+}) => {
+  const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-first-"));
+  const saved = async () => (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0];
+  try {
+    await take(page, { datacenter: "dc1" });
+    await page.goto("/destinations");
+    await page.getByRole("button", { name: "Add destination…" }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.getByLabel("Name").fill("share");
+    await dialog.getByLabel("Folder").last().fill(folder);
+    await dialog.getByLabel("Datacenter", { exact: true }).click();
+    await page.getByRole("option", { name: /dc1/ }).click();
+    await dialog.getByText("Encrypt copies", { exact: true }).click();
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await dialog.getByRole("button", { name: "Create recovery kit" }).click();
+    const kit = (await dialog.locator("pre").textContent()) ?? "";
+    expect([(await saved())?.enabled, readdirSync(folder)]).toEqual([false, []]);
+    await dialog.getByLabel("Key from the recovery kit").fill(/AGE-SECRET-KEY-1\w+/.exec(kit)?.[0] ?? "");
+    await dialog.getByRole("button", { name: "Encrypt", exact: true }).click();
+    await expect(dialog.getByText(/^Copy the .* existing snapshots?\?$/)).toBeVisible();
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    expect(await saved()).toMatchObject({ enabled: true, isSealed: true, datacenter: "dc1", backup: null });
+
+    await page.getByRole("button", { name: "Decide whether share gets the database" }).click();
+    await expect(dialog).toContainText("all users with their password hashes");
+    await dialog.getByLabel("Back it up to share").check();
+    await dialog.getByRole("button", { name: "Save" }).click();
+    await expect.poll(async () => (await saved())?.backup?.lastAt).toBeTruthy();
+    await page.getByRole("button", { name: "Decide whether share gets the database" }).click();
+    await dialog.getByLabel("Stop, and delete the backups there").check();
+    await expect(dialog).toContainText("No other destination outside this host has a backup");
+    await dialog.getByRole("button", { name: "Delete backups" }).click();
+    await expect.poll(async () => (await saved())?.databaseUse).toBe("none");
+    await page.getByRole("button", { name: "Actions for share" }).click();
+    await page.getByRole("menuitem", { name: "Remove…" }).click();
+    await dialog.getByRole("button", { name: "Remove share" }).click();
+    await expect(page.getByText("No destinations yet")).toBeVisible();
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+});
+
 test("a destination whose disk isn't mounted is on hold until a user confirms the location", async ({
   page,
 }) => {

@@ -7,6 +7,7 @@ export const removeDestination = action("copies.removeDestination");
 export const testDestination = action("copies.test");
 export const makeRecoveryKit = action("copies.beginKeys");
 export const encryptCopies = action("copies.confirmKeys");
+export const chooseDatabase = action("copies.chooseDatabase");
 export const confirmDestination = action("copies.confirmDestination");
 export const acceptSnapshots = action("copies.accept");
 export const retryCopies = action("copies.retry");

@@ -12,6 +12,7 @@ import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
 import { AzureRights } from "./azure-rights.tsx";
 import css from "./destinations.module.css";
+import type { Enable } from "./encrypt-dialog.tsx";
 import { type Keeping, KeepingFields } from "./keeping-fields.tsx";
 import { KeyPolicy } from "./key-policy.tsx";
 import { LockDate } from "./lock-date.tsx";
@@ -22,8 +23,8 @@ type Props = {
   saved: Destination | null;
   opened: boolean;
   onClose: () => void;
-  /** Called with the new destination as the server returns it. */
-  onAdded?: (destination: Destination) => void;
+  /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
+  onAdded?: (destination: Destination, enable: Enable | null) => void;
 };
 type Config = NonNullable<SaveDestinationInput["config"]>;
 type Field = { name: string; label: string; placeholder?: string; secret?: true };
@@ -79,26 +80,25 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const [giveUpDays, setGiveUp] = useState(saved?.giveUpDays ?? null);
   const [adopts, setAdopts] = useState(saved?.adopts ?? false);
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
+  const [encrypts, setEncrypts] = useState(false);
   const client = useQueryClient();
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
+  const scope = { clusterId: place?.clusterId ?? null, datacenter: place?.datacenter ?? null };
+  const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
   const save = useAction(saveDestination, async ({ id }) => {
     onClose();
     if (saved !== null) return;
     const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
     const added = destinations.find((one) => one.id === id);
-    if (added !== undefined) onAdded?.(added);
+    const enable = () => saveDestination({ id, ...settings });
+    if (added !== undefined) onAdded?.(added, encrypts ? enable : null);
   });
   const onSave = () =>
     save.mutate({
       ...(saved === null ? {} : { id: saved.id }),
       ...(isKnown(saved) ? changesOf(saved, typed) : { config: { kind, ...given } as Config }),
-      name,
-      clusterId: place?.clusterId ?? null,
-      datacenter: place?.datacenter ?? null,
-      ...keeping,
-      giveUpDays,
-      adopts,
-      enabled,
+      ...settings,
+      enabled: enabled && !encrypts,
     });
   return (
     <ActionDialog
@@ -110,7 +110,11 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
       onAct={onSave}
       verb="Save"
       failed="Could not save the destination."
-      hint="Archives contain secrets. You can turn on encryption after saving."
+      hint={
+        encrypts || saved?.isSealed
+          ? "Copies are encrypted."
+          : "Archives contain secrets, and copies aren't encrypted."
+      }
     >
       <TextInput
         label="Name"
@@ -168,8 +172,16 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
         value={place}
         onChange={setPlace}
         optional
-        description="Leave empty for all datacenters."
+        description="Leave empty for all datacenters. The destination then also gets the backups of Snapkeep's database."
       />
+      {saved === null && (
+        <Switch
+          label="Encrypt copies"
+          description="Next, you create a recovery kit. Nothing is written to the destination before that."
+          checked={encrypts}
+          onChange={(event) => setEncrypts(event.currentTarget.checked)}
+        />
+      )}
       <KeepingFields
         id={saved?.id ?? null}
         value={keeping}

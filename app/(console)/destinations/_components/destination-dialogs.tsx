@@ -3,6 +3,7 @@ import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
 import type { Destination } from "#core/copies/contract.ts";
+import type { Enable } from "./encrypt-dialog.tsx";
 
 const DestinationDialog = lazy(() =>
   import("./destination-dialog.tsx").then((module) => ({ default: module.DestinationDialog })),
@@ -16,6 +17,9 @@ const ConfirmLocationDialog = lazy(() =>
 const CopyOlderDialog = lazy(() =>
   import("./copy-older-dialog.tsx").then((module) => ({ default: module.CopyOlderDialog })),
 );
+const DatabaseDialog = lazy(() =>
+  import("./database-dialog.tsx").then((module) => ({ default: module.DatabaseDialog })),
+);
 const EncryptDialog = lazy(() =>
   import("./encrypt-dialog.tsx").then((module) => ({ default: module.EncryptDialog })),
 );
@@ -23,8 +27,12 @@ const RemoveDestinationDialog = lazy(() =>
   import("./remove-destination-dialog.tsx").then((module) => ({ default: module.RemoveDestinationDialog })),
 );
 
-export type Act = "accept" | "confirm" | "edit" | "encrypt" | "older" | "remove";
-export type Asked = { act: "add" } | { act: Act; destination: Destination };
+export type Act = "accept" | "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
+/** `encrypt first`: a new destination stays disabled until it is encrypted. */
+export type Asked =
+  | { act: "add" }
+  | { act: Act; destination: Destination }
+  | { act: "encrypt first"; destination: Destination; enable: Enable };
 
 /** The dialogs of the page, each loaded when opened. */
 export function DestinationDialogs({
@@ -39,7 +47,27 @@ export function DestinationDialogs({
       {(common, asked) => {
         switch (asked.act) {
           case "add":
-            return <DestinationDialog saved={null} onAdded={onAdded} {...common} />;
+            return (
+              <DestinationDialog
+                saved={null}
+                onAdded={(destination, enable) =>
+                  enable === null
+                    ? onAdded(destination)
+                    : dialog.open({ act: "encrypt first", destination, enable })
+                }
+                {...common}
+              />
+            );
+          case "encrypt first":
+            return (
+              <EncryptDialog
+                destination={asked.destination}
+                first={{ enable: asked.enable, onDone: () => onAdded(asked.destination) }}
+                {...common}
+              />
+            );
+          case "database":
+            return <DatabaseDialog destination={asked.destination} {...common} />;
           case "edit":
             return <DestinationDialog saved={asked.destination} {...common} />;
           case "older":

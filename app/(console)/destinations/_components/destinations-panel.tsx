@@ -192,11 +192,14 @@ function Scope({ destination: { clusterId, datacenter } }: Pick<RowProps, "desti
 }
 
 /** Whether the copies are encrypted, and until when they are locked. */
-function Protection({ destination: { isSealed, placeFields, lockedUntil } }: Pick<RowProps, "destination">) {
+function Protection({ destination }: Pick<RowProps, "destination">) {
+  const { isSealed, placeFields, lockedUntil, unencrypted } = destination;
+  const readable = unencrypted.copies + unencrypted.backupFiles;
   const { lockBy, lockDays = "0" } = placeFields;
   return (
     <>
       {isSealed ? "encrypted" : "not encrypted"}
+      {readable > 0 && <small className="c-warn">except for {formatCount(readable, "file")}</small>}
       {lockBy === "rules" && (
         <small>
           {lockedUntil === null ? (

@@ -2,8 +2,8 @@
 import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
-import { useState } from "react";
-import { unwrapped } from "#app/_client/action-result.ts";
+import { useRef, useState } from "react";
+import { type ActionResult, unwrapped } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
@@ -11,14 +11,34 @@ import { saveFile } from "#app/_ui/save-file.ts";
 import type { Destination } from "#core/copies/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 
-type Props = { destination: Destination; opened: boolean; onClose: () => void };
+export type Enable = () => Promise<ActionResult<{ id: string }>>;
+type Props = {
+  destination: Destination;
+  /** For a new destination that is disabled until it is encrypted. */
+  first?: { enable: Enable; onDone: () => void };
+  opened: boolean;
+  onClose: () => void;
+};
 
 /** Encrypts copies only after the user has proved that they have the key to open them without Snapkeep. */
-export function EncryptDialog({ destination, ...common }: Props) {
+export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
   const { id, name } = destination;
   const kit = useMutation({ mutationFn: () => unwrapped(makeRecoveryKit({ id })) });
-  const confirm = useAction(() => encryptCopies({ id, recoveryKey: typed }), common.onClose);
+  const isEncrypted = useRef(false);
+  const confirm = useAction(
+    async () => {
+      if (first === undefined) return encryptCopies({ id, recoveryKey: typed });
+      // A kit is confirmed only once, so a second attempt only enables the destination.
+      if (!isEncrypted.current) await unwrapped(encryptCopies({ id, recoveryKey: typed }));
+      isEncrypted.current = true;
+      return first.enable();
+    },
+    () => {
+      common.onClose();
+      first?.onDone();
+    },
+  );
   const key = kit.data?.recoveryKey ?? null;
   return (
     <ActionDialog
@@ -28,7 +48,11 @@ export function EncryptDialog({ destination, ...common }: Props) {
       act={confirm}
       verb="Encrypt"
       failed="Could not turn on encryption."
-      hint="Existing copies are replaced with encrypted ones."
+      hint={
+        first === undefined
+          ? "Existing copies are replaced with encrypted ones."
+          : "If you cancel, the destination stays disabled."
+      }
       blocked={typed.trim() === "" ? "Enter the key from the recovery kit" : null}
       onAct={confirm.mutate}
     >

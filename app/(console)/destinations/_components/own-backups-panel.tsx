@@ -9,6 +9,7 @@ import type { Dialog } from "#app/_ui/use-dialog.ts";
 import type { Destination } from "#core/copies/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { Asked } from "./destination-dialogs.tsx";
+import css from "./destinations.module.css";
 
 type Backup = NonNullable<Destination["backup"]>;
 type Needs = Backup["needs"];
@@ -34,11 +35,8 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
         </PanelBody>
       </Panel>
     );
-  const used = data?.destinations.filter(({ enabled }) => enabled) ?? [];
-  const backups = used.flatMap(({ backup, ...destination }) =>
-    backup === null ? [] : [{ destination: { ...destination, backup }, backup }],
-  );
-  if (backups.length === 0) return null;
+  const shown = data?.destinations.filter((one) => one.enabled || isUndecided(one)) ?? [];
+  if (shown.length === 0) return null;
   return (
     <Panel>
       <PanelHeader
@@ -58,33 +56,67 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
           </tr>
         </thead>
         <tbody>
-          {backups.map(({ destination, backup }) => {
-            const { id, name, fixed } = destination;
-            return (
-              <tr key={id}>
-                <th scope="row">
-                  <b className="med">{name}</b>
-                </th>
-                <td data-label="Latest backup">
-                  <Latest backup={backup} />
-                </td>
-                <td data-label="To restore it, you need">
-                  {needsWords[backup.needs]}
-                  {backup.needs === "key" && fixed === null && (
-                    <>
-                      {" "}
-                      <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
-                        Encrypt…
-                      </Button>
-                    </>
-                  )}
-                </td>
-              </tr>
-            );
-          })}
+          {shown.map((destination) => (
+            <Row key={destination.id} destination={destination} dialog={dialog} />
+          ))}
         </tbody>
       </table>
     </Panel>
+  );
+}
+
+const isUndecided = ({ databaseUse }: Destination): boolean =>
+  databaseUse === "inherited" || databaseUse === "left";
+
+const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
+  automatic: null,
+  chosen: "It isn't for all clusters. An administrator chose it.",
+  inherited: "It isn't for all clusters, but gets the data of all until you decide.",
+  left: "It gets no new backups, but still has earlier ones.",
+  none: "It isn't for all clusters, so it doesn't get the database.",
+};
+
+function Row({ destination, dialog }: { destination: Destination; dialog: Dialog<Asked> }) {
+  const { name, fixed, backup, databaseUse } = destination;
+  const why = reasons[databaseUse];
+  return (
+    <>
+      <tr>
+        <th scope="row">
+          <b className="med">{name}</b>
+        </th>
+        <td data-label="Latest backup">
+          {backup === null ? <span className="t3">off</span> : <Latest backup={backup} />}
+        </td>
+        <td data-label={backup === null ? undefined : "To restore it, you need"}>
+          {backup !== null && needsWords[backup.needs]}
+          {backup?.needs === "key" && fixed === null && (
+            <>
+              {" "}
+              <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
+                Encrypt…
+              </Button>
+            </>
+          )}
+        </td>
+      </tr>
+      {why !== null && (
+        <tr className={table.more}>
+          <td colSpan={3} className={table.whole}>
+            <div className={css.more}>
+              <span className={isUndecided(destination) ? "c-warn" : "t2"}>{why}</span>
+              <Button
+                size="xs"
+                aria-label={`Decide whether ${name} gets the database`}
+                onClick={() => dialog.open({ act: "database", destination })}
+              >
+                Decide…
+              </Button>
+            </div>
+          </td>
+        </tr>
+      )}
+    </>
   );
 }
 

@@ -1,0 +1,76 @@
+"use client";
+import { Radio } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { Note } from "#app/_ui/note.tsx";
+import type { Destination } from "#core/copies/contract.ts";
+import { chooseDatabase } from "../actions.ts";
+import { destinationsQuery } from "../queries.ts";
+import css from "./destinations.module.css";
+
+type Props = { destination: Destination; opened: boolean; onClose: () => void };
+
+/** Says what the database contains before an administrator sends it to a destination that isn't for all clusters. */
+export function DatabaseDialog({ destination, ...common }: Props) {
+  const { id, name, isSealed, databaseUse } = destination;
+  const [answer, setAnswer] = useState<string | null>(null);
+  const choice = useAction(() => chooseDatabase({ id, getsDatabase: answer === "yes" }), common.onClose);
+  const { data } = useQuery(destinationsQuery);
+  const loss = databaseUse === "none" ? null : lossOf(destination, data?.destinations ?? []);
+  const isDeleting = answer === "no" && databaseUse !== "none";
+  return (
+    <ActionDialog
+      {...common}
+      danger={isDeleting}
+      title={`Back up Snapkeep's database to ${name}?`}
+      size={560}
+      act={choice}
+      verb={isDeleting ? "Delete backups" : "Save"}
+      failed="Could not save the choice."
+      blocked={answer === null ? "Choose an answer" : null}
+      onAct={choice.mutate}
+    >
+      <p>This destination isn't for all clusters, but the database is. A backup contains:</p>
+      <ul className={css.contents}>
+        <li>the addresses of all clusters, and the names of their keys and records that changed</li>
+        <li>all users with their password hashes, and the audit log</li>
+        <li>
+          all Consul tokens and the keys of all destinations and channels, encrypted with the instance key
+        </li>
+      </ul>
+      <p>
+        {isSealed
+          ? "The recovery kit of this destination opens all of it, and also secret.key and the values of partial restores."
+          : "The destination isn't encrypted, so everyone who can read it can read the backups. They don't contain the instance key."}
+      </p>
+      <Radio.Group aria-label="Backups of the database" value={answer} onChange={setAnswer}>
+        <div className="stack" style={{ gap: 8 }}>
+          <Radio value="yes" label={`Back it up to ${name}`} />
+          <Radio
+            value="no"
+            label={databaseUse === "none" ? "Don't back it up there" : "Stop, and delete the backups there"}
+          />
+        </div>
+      </Radio.Group>
+      {isDeleting && loss !== null && (
+        <Note tone="warn" title={loss}>
+          Add an encrypted destination for all clusters first, and wait for its first backup.
+        </Note>
+      )}
+    </ActionDialog>
+  );
+}
+
+/** What only this destination has outside the host, or null. */
+function lossOf({ id, isSealed }: Destination, all: readonly Destination[]): string | null {
+  const others = all.flatMap(({ backup, ...one }) =>
+    one.id !== id && one.enabled && one.hold === null && one.lostWith === null && backup?.lastAt
+      ? [backup]
+      : [],
+  );
+  if (others.length === 0) return "No other destination outside this host has a backup of the database.";
+  const isOnlyKey = isSealed && others.every(({ needs }) => needs === "key");
+  return isOnlyKey ? "These backups may have the only copy of the instance key outside this host." : null;
+}
