@@ -30,12 +30,15 @@ export async function restoreFromPlace(options: Options): Promise<PlaceRestore> 
   const listed: Listed[] = [];
   for await (const one of opened.list()) listed.push(one);
   const chosen = await chooseSeries({ opened, listed, where }, options);
-  const { dataFolder, names, backup } = await landDataFolder({ env, withArchives: false }, async (landing) => {
-    const restored = await chosen.restore(landing);
-    const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
-    noteInCopy(landing.unfinished(databaseName), restoredKey, note);
-    return restored;
-  });
+  const { dataFolder, names, backup } = await landDataFolder(
+    { env, withArchives: false },
+    async (landing) => {
+      const restored = await chosen.restore(landing);
+      const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
+      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
+      return restored;
+    },
+  );
   return {
     ...backup,
     dataFolder,
