@@ -13,6 +13,7 @@ const onBoth = [
   "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
   "core/retention/{holds,retention}",
   "core/runtime/{limited-roles,never-lose}",
+  "core/runtime/keyring/rotate",
   "core/schedules/schedules",
   "core/snapshots/{delete,large-history}",
 ].map((name) => `${name}.integration.test.ts`);

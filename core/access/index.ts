@@ -1,4 +1,5 @@
 export { createAccountOperations } from "./account-operations.ts";
+export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
 export { createPeopleOperations } from "./people-operations.ts";
 export { type AccessService, createAccessService } from "./service.ts";

@@ -10,6 +10,7 @@ import type { LocalSignIn } from "./administrators.ts";
 import { createAuth } from "./auth.ts";
 import { type SetupInput, type SignInOffer, strongestRole } from "./contract.ts";
 import { everywhereAdministrator, parseGrants } from "./grants.ts";
+import { librarySecretOf } from "./key-change.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
 import { createPasswords } from "./passwords.ts";
@@ -44,7 +45,7 @@ export type AccessService = ReturnType<typeof createAccessService>;
 export function createAccessService(deps: AccessDeps) {
   const { db, clock, box, baseUrl, oidc = null, localSignIn: mode = "all" } = deps;
   const store = createAccessStore(db);
-  const secret = box.sign("auth", "session cookies");
+  const secret = librarySecretOf(box);
   const auth = createAuth({ db, secret, baseUrl, provider: null });
   const provider = oidc?.name ?? null;
   const throttle = createThrottle(clock);

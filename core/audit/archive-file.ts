@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
 import { ownAsFolder } from "#core/kernel/owner.ts";
-import { createSeals, entryOf, type Seals, type StoredRow } from "./canonical.ts";
+import { createSeals, type EarlierKey, entryOf, type Seals, type StoredRow } from "./canonical.ts";
 import { isIntact } from "./chain-check.ts";
 import { parseStoredRow } from "./rows.ts";
 
@@ -81,8 +81,12 @@ export async function readArchive(
 }
 
 /** Verifies a file without a database. @param chainKey the key of the log */
-export async function verifyArchive(file: string, chainKey: string): Promise<ArchiveCheck> {
-  const seals = createSeals(chainKey);
+export async function verifyArchive(
+  file: string,
+  chainKey: string,
+  earlierKeys: readonly EarlierKey[] = [],
+): Promise<ArchiveCheck> {
+  const seals = createSeals(chainKey, earlierKeys);
   try {
     const { header: facts, rows } = await readArchive(file);
     return { header: facts, ...checkArchive(facts, rows, seals) };

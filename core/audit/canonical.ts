@@ -78,15 +78,29 @@ export const chainHash = (previousHash: string, canonical: string): string =>
 
 export type Seals = ReturnType<typeof createSeals>;
 
-/** HMAC-SHA-256 with the log's key. Each kind of seal starts with its own word, so that they can't be exchanged. */
-export function createSeals(chainKey: string) {
+/** A key that a rotation has replaced, and the last entry that it signed. */
+export type EarlierKey = { chainKey: string; lastEntry: number };
+
+function sealWith(chainKey: string) {
   const key = createSecretKey(chainKey, "utf8");
-  const seal = (text: string) => createHmac("sha256", key).update(text).digest("hex");
+  return (text: string) => createHmac("sha256", key).update(text).digest("hex");
+}
+
+/**
+ * HMAC-SHA-256 with the log's key. Each kind of seal starts with its own word, so that they can't be exchanged. Rows and
+ * archive files never change, so they keep the key of their time. The head and the records of segments vouch for them,
+ * and always have the newest key.
+ * @param earlierKeys oldest first
+ */
+export function createSeals(chainKey: string, earlierKeys: readonly EarlierKey[] = []) {
+  const seal = sealWith(chainKey);
+  const earlier = earlierKeys.map((one) => ({ lastEntry: one.lastEntry, seal: sealWith(one.chainKey) }));
+  const sealAt = (entry: number) => earlier.find(({ lastEntry }) => entry <= lastEntry)?.seal ?? seal;
   return {
-    row: (entry: number, rowHash: string) => seal(`entry\n${entry}\n${rowHash}`),
+    row: (entry: number, rowHash: string) => sealAt(entry)(`entry\n${entry}\n${rowHash}`),
     head: (entry: number, headHash: string) => seal(`head\n${entry}\n${headHash}`),
     segment: (facts: SegmentFacts) =>
-      seal(
+      (facts.fileSha256 === null ? sealAt(facts.lastEntry) : seal)(
         [
           "segment",
           facts.firstEntry,

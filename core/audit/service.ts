@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ActSubject, Caller } from "#core/kernel/operation.ts";
 import { type AnchorSettings, createAnchors } from "./anchors.ts";
-import { createSeals } from "./canonical.ts";
+import { createSeals, type EarlierKey } from "./canonical.ts";
 import type {
   AuditEntry,
   AuditOutcome,
@@ -34,6 +34,10 @@ export type AuditDeps = {
   log: Logger;
   /** Seals the chain. An attacker with this key and the database can write a new log. */
   chainKey: string;
+  /** The keys from before rotations, oldest first. */
+  earlierKeys?: readonly EarlierKey[];
+  /** Throws if a rotation has replaced `chainKey` since this process read it. */
+  assertKey?: () => Promise<void>;
   /** The folder for archived segments. */
   folder: string;
   anchors?: AnchorSettings;
@@ -59,8 +63,8 @@ const nowhere: AnchorSettings = {
 /** Writes and reads the audit log. A failed write is always thrown, because no action may happen without its entry. */
 export function createAuditService(deps: AuditDeps) {
   const { db, clock, log, folder } = deps;
-  const seals = createSeals(deps.chainKey);
-  const store = createAuditStore(db, seals);
+  const seals = createSeals(deps.chainKey, deps.earlierKeys);
+  const store = createAuditStore(db, seals, deps.assertKey);
   const { list, get, facets, custody, ...reads } = createReads(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? nowhere;
@@ -100,6 +104,13 @@ export function createAuditService(deps: AuditDeps) {
     correlated: reads.correlated,
     anchors,
     feeds,
+
+    /** Writes the last entry with this key, and hands the log over to the next. @returns the number of that entry. */
+    async changeKey(subject: AuditSubject, detail: string, nextKey: string, tx: Tx): Promise<number> {
+      const entry = await write(subject, "ok", detail, tx);
+      await store.sealAgain(createSeals(nextKey), tx);
+      return entry;
+    },
 
     /** Before anything is written: in the start that upgrades, chains the older rows; looks at the end of the chain. */
     async prepare(): Promise<void> {

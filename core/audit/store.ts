@@ -93,8 +93,9 @@ function createEndsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: SqlW
 /**
  * The rows of the log. The database returns them as JSON texts, because Prisma's own rows take ten times as long, and
  * the hash needs the exact stored values.
+ * @param assertKey throws if a rotation has replaced the key of `seals`
  */
-export function createAuditStore(db: Database, seals: Seals) {
+export function createAuditStore(db: Database, seals: Seals, assertKey?: () => Promise<void>) {
   const { words } = db;
   const on: OnDatabase = words.database === "sqlite" ? onSqlite : onPostgresql;
   const endsSql = createEndsSql(words);
@@ -160,6 +161,8 @@ export function createAuditStore(db: Database, seals: Seals) {
         return { entry, previousHash: head.hash, isHead: entry === head.entry + 1 };
       }
     }
+    // To a process with a replaced key, the head only looks forged. Its row would break the chain forever.
+    await assertKey?.();
     const { last, segments } = await ask<Bounds>(endsSql.bounds, tx);
     return {
       entry: Math.max(last ?? 0, segments.at(-1)?.lastEntry ?? 0) + 1,
@@ -242,8 +245,21 @@ export function createAuditStore(db: Database, seals: Seals) {
     },
 
     segments: (): Promise<SegmentRow[]> => ask(endsSql.segments),
-    async putSegment(row: SegmentRow): Promise<void> {
-      await db.prisma.$executeRawUnsafe(putSegmentSql, ...segmentColumns.map((name) => row[name]));
+    putSegment: (row: SegmentRow): Promise<void> =>
+      db.transaction(async (tx) => {
+        await assertKey?.();
+        await tx.$executeRawUnsafe(putSegmentSql, ...segmentColumns.map((name) => row[name]));
+      }),
+    /** Signs the head and the records of segments with another key. Forged ones stay as they are. */
+    async sealAgain(next: Seals, tx: Tx): Promise<void> {
+      const { head, segments } = await ask<Bounds>(endsSql.bounds, tx);
+      if (head !== null && head.seal === seals.head(head.entry, head.hash))
+        await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));
+      for (const one of segments.filter((segment) => segment.seal === seals.segment(segment)))
+        await tx.auditSegment.updateMany({
+          where: { firstEntry: one.firstEntry },
+          data: { seal: next.segment(one) },
+        });
     },
     /** @returns how many rows went. */
     removeEntries: (first: number, last: number): Promise<number> =>

@@ -22,6 +22,7 @@ export const generalHelp = `snapkeep inspects and restores Consul snapshots from
   snapkeep import FOLDER         rebuild the snapshot history from archives
   snapkeep backup FILE           back up Snapkeep to one file; --restore creates a data folder from it
   snapkeep records --to URL      move Snapkeep's database to PostgreSQL
+  snapkeep key rotate            replace the instance key
   snapkeep doctor                check this installation: key, database, disk, clusters, clock
   snapkeep serve                 run the server
 
@@ -303,6 +304,20 @@ stays unchanged. Snapkeep doesn't back up a PostgreSQL database: schedule pg_dum
 ${exitCodesText}
 `;
 
+const keyHelp = `snapkeep key rotate
+
+Replaces the instance key, encrypts all stored secrets again, and ends all sessions. Stop the server first, on all hosts.
+Afterwards, it lists the backups that need the old key, and the secrets to replace. If it is interrupted, run it again.
+
+With secret.key, it creates the new key. With SNAPKEEP_SECRET, supply it as SNAPKEEP_NEW_SECRET or
+SNAPKEEP_NEW_SECRET_FILE, and then start the server with that value as SNAPKEEP_SECRET.
+
+  SNAPKEEP_DATA=/var/lib/snapkeep snapkeep key rotate
+  openssl rand -base64 32 > new.key && SNAPKEEP_NEW_SECRET_FILE=new.key snapkeep key rotate
+
+${exitCodesText}
+`;
+
 const doctorHelp = `snapkeep doctor [--json]
 
 Checks the installation in SNAPKEEP_DATA, whether or not the server runs: data folder, server, database, key, disk
@@ -329,6 +344,7 @@ export const helpTexts = {
   serve: serveHelp,
   backup: backupHelp,
   records: recordsHelp,
+  key: keyHelp,
   restore: restoreHelp,
   destination: destinationHelp,
   changes: changesHelp,

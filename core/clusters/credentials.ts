@@ -1,4 +1,5 @@
 import type { ConsulConnection, Proxies } from "#core/consul/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseTexts } from "./view.ts";
@@ -6,12 +7,7 @@ import { parseTexts } from "./view.ts";
 export type Credentials = ReturnType<typeof createCredentials>;
 type Secrets = Pick<ConsulConnection, "httpAuth"> & { token?: string | null; clientKeyPem?: string };
 
-/** The context of each encrypted value. */
-const contexts = {
-  token: (id: string) => `cluster:${id}:token`,
-  httpAuth: (id: string) => `cluster:${id}:httpAuth`,
-  clientKey: (id: string) => `cluster:${id}:clientKey`,
-};
+const contexts = encryptedColumns.Cluster;
 
 /** Encrypts the credentials of clusters, and decrypts them for a connection. */
 export function createCredentials(box: SecretBox, proxies: Proxies) {
@@ -20,11 +16,11 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
       sealed === null ? null : box.open(sealed, context(found.id));
     return {
       addresses: parseTexts(found.addressesJson),
-      token: open(found.sealedToken, contexts.token),
-      httpAuth: open(found.sealedHttpAuth, contexts.httpAuth),
+      token: open(found.sealedToken, contexts.sealedToken),
+      httpAuth: open(found.sealedHttpAuth, contexts.sealedHttpAuth),
       caPem: found.caPem,
       clientCertPem: found.clientCertPem,
-      clientKeyPem: open(found.sealedClientKey, contexts.clientKey) ?? "",
+      clientKeyPem: open(found.sealedClientKey, contexts.sealedClientKey) ?? "",
       tlsServerName: found.tlsServerName,
       tlsVerify: found.tlsVerify,
       proxies,
@@ -35,9 +31,9 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     const sealed = (text: string | null | undefined, context: (id: string) => string) =>
       text === undefined || text === null || text === "" ? null : box.seal(text, context(id));
     return {
-      sealedToken: sealed(token, contexts.token),
-      sealedHttpAuth: sealed(httpAuth, contexts.httpAuth),
-      sealedClientKey: sealed(clientKeyPem, contexts.clientKey),
+      sealedToken: sealed(token, contexts.sealedToken),
+      sealedHttpAuth: sealed(httpAuth, contexts.sealedHttpAuth),
+      sealedClientKey: sealed(clientKeyPem, contexts.sealedClientKey),
     };
   }
 

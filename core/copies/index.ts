@@ -1,5 +1,6 @@
 export { createCopier } from "./copier.ts";
 export { createFoundStore } from "./found-store.ts";
+export { readKeys, withNewIdentity } from "./keys.ts";
 export { createListingTimes } from "./listing-times.ts";
 export { createLostWith } from "./lost-with.ts";
 export { homeOf, readMarker } from "./marker.ts";

@@ -54,6 +54,23 @@ export async function confirmKeys(before: DestinationKeys | null, typed: string)
   return { used: [begun, ...before.used], begun: null, areLost: false };
 }
 
+/**
+ * Replaces the key of this host for new copies, because an old database and its instance key reveal it. The recovery kit
+ * stays valid.
+ */
+export async function withNewIdentity({ used, begun, areLost }: DestinationKeys): Promise<DestinationKeys> {
+  const renew = async ({ recovery }: z.infer<typeof pair>) => ({
+    identity: await generateX25519Identity(),
+    recovery,
+  });
+  const [current] = used;
+  return {
+    used: current === undefined ? [] : [await renew(current), ...used],
+    begun: begun === null ? null : await renew(begun),
+    areLost,
+  };
+}
+
 /** null if copies aren't encrypted. @throws AppError if the keys are lost. */
 export async function placeKeysOf({ used, areLost }: DestinationKeys): Promise<PlaceKeys | null> {
   if (areLost) throw conflict(lostKeysText);

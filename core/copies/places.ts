@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Deletion } from "#core/deletion/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type PlaceConfig, storedPlace } from "#core/storage/contract.ts";
@@ -19,8 +20,7 @@ export function createPlaces({
   targets: TargetPolicy;
   deletion: Pick<Deletion, "guardPlace">;
 }) {
-  const keysContextOf = (id: string): string => `destination:${id}:keys`;
-  const contextOf = (id: string): string => `destination:${id}`;
+  const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
   const configOf = ({ id, sealedConfig }: DestinationRecord): PlaceConfig =>
     storedPlace(box.open(sealedConfig, contextOf(id)));
   const keysOf = ({

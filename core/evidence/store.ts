@@ -47,6 +47,7 @@ const rulesActions = [
   "token.create",
   "token.revoke",
   "records.restore",
+  "key.rotate",
 ];
 
 /** Actions that record a user's roles before and after. */

@@ -168,6 +168,7 @@ describe("a line of an environment file", () => {
     ["CONSUL_HTTP_TOKEN", "abc\t# of prod", "abc"],
     ["CONSUL_HTTP_AUTH", "ada:a #b", "ada:a #b"],
     ["SNAPKEEP_SECRET", `"${"x".repeat(32)}" #`, `"${"x".repeat(32)}" #`],
+    ["SNAPKEEP_NEW_SECRET", `"${"x".repeat(32)}" #`, `"${"x".repeat(32)}" #`],
   ] as const)("%s=%s means %s", (name, text, value) => {
     expect(readEnv({ HOME: "/home/ada", [name]: text })[name]).toBe(value);
   });
@@ -225,6 +226,7 @@ describe("a secret of the environment", () => {
     expect(readEnv({ CONSUL_HTTP_AUTH_FILE: at("odd") }).CONSUL_HTTP_AUTH).toBe(inFile);
     writeFileSync(at("quoted"), `"${inFile}"\n`);
     expect(readEnv({ SNAPKEEP_SECRET_FILE: at("quoted") }).SNAPKEEP_SECRET).toBe(`"${inFile}"`);
+    expect(readEnv({ SNAPKEEP_NEW_SECRET_FILE: at("quoted") }).SNAPKEEP_NEW_SECRET).toBe(`"${inFile}"`);
   });
 
   it("that is too short for a key is refused without being repeated", () => {

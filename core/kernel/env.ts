@@ -104,12 +104,17 @@ export const keptOddPaths = (source: Source = process.env): string[] =>
 const fileSecrets = [
   "SNAPKEEP_DATABASE_URL",
   "SNAPKEEP_SECRET",
+  "SNAPKEEP_NEW_SECRET",
   "SNAPKEEP_OIDC_CLIENT_SECRET",
   "SNAPKEEP_AUDIT_ANCHOR_URL",
   "SNAPKEEP_AUDIT_URL",
   "SNAPKEEP_AUDIT_AUTHORIZATION",
   "CONSUL_HTTP_AUTH",
 ] as const;
+const instanceKeys: readonly string[] = ["SNAPKEEP_SECRET", "SNAPKEEP_NEW_SECRET"];
+const instanceKey = text.refine((value) => value === undefined || value.length >= secretCharsMin, {
+  message: `must have at least ${secretCharsMin} characters`,
+});
 
 /** @throws AppError with the variable and the file. */
 function withFileSecrets(source: Source): Source {
@@ -118,7 +123,7 @@ function withFileSecrets(source: Source): Source {
     if (file === undefined || source[name] !== undefined) return [];
     const secret = readSecretFile(`${name}_FILE`, file);
     // The instance key can be any bytes. Without one of them, it wouldn't open what it has encrypted.
-    return [[name, name === "SNAPKEEP_SECRET" ? readFileSync(file, "utf8") : secret]];
+    return [[name, instanceKeys.includes(name) ? readFileSync(file, "utf8") : secret]];
   });
   return { ...source, ...Object.fromEntries(found) };
 }
@@ -156,10 +161,11 @@ const schema = z.object({
   SNAPKEEP_TAKES_AT_ONCE: whole(1, 100).default(2),
   /** Clusters, schedules, retention and channels as JSON. The pages can't change what this file sets. */
   SNAPKEEP_SETTINGS: text,
-  SNAPKEEP_SECRET: text.refine((value) => value === undefined || value.length >= secretCharsMin, {
-    message: `must have at least ${secretCharsMin} characters`,
-  }),
+  SNAPKEEP_SECRET: instanceKey,
   SNAPKEEP_SECRET_FILE: text,
+  /** Only for `snapkeep key rotate`: the next instance key. */
+  SNAPKEEP_NEW_SECRET: instanceKey,
+  SNAPKEEP_NEW_SECRET_FILE: text,
   /** Starts the server with a new key if the database's key is lost. */
   SNAPKEEP_KEY_LOST: goBool,
   SNAPKEEP_BASE_URL: origin,

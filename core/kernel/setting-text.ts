@@ -6,7 +6,7 @@ const ours = /^(?:SNAPKEEP|CONSUL)_|_PROXY$/i;
 const paths =
   /_FILE$|^SNAPKEEP_(?:DATA|ARCHIVES|SETTINGS)$|^CONSUL_(?:BIN|CACERT|CAPATH|CLIENT_CERT|CLIENT_KEY)$/;
 /** Passwords and names can contain anything. */
-const freeText = /^SNAPKEEP_(?:SECRET|DEMO|OIDC_(?:CLIENT_SECRET|NAME|ROLES))$/;
+const freeText = /^SNAPKEEP_(?:(?:NEW_)?SECRET|DEMO|OIDC_(?:CLIENT_SECRET|NAME|ROLES))$/;
 
 /**
  * Reads a variable as a shell would have. Environment files of systemd and Docker leave a comment, `~` and, in Docker,

@@ -4,6 +4,7 @@ import { type AlarmText, type Message, send } from "#core/channels/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import { type Clock, hasCome } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -19,7 +20,7 @@ const testWaitMs = 30_000;
 
 export type Deliveries = ReturnType<typeof createDeliveries>;
 
-export const configContext = (channelId: string): string => `channel:${channelId}`;
+export const configContext = encryptedColumns.Channel.sealedConfig;
 
 /** null: the settings were encrypted with a lost key. */
 export function knownChannelConfig(

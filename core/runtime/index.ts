@@ -12,6 +12,7 @@ export { checkUp } from "./check-up.ts";
 export { removeFormerPrograms } from "./data-folder.ts";
 export { databaseUrl } from "./database-url.ts";
 export { createInstanceSignature } from "./instance-signature.ts";
+export { type Rotation, rotateKey } from "./keyring/rotate.ts";
 export { type LocalRuntime, openLocal } from "./local.ts";
 export { moveRecords } from "./move-records.ts";
 export type { Operations } from "./operations.ts";

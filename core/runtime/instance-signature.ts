@@ -11,15 +11,31 @@ export const signatureOf =
   (text) =>
     box.sign("instance", text);
 
+/** A rotation can replace the key file while an instance waits. */
+const readEveryMs = 1_000;
+
 /** The same for a waiting instance. Null until the first instance has created the key. */
 export function createInstanceSignature(env: Env): () => Sign | null {
   const place = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
-  let sign: Sign | null = null;
-  return () => {
-    if (sign === null) {
-      const box = keyOfWaiting(place);
-      if (box !== null) sign = signatureOf(box);
+  let box: SecretBox | null = null;
+  let readMs = 0;
+  function latest(before: SecretBox): SecretBox {
+    if (performance.now() - readMs < readEveryMs) return before;
+    readMs = performance.now();
+    try {
+      return keyOfWaiting(place) ?? before;
+    } catch {
+      // Requests are still passed on while the shared folder can't be read.
+      return before;
     }
-    return sign;
+  }
+  return () => {
+    box ??= keyOfWaiting(place);
+    const known = box;
+    if (known === null) return null;
+    return (text) => {
+      box = latest(box ?? known);
+      return signatureOf(box)(text);
+    };
   };
 }

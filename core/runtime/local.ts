@@ -186,7 +186,8 @@ export async function openLocal({
         },
         "ok",
       ),
-    verifyAuditArchive: (file: string) => verifyArchive(file, records.chainKey),
+    verifyAuditArchive: (file: string) =>
+      verifyArchive(file, records.chainKeys.chainKey, records.chainKeys.earlierKeys),
     execute: <Name extends keyof typeof operations>(
       name: Name,
       input: z.input<(typeof operations)[Name]["input"]>,

@@ -1,41 +1,43 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import { type Database, readKeyMark, writeKeyMark } from "#core/db/index.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
+import { keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "./keyring/key-file.ts";
+import { type Keyring, markOf, readKeyring } from "./keyring/keyring.ts";
+
+export { keyFileOf };
 
 type Place = { env: Env; dataFolder: string };
 
-/** A fingerprint of the key, which the database stores. */
-export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
-export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
+export const newKey = (): string => randomBytes(32).toString("base64url");
+export const markOfKey = (key: string): string => markOf(createSecretBox(key));
 
 /**
- * The encryption key of the server: created at the first start and then always the same. Entries of the audit log
- * sealed with another key would break the chain forever, like manipulated ones.
+ * The keys of the server. The instance key is created at the first start, and only a rotation replaces it. Entries of the
+ * audit log sealed with another key would break the chain forever, like manipulated ones.
  * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
  */
-export async function keyOfServer(place: Place & { db: Database; log: Logger }): Promise<SecretBox> {
+export async function keyOfServer(place: Place & { db: Database; log: Logger }): Promise<Keyring> {
   const { env, dataFolder, db, log } = place;
   const known = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;
-  const box = readKey(place, known === null || isLost);
-  if (box !== null && markOf(box) === known) {
+  const key = readKey(place, known, known === null || isLost);
+  if (key !== null && markOfKey(key) === known) {
     if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
-    return box;
+    return readKeyring(db, key);
   }
-  if (box === null || (known !== null && !isLost)) throw otherKey(place, known);
-  await writeKeyMark(db, markOf(box));
+  if (key === null || (known !== null && !isLost)) throw otherKey(place, known);
+  await writeKeyMark(db, markOfKey(key));
   if (known !== null)
     log.error(
       { dataFolder },
       "SNAPKEEP_KEY_LOST: using a new instance key. The audit log hash chain is broken here, and Consul tokens have to be entered again",
     );
-  return box;
+  return readKeyring(db, key);
 }
 
 /**
@@ -44,35 +46,46 @@ export async function keyOfServer(place: Place & { db: Database; log: Logger }):
  */
 export function assertKeyOf(place: Place, known: string | null): void {
   if (known === null || place.env.SNAPKEEP_KEY_LOST === true) return;
-  const box = readKey(place, false);
-  if (box === null || markOf(box) !== known) throw otherKey(place, known);
+  const key = readKey(place, known, false);
+  if (key === null || markOfKey(key) !== known) throw otherKey(place, known);
 }
 
 /**
  * The same for a command, which neither creates nor changes the key.
  * @throws AppError `conflict`
  */
-export async function keyOfCommand(place: Place & { db: Database }): Promise<SecretBox> {
+export const keyOfCommand = async (place: Place & { db: Database }): Promise<Keyring> =>
+  readKeyring(place.db, await instanceKeyOf(place));
+
+/** @throws AppError `conflict` if it isn't that of the database. */
+export async function instanceKeyOf(place: Place & { db: Database }): Promise<string> {
   const known = await readKeyMark(place.db);
-  const box = readKey(place, false);
-  if (box !== null && (known === null || markOf(box) === known)) return box;
+  const key = readKey(place, known, false);
+  if (key !== null && (known === null || markOfKey(key) === known)) return key;
   throw otherKey(place, known);
 }
 
 /** The key for a waiting instance; null until the first instance has created it. */
-export const keyOfWaiting = (place: Place): SecretBox | null => readKey(place, false);
+export function keyOfWaiting(place: Place): SecretBox | null {
+  const key = readKey(place, null, false);
+  return key === null ? null : createSecretBox(key);
+}
 
-/** Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created. */
-function readKey({ env, dataFolder }: Place, mayCreate: boolean): SecretBox | null {
-  if (env.SNAPKEEP_SECRET !== undefined) return createSecretBox(env.SNAPKEEP_SECRET);
+/**
+ * Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created.
+ * @param known the mark in the database
+ */
+function readKey({ env, dataFolder }: Place, known: string | null, mayCreate: boolean): string | null {
+  if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
+  settleKeyFile(dataFolder, known);
   const file = keyFileOf(dataFolder);
   if (!existsSync(file)) {
     if (!mayCreate) return null;
-    writeFileSync(file, `${randomBytes(32).toString("base64url")}\n`, { mode: 0o600, flag: "wx" });
+    writeFileSync(file, `${newKey()}\n`, { mode: 0o600, flag: "wx" });
     ownAsFolder(file);
   }
   chmodSync(file, 0o600);
-  return createSecretBox(checked(readFileSync(file, "utf8").trim(), file));
+  return checked(readFileSync(file, "utf8").trim(), file);
 }
 
 function checked(secret: string, where: string): string {
@@ -83,20 +96,18 @@ function checked(secret: string, where: string): string {
   });
 }
 
-/** Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake. */
+/** Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake.
+ * Finishes an interrupted rotation first. */
 export function isKeyFileOf(dataFolder: string, known: string | null): boolean {
-  try {
-    return markOf(createSecretBox(readFileSync(keyFileOf(dataFolder), "utf8").trim())) === known;
-  } catch {
-    return false;
-  }
+  settleKeyFile(dataFolder, known);
+  return known !== null && markInFile(keyFileOf(dataFolder)) === known;
 }
 
 function otherKey({ env, dataFolder }: Place, known: string | null): AppError {
   const file = keyFileOf(dataFolder);
   return new AppError({
     code: "conflict",
-    userMessage: `The database in ${dataFolder} was encrypted with another key. ${whereLooked(env, file)} ${wayOn(env, file, isKeyFileOf(dataFolder, known))}`,
+    userMessage: `The database in ${dataFolder} was encrypted with another key. ${whereLooked(env, file)} ${wayOn({ env, dataFolder }, known)}`,
   });
 }
 
@@ -107,11 +118,16 @@ function whereLooked(env: Env, file: string): string {
     : `SNAPKEEP_SECRET is not set, and ${file} doesn't exist.`;
 }
 
-function wayOn(env: Env, file: string, isInFile: boolean): string {
-  if (env.SNAPKEEP_SECRET !== undefined && isInFile)
+function wayOn({ env, dataFolder }: Place, known: string | null): string {
+  const file = keyFileOf(dataFolder);
+  if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, known))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
+  const old = oldKeyFiles(dataFolder).find((one) => markInFile(one) === known);
+  if (old !== undefined)
+    return `The database is from before a rotation, and its key is in ${old}. Move ${file} away, and copy that file in its place.`;
   return (
     `Set SNAPKEEP_SECRET to its previous value, or restore ${file} from a backup. ` +
+    "After snapkeep key rotate, use the new key. A database from before a rotation needs the old one. " +
     "Only if the key is permanently lost: start the server once with SNAPKEEP_KEY_LOST=true. This leaves a permanent " +
     "break in the audit log, and you have to set up Consul tokens, authenticator apps, destinations and channels again."
   );

@@ -10,7 +10,6 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, readKey } from "#testing/consul-http.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
@@ -22,6 +21,7 @@ import { startTcpProxy } from "#testing/tcp-proxy.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { becomeActive } from "./active-instance.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
+import { createKeyring } from "./keyring/keyring.ts";
 import { hasUsedPostgresql, postgresqlSource } from "./postgresql-marks.ts";
 import { createRecords } from "./records.ts";
 
@@ -253,7 +253,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     const whenActive = async () => void (await Promise.all([once(held, "active"), held.emit("asked")]));
     const db = await openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease: null });
     const env = readEnv({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
-    const box = createSecretBox(SNAPKEEP_SECRET);
+    const box = createKeyring(SNAPKEEP_SECRET);
     const { clusters } = createRecords({
       env,
       db,

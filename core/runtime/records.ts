@@ -11,15 +11,15 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { createTokenService, createTokenStore } from "#core/tokens/index.ts";
 import { auditReceivers } from "./audit-receivers.ts";
+import { assertCurrent, chainKeysOf, fingerprintKeyOf, type Keyring } from "./keyring/keyring.ts";
 
 export type RecordsDeps = {
   env: Env;
   db: Database;
-  box: SecretBox;
+  box: Keyring;
   clock: Clock;
   log: Logger;
   dataFolder: string;
@@ -32,12 +32,13 @@ export type RecordsDeps = {
 export function createRecords({ env, db, box, clock, log, dataFolder, version, whenActive }: RecordsDeps) {
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
   const baseUrl = env.SNAPKEEP_BASE_URL ?? ownAddress(env);
-  const chainKey = box.sign("audit-chain", "key");
+  const chainKeys = chainKeysOf(box);
   const audit = createAuditService({
     db,
     clock,
     log,
-    chainKey,
+    ...chainKeys,
+    assertKey: () => assertCurrent(db, box),
     folder: path.join(dataFolder, "audit"),
     anchors: {
       file: env.SNAPKEEP_AUDIT_ANCHOR_FILE ?? null,
@@ -89,9 +90,9 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     managed,
     targets,
     baseUrl,
-    chainKey,
+    chainKeys,
     /** The key for the fingerprints of secrets in the index of an archive's contents. */
-    fingerprintKey: box.sign("fingerprints", "key"),
+    fingerprintKey: fingerprintKeyOf(box),
     archivesFolder: archivesFolderOf(env),
     audit,
     clusters,

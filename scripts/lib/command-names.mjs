@@ -11,6 +11,7 @@ const recordsCommands = [
   "import",
   "backup",
   "records",
+  "key",
   "doctor",
 ];
 

@@ -10,5 +10,6 @@ export const adminCommands: Commands = {
   import: () => import("./import.ts"),
   doctor: () => import("./doctor.ts"),
   backup: () => import("./backup.ts"),
+  key: () => import("./key.ts"),
   records: () => import("./records.ts"),
 };

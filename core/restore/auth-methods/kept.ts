@@ -10,6 +10,7 @@ import {
 } from "#core/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
@@ -17,7 +18,7 @@ import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
-const contextOf = (restoreId: string) => `restore:${restoreId}:authMethods`;
+const contextOf = encryptedColumns.Restore.sealedAuthMethods;
 
 /** Saves auth methods that a safety snapshot may lack, and writes them back on request. */
 export function createKeptMethods(deps: {

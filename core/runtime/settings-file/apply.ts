@@ -4,7 +4,7 @@ import type { ClusterService } from "#core/clusters/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";
 import { invalidSettings, readSettings, type Settings } from "./form.ts";
@@ -32,7 +32,7 @@ export async function applySettingsFile(
   deps: Pick<ApplyDeps, "clusters"> & {
     db: Database;
     managed: Managed;
-    box: SecretBox;
+    box: Keyring;
     /** Runs all of the changes or none. */
     together: (work: (execute: Execute) => Promise<void>) => Promise<void>;
   },
@@ -46,17 +46,17 @@ export async function applySettingsFile(
     return;
   }
   const { settings, written, text, doubts } = readSettings(file);
-  // Entries contain secrets, which could be guessed from a plain hash.
-  const markOf = (kind: string, entry: object) =>
-    box.sign("settings-file", `${kind} ${JSON.stringify(entry)}`);
+  const { sign, renewed } = createMarks(box);
+  const markOf = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
     entries.map((entry) => markOf(kind, entry)),
   );
-  const textMark = box.sign("settings-file", written);
+  const textMark = sign(written);
   const applied = await readLastApplied(db.prisma);
-  const hasRun = applied === null ? hasRunBeforeUpgrade(before, marks) : applied.textMark === textMark;
+  const hasRun =
+    applied === null ? hasRunBeforeUpgrade(before, marks) : renewed(applied.textMark) === textMark;
   if (doubts.length > 0 && !hasRun) throw invalidSettings(file, doubts.join("; "));
-  const stored = knownMarks(before, text, marks);
+  const stored = new Set([...knownMarks(before, text, marks)].map(renewed));
   // Of two entries, the one that is left may never have been applied. Earlier versions didn't record their doubts.
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const known = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
@@ -76,6 +76,20 @@ export async function applySettingsFile(
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
     await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
+}
+
+/** Entries contain secrets, which could be guessed from a plain hash, or from a mark with a replaced key. */
+function createMarks({ boxes: [newest, ...earlier] }: Keyring) {
+  const successors = new Map<string, string>();
+  return {
+    sign(text: string): string {
+      const mark = newest.sign("settings-file", text);
+      for (const box of earlier) successors.set(box.sign("settings-file", text), mark);
+      return mark;
+    },
+    /** Translates a mark from before a rotation, if its text was signed again. */
+    renewed: (mark: string): string => successors.get(mark) ?? mark,
+  };
 }
 
 /**

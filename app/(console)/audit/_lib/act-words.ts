@@ -30,6 +30,7 @@ const acts: Readonly<Record<string, Verb>> = {
   "drill.schedule": ["change the drill schedule of", "changed the drill schedule of"],
   "drill.unschedule": ["remove the drill schedule of", "removed the drill schedule of"],
   "evidence.report": ["create the", "created the"],
+  "key.rotate": ["rotate the", "rotated the"],
   "person.break_glass": ["change break-glass access for", "changed break-glass access for"],
   "person.grants": ["change the roles of", "changed the roles of"],
   "person.reset_password": ["reset the password of", "reset the password of"],

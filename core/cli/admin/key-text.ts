@@ -1,0 +1,106 @@
+import { countOf } from "#core/kernel/words.ts";
+import type { Rotation } from "#core/runtime/index.ts";
+
+const utc = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;
+const onlyIf = (isTrue: boolean, line: string): string[] => (isTrue ? [line] : []);
+const section = (title: string, lines: string[]): string[] =>
+  lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  - ${line}`)];
+
+/** What `snapkeep key rotate` has done, and what is left to do. */
+export const rotationLines = (done: Rotation): string[] => [
+  ...resultLines(done),
+  ...section("Backups from before a rotation need the key of their time:", backupLines(done)),
+  ...section("Keep the old keys while you keep such backups, but away from this host:", oldKeyLines(done)),
+  ...section("The old key still opens these secrets in old backups. Replace them now:", secretLines(done)),
+  ...section("Also check:", checkLines(done)),
+];
+
+function resultLines({ counts, compactFault, keyFile, database }: Rotation): string[] {
+  const lost = counts?.lost ?? 0;
+  return [
+    counts === null
+      ? "The instance key was already rotated to SNAPKEEP_NEW_SECRET."
+      : `Rotated the instance key. Encrypted ${countOf(counts.secrets, "secret")} again, and ended ${countOf(counts.sessions, "session")}.`,
+    ...onlyIf(lost > 0, `Skipped ${countOf(lost, "secret")} of a lost key.`),
+    ...onlyIf(
+      compactFault !== null,
+      `Could not compact the database (${compactFault}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
+    ),
+    keyFile === null
+      ? "On every host, set SNAPKEEP_SECRET to the value of SNAPKEEP_NEW_SECRET, and remove SNAPKEEP_NEW_SECRET."
+      : `The new key is in ${keyFile}. Keep a copy elsewhere${database === "sqlite" ? "" : ", and give one to each host that has its own data folder"}.`,
+    database === "sqlite"
+      ? "Then start Snapkeep. It begins a new series of backups in each destination."
+      : "Then start Snapkeep, and run pg_dump.",
+  ];
+}
+
+function backupLines(done: Rotation): string[] {
+  const { backupFileTimes: times, destinations } = done;
+  const until = utc(done.oldKeys.at(-1)?.until ?? "");
+  const wasInFile = (done.oldKeys.at(-1)?.file ?? null) !== null;
+  const included = (isTrue: boolean) => (isTrue && wasInFile ? " They contain that key." : "");
+  const inDestinations = destinations.map(
+    ({ name, isEncrypted }) =>
+      `Destination ${name}: all backups of the database until ${until}.${included(isEncrypted)}`,
+  );
+  const latest =
+    times.length === 0
+      ? ""
+      : ` The audit log has ${times.length}, the latest from ${utc(times.at(-1) ?? "")}.`;
+  return [
+    ...(done.database === "sqlite"
+      ? [...inDestinations, `All files of snapkeep backup until ${until}.${latest}${included(true)}`]
+      : [`All dumps of PostgreSQL until ${until}, and all backups from before a move to PostgreSQL.`]),
+    ...done.upgradeCopies.map((file) => `${file}, the copy from before an upgrade.`),
+  ];
+}
+
+const oldKeyLines = ({ oldKeys }: Rotation): string[] =>
+  oldKeys.map(
+    ({ until, file }) =>
+      `Until ${utc(until)}: ${file ?? "the key that you used then. Snapkeep has no file with it"}.`,
+  );
+
+function secretLines({ clusters, destinations, channels, usersWithApps }: Rotation): string[] {
+  return [
+    ...clusters.flatMap(({ name, hasToken, hasHttpAuth, hasClientKey }) => [
+      ...onlyIf(hasToken, `Cluster ${name}: its Consul token. Delete the old one in Consul.`),
+      ...onlyIf(hasHttpAuth, `Cluster ${name}: the password of its gateway.`),
+      ...onlyIf(hasClientKey, `Cluster ${name}: its client certificate and key.`),
+    ]),
+    ...destinations.flatMap(({ name, location, hasAccessKey }) =>
+      onlyIf(hasAccessKey, `Destination ${name}: the access key for ${location}.`),
+    ),
+    ...channels.map((name) => `Notification channel ${name}: its URL, password or token.`),
+    ...onlyIf(
+      usersWithApps.length > 0,
+      `The authenticator apps and recovery codes of ${usersWithApps.join(", ")}.`,
+    ),
+  ];
+}
+
+function checkLines({ clusters, destinations, commandLineTokens, keyFile, database }: Rotation): string[] {
+  const getsKey = keyFile !== null && database === "sqlite";
+  const kit = `If the wrong user may have its recovery kit, change its encryption keys${getsKey ? " and rotate again: backups there contain the instance key" : ""}.`;
+  return [
+    ...destinations.flatMap(({ name, isEncrypted }) =>
+      onlyIf(
+        isEncrypted,
+        `Destination ${name}: new copies get a new key, but the old one still opens the existing ones. ${kit}`,
+      ),
+    ),
+    ...clusters.flatMap(({ name, isFromEnvironment }) =>
+      onlyIf(
+        isFromEnvironment,
+        `Cluster ${name}: whoever could read Snapkeep's environment knows its Consul token, if it has one.`,
+      ),
+    ),
+    ...onlyIf(
+      commandLineTokens > 0,
+      `API tokens still work, ${commandLineTokens} of them from the command line. See snapkeep token list.`,
+    ),
+    "Passwords and passkeys still work. Disable users who have left.",
+    "The instance key doesn't encrypt archives. Whoever could read one knows the secrets in it.",
+  ];
+}

@@ -1,0 +1,33 @@
+import { readEnv } from "#core/kernel/env.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { rotateKey } from "#core/runtime/index.ts";
+import { readEnvOf } from "../archive-file.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import { rotationLines } from "./key-text.ts";
+import { migrationsFolder } from "./with-records.ts";
+
+/** snapkeep key rotate */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const [act, ...rest] = args;
+  if (act !== "rotate") throw new UsageError("Use key rotate.");
+  // The message must not repeat an argument, which may be a key.
+  if (rest.length > 0)
+    throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
+  try {
+    const options = { env: readEnvOf(readEnv), log: createLogger("silent") };
+    const done = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
+    await io.out.write(
+      `${rotationLines(done)
+        .map((line) => visible(line))
+        .join("\n")}\n`,
+    );
+    return exitCodes.fine;
+  } catch (error) {
+    if (isAppError(error)) throw new UsageError(error.userMessage);
+    const why = (error instanceof Error ? error.message : String(error)).trim();
+    throw new UsageError(`The rotation was interrupted: ${why}. Fix that, then run this command again.`);
+  }
+}

@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { encryptedColumns } from "./encrypted-columns.ts";
+
+const read = (file: string): string => readFileSync(file, "utf8");
+
+it("a rotation knows every column that is named as encrypted", () => {
+  const models = [...read("prisma/schema.prisma").matchAll(/^model (\w+) \{(.*?)^\}/gms)];
+  const named = models.flatMap(([, table, body = ""]) =>
+    [...body.matchAll(/^ +(\w*(?:sealed|encrypted)\w*) +(?:String|Bytes)/gim)].map(
+      ([, name]) => `${table}.${name}`,
+    ),
+  );
+  const listed = Object.entries(encryptedColumns).flatMap(([table, columns]) =>
+    Object.keys(columns).map((name) => `${table}.${name}`),
+  );
+  expect(listed.sort()).toEqual(named.sort());
+});
+
+/** If this fails, add the new column to `encryptedColumns`, or decide how its values outlast a rotation. */
+it("a rotation knows everything that encrypts, whatever its column is called", () => {
+  const sources = ["core", "server", "app"]
+    .flatMap((root) =>
+      readdirSync(root, { recursive: true, encoding: "utf8" }).map((name) => `${root}/${name}`),
+    )
+    .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|\/generated\//.test(file));
+  const calls = sources.flatMap((file) => {
+    const count = read(file).match(/\b(?:\w*box|keyring|to)\.seal\(|\bsymmetricEncrypt\(/gi)?.length;
+    return count === undefined ? [] : [[file, count]];
+  });
+  expect(Object.fromEntries(calls)).toEqual({
+    // In `encryptedColumns`.
+    "core/clusters/credentials.ts": 1,
+    "core/copies/places.ts": 2,
+    "core/notifications/service.ts": 2,
+    "core/restore/auth-methods/kept.ts": 1,
+    // `changeSignInKey` encrypts them again.
+    "core/access/second-factor.ts": 1,
+    // Plan files keep their generation until they expire.
+    "core/recoveries/files.ts": 1,
+    // The rotation itself.
+    "core/access/key-change.ts": 1,
+    "core/runtime/keyring/encrypt-again.ts": 1,
+    "core/runtime/keyring/keyring.ts": 1,
+  });
+});

@@ -1,0 +1,87 @@
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { channelConfig } from "#core/channels/contract.ts";
+import { readKeys } from "#core/copies/index.ts";
+import type { Database } from "#core/db/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { openIfFits } from "#core/kernel/secret-box.ts";
+import { hasSecret, placeWords, storedPlace } from "#core/storage/contract.ts";
+import { databaseName } from "../backup/held.ts";
+import { keyFileOf, markInFile, oldKeyFiles } from "./key-file.ts";
+import { type Keyring, markOf } from "./keyring.ts";
+
+/** What an administrator has to know after a rotation. It contains no secrets. */
+export type Consequences = Awaited<ReturnType<typeof readConsequences>>;
+
+export async function readConsequences(
+  { db, dataFolder }: { db: Database; dataFolder: string },
+  box: Keyring,
+) {
+  const { prisma } = db;
+  const files = [keyFileOf(dataFolder), ...oldKeyFiles(dataFolder)];
+  const fileOf = (mark: string) => files.find((file) => markInFile(file) === mark) ?? null;
+  const backups = await prisma.auditEntry.findMany({
+    where: { action: "records.backup" },
+    orderBy: { entry: "asc" },
+  });
+  const apps = await prisma.twoFactor.findMany({ include: { user: true } });
+  return {
+    database: db.words.database,
+    /** The file with the new key; null: it is set as SNAPKEEP_SECRET. */
+    keyFile: fileOf(markOf(box)),
+    /** Oldest first. */
+    oldKeys: box.generations.earlier.map(({ at, mark }) => ({ until: at, file: fileOf(mark) })),
+    /** When `snapkeep backup` wrote a file, as far as the audit log in the database reaches. */
+    backupFileTimes: backups.map(({ at }) => at.toISOString()),
+    upgradeCopies: readdirSync(dataFolder)
+      .filter((name) => name.startsWith(`${databaseName}.before-`) && /\d$/.test(name))
+      .map((name) => path.join(dataFolder, name)),
+    clusters: await clustersIn(db),
+    destinations: await destinationsIn(db, box),
+    channels: await channelsIn(db, box),
+    usersWithApps: apps.map(({ user }) => user.username ?? user.name).sort(),
+    /** They don't depend on the key, and no user's removal ends them. */
+    commandLineTokens: await prisma.apiToken.count({ where: { makerId: null, revokedAt: null } }),
+  };
+}
+
+async function clustersIn({ prisma }: Database) {
+  return (await prisma.cluster.findMany({ orderBy: { name: "asc" } })).map((cluster) => ({
+    name: cluster.name,
+    isFromEnvironment: cluster.source === "environment",
+    hasToken: cluster.sealedToken !== null,
+    hasHttpAuth: cluster.sealedHttpAuth !== null,
+    hasClientKey: cluster.sealedClientKey !== null,
+  }));
+}
+
+async function destinationsIn({ prisma }: Database, box: Keyring) {
+  const contexts = encryptedColumns.Destination;
+  return (await prisma.destination.findMany({ orderBy: { name: "asc" } })).map((row) => {
+    const text = openIfFits(box, row.sealedConfig, contexts.sealedConfig(row.id));
+    const keys =
+      row.sealedKeys === null ? null : openIfFits(box, row.sealedKeys, contexts.sealedKeys(row.id));
+    const config = text === null ? null : storedPlace(text);
+    const fields = Object.entries(config ?? {}).map(([name, value]) => [name, String(value ?? "")]);
+    return {
+      name: row.name,
+      location: config === null ? null : placeWords(config),
+      hasAccessKey: hasSecret(Object.fromEntries(fields)),
+      isEncrypted: keys !== null && readKeys(keys).used.length > 0,
+    };
+  });
+}
+
+/** The names of those with a secret. The URL of most kinds is one. */
+async function channelsIn({ prisma }: Database, box: Keyring): Promise<string[]> {
+  return (await prisma.channel.findMany({ orderBy: { name: "asc" } })).flatMap(
+    ({ id, name, sealedConfig }) => {
+      const text = openIfFits(box, sealedConfig, encryptedColumns.Channel.sealedConfig(id));
+      if (text === null) return [];
+      const config = channelConfig.safeParse(JSON.parse(text)).data;
+      if (config?.kind === "email") return config.password ? [name] : [];
+      if (config?.kind === "consul") return config.token ? [name] : [];
+      return [name];
+    },
+  );
+}

@@ -1,0 +1,34 @@
+import { readKeys, withNewIdentity } from "#core/copies/index.ts";
+import type { Tx } from "#core/db/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+
+const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
+  Object.entries(contexts).map(([column, contextOf]) => ({ table, column, contextOf })),
+);
+
+/**
+ * Encrypts every stored secret with another generation. Nothing else in its row changes, so no setting counts as edited.
+ * @returns how many there were, and how many stay as they are because a lost key encrypted them.
+ */
+export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
+  const counts = { secrets: 0, lost: 0 };
+  for (const { table, column, contextOf } of columns) {
+    const rows = await tx.$queryRawUnsafe<{ id: string; sealed: string }[]>(
+      `SELECT "id", "${column}" AS "sealed" FROM "${table}" WHERE "${column}" IS NOT NULL`,
+    );
+    for (const { id, sealed } of rows) {
+      const plain = openIfFits(from, sealed, contextOf(id));
+      if (plain === null) {
+        counts.lost += 1;
+        continue;
+      }
+      const isKeys = contextOf === encryptedColumns.Destination.sealedKeys;
+      const next = isKeys ? JSON.stringify(await withNewIdentity(readKeys(plain))) : plain;
+      const update = `UPDATE "${table}" SET "${column}" = ? WHERE "id" = ?`;
+      await tx.$executeRawUnsafe(update, to.seal(next, contextOf(id)), id);
+      counts.secrets += 1;
+    }
+  }
+  return counts;
+}

@@ -1,0 +1,97 @@
+// A file and a transaction can't change together. So the new key waits in a second file until the database has it, and
+// whoever opens the database next moves it into place.
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { openFault } from "#core/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { ownAsFolder } from "#core/kernel/owner.ts";
+import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { markOf } from "./keyring.ts";
+
+export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
+
+/** A link can keep the key on another volume, where its successor belongs, too. */
+function realKeyFile(dataFolder: string): string {
+  const file = keyFileOf(dataFolder);
+  return existsSync(file) ? realpathSync(file) : file;
+}
+
+const nextKeyFile = (dataFolder: string): string => `${realKeyFile(dataFolder)}.next`;
+const oldPrefixOf = (dataFolder: string): string => `${realKeyFile(dataFolder)}.old-`;
+export const oldKeyFile = (dataFolder: string, mark: string): string =>
+  `${oldPrefixOf(dataFolder)}${mark.slice(0, 8)}`;
+
+/** The mark of the key in a file; null if it can't be read. */
+export function markInFile(file: string): string | null {
+  try {
+    return markOf(createSecretBox(readFileSync(file, "utf8").trim()));
+  } catch {
+    return null;
+  }
+}
+
+/** The files of earlier keys that are still beside the current one. */
+export function oldKeyFiles(dataFolder: string): string[] {
+  const prefix = oldPrefixOf(dataFolder);
+  const folder = path.dirname(prefix);
+  const names = existsSync(folder) ? readdirSync(folder) : [];
+  return names.map((name) => path.join(folder, name)).filter((file) => file.startsWith(prefix));
+}
+
+/** Saves the new key and a copy of the old one, before the database changes. @throws AppError */
+export function prepareKeyFile(dataFolder: string, keys: { old: string; next: string }): void {
+  writeKey(oldKeyFile(dataFolder, markOf(createSecretBox(keys.old))), keys.old);
+  writeKey(nextKeyFile(dataFolder), keys.next);
+}
+
+/**
+ * Moves the new key into place if the database has it.
+ * @param known the mark in the database
+ * @throws AppError `storage_failed` with the command that does it.
+ */
+export function settleKeyFile(dataFolder: string, known: string | null): void {
+  const [next, file] = [nextKeyFile(dataFolder), realKeyFile(dataFolder)];
+  if (known === null || markInFile(next) !== known) return;
+  try {
+    renameSync(next, file);
+    sync(path.dirname(file));
+  } catch (cause) {
+    // Another process has moved it.
+    if (markInFile(file) === known) return;
+    throw new AppError({
+      code: "storage_failed",
+      userMessage: `The instance key was rotated, but ${file} can't be replaced. Put the contents of ${next} into it, then delete ${next}.`,
+      cause,
+    });
+  }
+}
+
+function writeKey(file: string, key: string): void {
+  try {
+    writeFileSync(file, `${key}\n`, { mode: 0o600 });
+    ownAsFolder(file);
+    sync(file);
+    sync(path.dirname(file));
+  } catch (cause) {
+    throw openFault(file, cause);
+  }
+}
+
+function sync(fileOrFolder: string): void {
+  const handle = openSync(fileOrFolder, "r");
+  try {
+    fsyncSync(handle);
+  } finally {
+    closeSync(handle);
+  }
+}

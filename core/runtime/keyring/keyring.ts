@@ -1,0 +1,92 @@
+import { z } from "zod";
+import { type Database, readKeyMark, readSetting, writeKeyMark, writeSetting } from "#core/db/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import { createSecretBox, openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+
+const storedGenerations = z.object({
+  newest: z.string(),
+  /** Oldest first. `mark` is that of its instance key. `at` and `lastEntry` are of the rotation that ended it. */
+  earlier: z.array(z.object({ secret: z.string(), mark: z.string(), at: z.string(), lastEntry: z.number() })),
+});
+type Generations = z.infer<typeof storedGenerations>;
+
+/**
+ * `seal` uses the newest generation, and `open` any. `sign` uses the instance key itself, so it works without the
+ * database, and no signature outlasts a rotation.
+ */
+export type Keyring = SecretBox & {
+  generations: Generations;
+  /** A box for each generation, newest first. */
+  boxes: readonly [SecretBox, ...SecretBox[]];
+};
+
+/** A fingerprint of the instance key, which the database stores. */
+export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
+
+/** Named after its key, so that SNAPKEEP_KEY_LOST doesn't overwrite the keyring of a key that may be found again. */
+const settingOf = (box: SecretBox): string => `key.ring:${markOf(box)}`;
+const context = "keyring";
+
+/** Until the first rotation, the instance key is the only generation, and nothing is stored. */
+export function createKeyring(
+  instanceKey: string,
+  generations: Generations = { newest: instanceKey, earlier: [] },
+): Keyring {
+  const newest = createSecretBox(generations.newest);
+  const earlier = generations.earlier.map(({ secret }) => createSecretBox(secret)).reverse();
+  return {
+    generations,
+    boxes: [newest, ...earlier],
+    sign: createSecretBox(instanceKey).sign,
+    seal: newest.seal,
+    open(sealed, its) {
+      const fitting = earlier.find((box) => openIfFits(box, sealed, its) !== null);
+      return (fitting ?? newest).open(sealed, its);
+    },
+  };
+}
+
+/** @throws AppError `conflict` if the stored keyring was changed. */
+export async function readKeyring(db: Database, instanceKey: string): Promise<Keyring> {
+  const box = createSecretBox(instanceKey);
+  const wrapped = await readSetting(db.prisma, settingOf(box));
+  if (wrapped === null) return createKeyring(instanceKey);
+  const text = openIfFits(box, wrapped, context);
+  if (text === null)
+    throw conflict("The keyring in the database is damaged. Restore the database from a backup.");
+  return createKeyring(instanceKey, storedGenerations.parse(JSON.parse(text)));
+}
+
+/** Adds a generation, and makes the database belong to another instance key. Call it inside a transaction. */
+export async function replaceKeyring(
+  db: Database,
+  before: Keyring,
+  next: { instanceKey: string; secret: string; at: string; lastEntry: number },
+): Promise<void> {
+  const { newest, earlier } = before.generations;
+  const ended = { secret: newest, mark: markOf(before), at: next.at, lastEntry: next.lastEntry };
+  const generations: Generations = { newest: next.secret, earlier: [...earlier, ended] };
+  const box = createSecretBox(next.instanceKey);
+  await db.prisma.setting.deleteMany({ where: { key: settingOf(before) } });
+  await writeSetting(db.prisma, settingOf(box), box.seal(JSON.stringify(generations), context));
+  await writeKeyMark(db, markOf(box));
+}
+
+/** @throws AppError `conflict` if the instance key was replaced after this process had read it. */
+export async function assertCurrent(db: Database, keyring: Keyring): Promise<void> {
+  const known = await readKeyMark(db);
+  if (known !== null && known !== markOf(keyring))
+    throw conflict("The instance key was replaced in the meantime. Start again with the new key.");
+}
+
+export const chainKeyOf = (secret: string): string => createSecretBox(secret).sign("audit-chain", "key");
+
+/** Each generation signs the audit entries of its time. */
+export const chainKeysOf = ({ generations: { newest, earlier } }: Keyring) => ({
+  chainKey: chainKeyOf(newest),
+  earlierKeys: earlier.map(({ secret, lastEntry }) => ({ chainKey: chainKeyOf(secret), lastEntry })),
+});
+
+/** Always from the first generation, so that the contents indexes of all archives can be compared. */
+export const fingerprintKeyOf = ({ boxes }: Keyring): string =>
+  (boxes.at(-1) ?? boxes[0]).sign("fingerprints", "key");

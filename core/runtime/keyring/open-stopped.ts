@@ -1,0 +1,80 @@
+import path from "node:path";
+import { type Database, holdLease, lockInstance, openPostgresql } from "#core/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { conflict, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { databaseUrl } from "../database-url.ts";
+import { openBesideServer, postgresqlMigrationsOf } from "../open-records.ts";
+import { postgresqlSource } from "../postgresql-marks.ts";
+import { ownAddress } from "../records.ts";
+import { createWholeCheck } from "../whole-database.ts";
+
+type Options = { env: Env; dataFolder: string; migrationsFolder: string; log: Logger };
+type Work<T> = (db: Database) => Promise<T>;
+
+/** The lease of a killed process expires within this time. */
+const leaseWaitMs = 8_000;
+
+/**
+ * Runs `work` while no server and no second rotation can use the database. It doesn't check the key.
+ * @throws AppError `conflict` if one does.
+ */
+export function whileStopped<T>(options: Options, work: Work<T>): Promise<T> {
+  const url = databaseUrl(options.env);
+  return url === null ? withFile(options, work) : withLease({ ...options, url }, work);
+}
+
+async function withFile<T>(options: Options, work: Work<T>): Promise<T> {
+  const { db, isAlone, close } = await openBesideServer({ ...options, mayMigrate: true });
+  try {
+    if (!isAlone)
+      throw conflict(`Snapkeep is running in ${options.dataFolder}. Stop it first. The key wasn't changed.`);
+    const unlock = lockOutBackups(options.dataFolder);
+    return await work(db).finally(unlock);
+  } finally {
+    await close();
+  }
+}
+
+/** A backup that reads the database before the rotation and the key file after it would have no key. */
+function lockOutBackups(dataFolder: string): () => void {
+  try {
+    return lockInstance(path.join(dataFolder, "backup.lock"));
+  } catch (error) {
+    if (toAppError(error).code !== "conflict") throw error;
+    throw conflict("A backup is running. Wait until it finishes. The key wasn't changed.");
+  }
+}
+
+async function withLease<T>(options: Options & { url: string }, work: Work<T>): Promise<T> {
+  const { env, url, log } = options;
+  const source = postgresqlSource(env, url);
+  const refused = new AbortController();
+  let lose: (error: Error) => void = () => undefined;
+  const lost = new Promise<never>((_, reject) => {
+    lose = reject;
+  });
+  lost.catch(() => undefined);
+  let firstMs: number | null = null;
+  const lease = await holdLease({
+    ...source,
+    address: ownAddress(env),
+    obstacle: createWholeCheck(env),
+    log,
+    signal: refused.signal,
+    onLost: (reason) => lose(conflict(`${reason} Stop all instances, then run this command again.`)),
+    onWaiting({ active, fault }) {
+      firstMs ??= performance.now();
+      if (performance.now() - firstMs < leaseWaitMs || (fault ?? active) === null) return;
+      const why = fault ?? `Snapkeep is running at ${active?.split("#")[0]}. Stop all instances first.`;
+      refused.abort(conflict(`${why} The key wasn't changed.`));
+    },
+  });
+  try {
+    const migrationsFolder = postgresqlMigrationsOf(options.migrationsFolder);
+    const db = await openPostgresql({ ...source, migrationsFolder, lease, mayMigrate: false });
+    return await Promise.race([work(db).finally(db.close), lost]);
+  } finally {
+    await lease.release();
+  }
+}

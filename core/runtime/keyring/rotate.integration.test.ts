@@ -1,0 +1,267 @@
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { Decrypter } from "age-encryption";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
+import { readKeys } from "#core/copies/index.ts";
+import { lockInstance } from "#core/db/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
+import { noteSecret } from "#testing/evidence.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
+import { type KeyRoom, openKeyRoom, storedSecret } from "#testing/key-room.ts";
+import { startKillableServer } from "#testing/killable-server.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
+import { createInstanceSignature } from "../instance-signature.ts";
+import { openLocal } from "../local.ts";
+
+type Variables = Record<string, string>;
+const secret = (name: string): string => noteSecret(`the ${name} key of this installation # 0123456789`);
+const first = { SNAPKEEP_SECRET: secret("first") };
+const second = { SNAPKEEP_SECRET: secret("second") };
+const from = (old: Variables, next: typeof first) => ({ ...old, SNAPKEEP_NEW_SECRET: next.SNAPKEEP_SECRET });
+const allColumns = Object.entries(encryptedColumns)
+  .flatMap(([table, columns]) => Object.keys(columns).map((column) => `${table}.${column}`))
+  .sort();
+
+let consul: SingleServer;
+let folder: string;
+let room: KeyRoom;
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+});
+afterAll(() => consul?.stop());
+beforeEach(() => {
+  folder = makeTempFolder("snapkeep-rotation-");
+});
+afterEach(() => {
+  removeTempFolder(folder);
+  removeTempFolder(room.dataFolder);
+});
+
+async function openRoom(env: Variables = {}): Promise<void> {
+  room = await openKeyRoom(consul.server.httpAddress, path.join(folder, "disk"), env);
+}
+const asCommand = (env: Variables = {}) =>
+  openLocal({ env: readEnv(room.variables(env)), log: createLogger("silent"), migrationsFolder });
+async function chain(env: Variables = {}): Promise<string> {
+  const local = await asCommand(env);
+  return (await local.execute("audit.verify", {}).finally(local.close)).state;
+}
+const rotations = async (): Promise<number> =>
+  (await askRecords(room.dataFolder, `SELECT "entry" FROM "AuditEntry" WHERE "action" = 'key.rotate'`))
+    .length;
+
+/** Takes and copies a snapshot. @returns the fingerprint of a secret in it, and the bytes of its copy. */
+async function takeAndCopy() {
+  const snapkeep = await room.start();
+  const { id } = await snapkeep.take();
+  await snapkeep.runtime.copy();
+  const { value } = await snapkeep.execute("contents.value", { id, key: "app/password" });
+  await snapkeep.stop();
+  const names = readdirSync(path.join(folder, "disk"), { recursive: true, encoding: "utf8" });
+  const copy = readFileSync(
+    path.join(folder, "disk", names.find((name) => name.endsWith(`${id}.snap.age`)) ?? ""),
+  );
+  return { value, copy };
+}
+
+async function identitiesOfDisk(): Promise<string[]> {
+  const { db, box } = await room.open();
+  const { id, sealedKeys } = await db.prisma.destination
+    .findFirstOrThrow({ where: { name: "disk" } })
+    .finally(db.close);
+  return readKeys(box.open(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id))).used.map(
+    (one) => one.identity,
+  );
+}
+
+function decrypts(copy: Buffer, identities: string[]): Promise<boolean> {
+  const decrypter = new Decrypter();
+  for (const identity of identities) decrypter.addIdentity(identity);
+  return decrypter.decrypt(copy).then(
+    () => true,
+    () => false,
+  );
+}
+
+it("the old key opens nothing new, and everything still works with the new one", async () => {
+  await openRoom();
+  await writeKey(consul.target(), "app/password", "the same in both snapshots");
+  const before = await takeAndCopy();
+  const [oldKey, oldIdentities] = [room.keyInFile(), await identitiesOfDisk()];
+  const browser = await room.signIn({}, { recoveryCode: room.recoveryCodes[0] ?? "" });
+  const opened = await room.open();
+  const inPlanFile = opened.box.seal("a record", "recovery:r:record");
+  const { sealedToken } = await opened.db.prisma.cluster.findFirstOrThrow({ where: { name: "prod" } });
+  await opened.db.close();
+  const standby = createInstanceSignature(readEnv(room.variables({})))();
+  const oldSignature = standby?.("text");
+  expect(await room.opening({}, oldKey)).toEqual(allColumns);
+
+  const { code, out, errors } = await room.command(["key", "rotate"]);
+  expect({ code, errors }).toEqual({ code: 0, errors: "" });
+  expect(out).toContain("Encrypted 9 secrets again, and ended 1 session.");
+  expect(out).toMatch(
+    isOnPostgresql
+      ? /All dumps of PostgreSQL until 20/
+      : /Destination bucket: all backups of the database until 20/,
+  );
+  for (const text of [
+    "prod: its Consul token",
+    "bucket: the access key for s3://copies/",
+    "disk: new copies get a new key",
+    "channel ops",
+    "recovery codes of ada",
+  ])
+    expect(out).toContain(text);
+  for (const text of [oldKey, room.keyInFile(), storedSecret]) expect(out).not.toContain(text);
+  expect(readFileSync(/UTC: (\S+)\.$/m.exec(out)?.[1] ?? "", "utf8").trim()).toBe(oldKey);
+  if (!isOnPostgresql)
+    expect(readFileSync(path.join(room.dataFolder, "snapkeep.db")).includes(sealedToken ?? "")).toBe(false);
+
+  expect(await room.opening({}, oldKey)).toEqual([]);
+  expect(await room.opening({})).toEqual(allColumns);
+  await expect(room.start({ SNAPKEEP_SECRET: oldKey })).rejects.toThrow("was encrypted with another key");
+  const { db, box, access } = await room.open();
+  expect(await access.authenticate(browser)).toBeNull();
+  expect(box.open(inPlanFile, "recovery:r:record")).toBe("a record");
+  await db.close();
+  await room.signIn({}, { code: room.nextCode() });
+  await room.signIn({}, { recoveryCode: room.recoveryCodes[1] ?? "" });
+  await expect.poll(() => standby?.("text")).toBe(box.sign("instance", "text"));
+  expect(standby?.("text")).not.toBe(oldSignature);
+
+  const after = await takeAndCopy();
+  expect(after.value).toMatchObject({ state: "closed" });
+  expect(after.value).toEqual(before.value);
+  expect(await decrypts(after.copy, oldIdentities)).toBe(false);
+  expect(await decrypts(after.copy, [room.recoveryKey])).toBe(true);
+  expect(await decrypts(before.copy, await identitiesOfDisk())).toBe(true);
+  expect(await chain()).toBe("intact");
+});
+
+it("with SNAPKEEP_SECRET, the key is supplied, can't be an earlier one, and a repeated command changes nothing", async () => {
+  const file = path.join(folder, "settings.json");
+  writeFileSync(file, JSON.stringify({ schedules: [{ cluster: "prod", cron: "0 3 1 1 *" }] }));
+  async function appliedSettings(env: Variables): Promise<number> {
+    const snapkeep = await room.start({ ...env, SNAPKEEP_SETTINGS: file });
+    return (await snapkeep.auditRows().finally(snapkeep.stop)).filter(
+      (row) => row.actorName === "settings file",
+    ).length;
+  }
+  await openRoom(first);
+  expect(await appliedSettings(first)).toBe(1);
+  await expect(room.rotate(first)).rejects.toThrow("set SNAPKEEP_NEW_SECRET to the new one");
+  await expect(room.rotate(from(first, first))).rejects.toThrow("the current key or an earlier one");
+  await expect(room.rotate(from({ SNAPKEEP_SECRET: secret("wrong") }, second))).rejects.toThrow(
+    "another key",
+  );
+  expect(await rotations()).toBe(0);
+
+  expect(await room.rotate(from(first, second))).toMatchObject({ counts: { secrets: 9 }, keyFile: null });
+  expect(await room.rotate(from(first, second))).toMatchObject({ counts: null, oldKeys: [{ file: null }] });
+  await expect(room.rotate(from(second, first))).rejects.toThrow("the current key or an earlier one");
+  const third = { SNAPKEEP_SECRET: secret("third") };
+  await room.rotate(from(second, third));
+  expect(await rotations()).toBe(2);
+  expect(readdirSync(room.dataFolder).filter((name) => name.startsWith("secret.key"))).toEqual([]);
+  await expect(room.start(second)).rejects.toThrow("After snapkeep key rotate, use the new key");
+  // Applying an unchanged entry again would restart the period of its schedule.
+  expect(await appliedSettings(third)).toBe(1);
+  expect(await room.opening(third)).toEqual(allColumns);
+  expect(await chain(third)).toBe("intact");
+});
+
+it.each([
+  ["secret.key", {}, {}],
+  ["SNAPKEEP_SECRET", first, from(first, second)],
+])(
+  "with %s, a kill before any step leaves all of the old key or all of the new one",
+  async (_, env, rotating) => {
+    await openRoom(env);
+    const killer = {
+      NODE_OPTIONS: `--import=${path.resolve("testing/kill-at-step.mjs")}`,
+      KILL_STATEMENTS: 'UPDATE "Channel"|DELETE FROM \\S*Setting|COMMIT|VACUUM|FROM \\S*ApiToken',
+    };
+    const outcomes: string[] = [];
+    for (let step = 1; ; step += 1) {
+      const before = await rotations();
+      const { code, errors } = await room.command(["key", "rotate"], {
+        ...rotating,
+        ...killer,
+        KILL_AT_STEP: `${step}`,
+      });
+      if (code === 0) break;
+      expect({ code, errors }).toEqual({ code: null, errors: expect.stringContaining("killed before") });
+      // As it does after some seconds.
+      await askRecords(room.dataFolder, `UPDATE "Lease" SET "holder" = '' WHERE "name" = 'beat'`);
+      outcomes.push((await rotations()) > before ? "new" : "old");
+      const now = env === first && (await rotations()) > 0 ? second : env;
+      expect(await room.opening(now), errors).toEqual(allColumns);
+      expect(await chain(now), errors).toBe("intact");
+      const { db, access } = await room.open(now);
+      const { id } = await db.prisma.user.findFirstOrThrow();
+      expect(await access.own.secondFactor.recoveryCodesLeft(id).finally(db.close), errors).toBe(10);
+    }
+    expect(outcomes.join(" ")).toMatch(env === first ? /^(old ){3,}new/ : /^(old ){5,}new new/);
+    await (await room.start(env === first ? second : {})).stop();
+  },
+);
+
+it("a running server prevents a rotation, and a command that has the old key can't write after one", async () => {
+  await openRoom();
+  const env: Variables = isOnPostgresql ? { WITH_LEASE: "true" } : {};
+  const options = { consulAddress: consul.server.httpAddress, dataFolder: room.dataFolder, env };
+  await askRecords(room.dataFolder, `DELETE FROM "TwoFactor"`);
+  await askRecords(room.dataFolder, `DELETE FROM "Account"`);
+  await askRecords(room.dataFolder, `DELETE FROM "User"`);
+  const server = await startKillableServer(options);
+  const late = await asCommand();
+  await late.noteBackup("before");
+  await expect(room.rotate()).rejects.toThrow(/Snapkeep is running .* The key wasn't changed/);
+  await server.kill();
+  if (!isOnPostgresql) {
+    const unlock = lockInstance(path.join(room.dataFolder, "backup.lock"));
+    await expect(room.rotate().finally(unlock)).rejects.toThrow("A backup is running");
+  }
+
+  // On PostgreSQL, this waits for the lease of the killed server.
+  expect((await room.rotate()).backupFileTimes).toHaveLength(1);
+  await expect(late.noteBackup("after").finally(late.close)).rejects.toThrow("The instance key was replaced");
+  const next = await startKillableServer(options);
+  expect((await next.execute("audit.verify", {}).finally(next.stop)).state).toBe("intact");
+});
+
+it("SNAPKEEP_KEY_LOST works after a rotation, keeps what a found key needs, and allows another rotation", async () => {
+  await openRoom();
+  const file = path.join(room.dataFolder, "secret.key");
+  const elsewhere = path.join(folder, "instance.key");
+  renameSync(file, elsewhere);
+  symlinkSync(elsewhere, file);
+  await room.rotate();
+  expect(lstatSync(file).isSymbolicLink()).toBe(true);
+  const rotated = { SNAPKEEP_SECRET: readFileSync(elsewhere, "utf8").trim() };
+  renameSync(file, `${elsewhere}.link`);
+
+  await expect(room.start()).rejects.toThrow("SNAPKEEP_KEY_LOST=true");
+  expect(existsSync(file)).toBe(false);
+  await (await room.start({ SNAPKEEP_KEY_LOST: "true" })).stop();
+  expect(await room.opening({})).toEqual([]);
+  expect((await room.rotate()).counts).toMatchObject({ secrets: 0, lost: 9 });
+  expect(await chain()).toBe("broken");
+
+  await (await room.start({ ...rotated, SNAPKEEP_KEY_LOST: "true" })).stop();
+  expect(await room.opening(rotated)).toEqual(allColumns);
+});

@@ -1,0 +1,104 @@
+import path from "node:path";
+import { changeSignInKey } from "#core/access/index.ts";
+import { systemRequest, systemSubject } from "#core/audit/index.ts";
+import { type Database, readKeyMark } from "#core/db/index.ts";
+import { systemClock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { userName } from "#core/kernel/owner.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { version } from "../../../package.json";
+import { instanceKeyOf, markOfKey, newKey } from "../master-key.ts";
+import { createRecords } from "../records.ts";
+import { type Consequences, readConsequences } from "./consequences.ts";
+import { encryptAgain } from "./encrypt-again.ts";
+import { prepareKeyFile, settleKeyFile } from "./key-file.ts";
+import { chainKeyOf, createKeyring, type Keyring, markOf, readKeyring, replaceKeyring } from "./keyring.ts";
+import { whileStopped } from "./open-stopped.ts";
+
+type Counts = { secrets: number; lost: number; sessions: number };
+export type Rotation = Consequences & {
+  /** null: an earlier run with the same SNAPKEEP_NEW_SECRET has done it. */
+  counts: Counts | null;
+  /** Why the database file may still contain secrets under the old key; null: it doesn't. */
+  compactFault: string | null;
+};
+
+type Place = { env: Env; dataFolder: string; log: Logger; db: Database };
+
+/**
+ * Replaces the instance key, while no server runs. One transaction decides: a kill before it leaves the old key in use,
+ * and a kill after it the new one.
+ * @throws AppError
+ */
+export function rotateKey(options: { env: Env; migrationsFolder: string; log: Logger }): Promise<Rotation> {
+  const { env } = options;
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  return whileStopped({ ...options, dataFolder }, async (db) => {
+    const place = { ...options, dataFolder, db };
+    const key = env.SNAPKEEP_NEW_SECRET ?? newKey();
+    const counts = (await isDone(db, key)) ? null : await rotateTo(key, place);
+    const compactFault = await compact(db);
+    return { counts, compactFault, ...(await readConsequences(place, await readKeyring(db, key))) };
+  });
+}
+
+async function isDone(db: Database, key: string): Promise<boolean> {
+  if ((await readKeyMark(db)) !== markOfKey(key)) return false;
+  return (await readKeyring(db, key)).generations.earlier.length > 0;
+}
+
+async function rotateTo(key: string, place: Place): Promise<Counts> {
+  const { env, dataFolder, db } = place;
+  const old = await instanceKeyOf(place);
+  const before = await readKeyring(db, old);
+  assertNew(key, before, env);
+  const { audit } = createRecords({ ...place, box: before, clock: systemClock, version });
+  await audit.prepare();
+  if (env.SNAPKEEP_NEW_SECRET === undefined) prepareKeyFile(dataFolder, { old, next: key });
+
+  const secret = newKey();
+  const after = createKeyring(key, { newest: secret, earlier: [] });
+  const counts = await db.transaction(async (tx) => {
+    const encrypted = await encryptAgain(before, after, tx);
+    const sessions = await changeSignInKey(before, after, tx);
+    const detail = `${countOf(encrypted.secrets, "secret")} encrypted again, ${countOf(sessions, "session")} ended`;
+    const lastEntry = await audit.changeKey(subjectOfRotation(), detail, chainKeyOf(secret), tx);
+    await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
+    return { ...encrypted, sessions };
+  });
+  settleKeyFile(dataFolder, markOf(after));
+  return counts;
+}
+
+function assertNew(key: string, before: Keyring, env: Env): void {
+  const refuse = (userMessage: string) => new AppError({ code: "invalid_input", userMessage });
+  const example = "Create one with: openssl rand -base64 32";
+  if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)
+    throw refuse(`The key comes from SNAPKEEP_SECRET, so set SNAPKEEP_NEW_SECRET to the new one. ${example}`);
+  const used = [markOf(before), ...before.generations.earlier.map(({ mark }) => mark)];
+  if (used.includes(markOfKey(key)))
+    throw refuse(`SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`);
+}
+
+const subjectOfRotation = () => ({
+  ...systemSubject({
+    action: "key.rotate",
+    by: `command line (${userName()})`,
+    target: { id: null, label: "instance key" },
+  }),
+  request: { ...systemRequest(), door: "cli" as const },
+});
+
+/** SQLite leaves replaced values in free space, and backups in destinations copy that, too. */
+async function compact(db: Database): Promise<string | null> {
+  if (db.words.database !== "sqlite") return null;
+  try {
+    await db.prisma.$executeRawUnsafe("VACUUM");
+    await db.prisma.$queryRawUnsafe("PRAGMA wal_checkpoint(TRUNCATE)");
+    return null;
+  } catch (error) {
+    return (error instanceof Error ? error.message : String(error)).trim();
+  }
+}
