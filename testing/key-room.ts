@@ -58,6 +58,9 @@ export async function openKeyRoom(consulAddress: string, disk: string, first: Va
       sealedAuthMethods: opened.box.seal("[]", encryptedColumns.Restore.sealedAuthMethods("r-1")),
     },
   });
+  const sealedInput = opened.box.seal("{}", encryptedColumns.Approval.sealedInput("a-1"));
+  const request = { operation: "clusters.update", inputJson: "null", clusterId, text: "", byName: "ada" };
+  await opened.db.prisma.approval.create({ data: { ...request, id: "a-1", at: new Date(), sealedInput } });
   await opened.db.close();
 
   return {

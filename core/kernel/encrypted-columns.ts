@@ -10,6 +10,7 @@ export const encryptedColumns = {
   },
   Restore: { sealedAuthMethods: (id: string) => `restore:${id}:authMethods` },
   Channel: { sealedConfig: (id: string) => `channel:${id}` },
+  Approval: { sealedInput: (id: string) => `approval:${id}:input` },
   Destination: {
     sealedConfig: (id: string) => `destination:${id}`,
     sealedKeys: (id: string) => `destination:${id}:keys`,

@@ -9,7 +9,7 @@ import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import { keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "./keyring/key-file.ts";
 import { type Keyring, markOf, readKeyring } from "./keyring/keyring.ts";
 
-export { keyFileOf };
+export { keyFileOf, markOf };
 
 type Place = { env: Env; dataFolder: string };
 
