@@ -40,10 +40,12 @@ function backupLines(done: Rotation): string[] {
   const until = utc(done.oldKeys.at(-1)?.until ?? "");
   const wasInFile = (done.oldKeys.at(-1)?.file ?? null) !== null;
   const included = (isTrue: boolean) => (isTrue && wasInFile ? " They contain that key." : "");
-  const inDestinations = destinations.map(
-    ({ name, isEncrypted }) =>
-      `Destination ${name}: all backups of the database until ${until}.${included(isEncrypted)}`,
-  );
+  const inDestinations = destinations
+    .filter(({ hasBackups }) => hasBackups)
+    .map(
+      ({ name, isEncrypted }) =>
+        `Destination ${name}: all backups of the database until ${until}.${included(isEncrypted)}`,
+    );
   const latest =
     times.length === 0
       ? ""
@@ -69,9 +71,10 @@ function secretLines({ clusters, destinations, channels, usersWithApps }: Rotati
       ...onlyIf(hasHttpAuth, `Cluster ${name}: the password of its gateway.`),
       ...onlyIf(hasClientKey, `Cluster ${name}: its client certificate and key.`),
     ]),
-    ...destinations.flatMap(({ name, location, hasAccessKey }) =>
-      onlyIf(hasAccessKey, `Destination ${name}: the access key for ${location}.`),
-    ),
+    ...destinations.flatMap(({ name, location, hasAccessKey, isEncrypted }) => [
+      ...onlyIf(hasAccessKey, `Destination ${name}: the access key for ${location}.`),
+      ...onlyIf(isEncrypted, `Destination ${name}: its encryption keys. Existing copies keep the old ones.`),
+    ]),
     ...channels.map((name) => `Notification channel ${name}: its URL, password or token.`),
     ...onlyIf(
       usersWithApps.length > 0,
@@ -81,13 +84,12 @@ function secretLines({ clusters, destinations, channels, usersWithApps }: Rotati
 }
 
 function checkLines({ clusters, destinations, commandLineTokens, keyFile, database }: Rotation): string[] {
-  const getsKey = keyFile !== null && database === "sqlite";
-  const kit = `If the wrong user may have its recovery kit, change its encryption keys${getsKey ? " and rotate again: backups there contain the instance key" : ""}.`;
+  const isKeySent = keyFile !== null && database === "sqlite";
   return [
-    ...destinations.flatMap(({ name, isEncrypted }) =>
+    ...destinations.flatMap(({ name, isEncrypted, hasBackups }) =>
       onlyIf(
-        isEncrypted,
-        `Destination ${name}: new copies get a new key, but the old one still opens the existing ones. ${kit}`,
+        isKeySent && isEncrypted && hasBackups,
+        `Destination ${name}: its backups will contain the new key. If someone who has left may have its recovery kit, change its encryption keys, then rotate again.`,
       ),
     ),
     ...clusters.flatMap(({ name, isFromEnvironment }) =>
@@ -100,6 +102,7 @@ function checkLines({ clusters, destinations, commandLineTokens, keyFile, databa
       commandLineTokens > 0,
       `API tokens still work, ${commandLineTokens} of them from the command line. See snapkeep token list.`,
     ),
+    "Secrets in Snapkeep's environment, such as those for PostgreSQL and single sign-on, haven't changed.",
     "Passwords and passkeys still work. Disable users who have left.",
     "The instance key doesn't encrypt archives. Whoever could read one knows the secrets in it.",
   ];

@@ -6,7 +6,7 @@ import type { Env } from "#core/kernel/env.ts";
 
 /** The state of the backups in one destination. */
 type BackupState = NonNullable<Destination["backup"]>;
-const keyOf = (id: string): string => `backup:${id}`;
+export const backupKeyOf = (id: string): string => `backup:${id}`;
 
 /** The state of the backups of Snapkeep's own database, by destination. */
 export function createBackupStates(deps: {
@@ -17,7 +17,7 @@ export function createBackupStates(deps: {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
   const faults = new Map<string, string>();
-  const lastAt = (id: string): Promise<string | null> => readSetting(prisma, keyOf(id));
+  const lastAt = (id: string): Promise<string | null> => readSetting(prisma, backupKeyOf(id));
 
   async function stateOf(destination: DestinationRecord): Promise<BackupState> {
     const { id } = destination;
@@ -34,13 +34,13 @@ export function createBackupStates(deps: {
     ...{ lastAt, stateOf, databaseUseOf },
     noteDone(id: string, at: Date): Promise<void> {
       faults.delete(id);
-      return writeSetting(prisma, keyOf(id), at.toISOString());
+      return writeSetting(prisma, backupKeyOf(id), at.toISOString());
     },
     noteFault: (id: string, text: string): unknown => faults.set(id, text),
     /** Call it when the destination has no backups any more. */
     async forget(id: string): Promise<void> {
       faults.delete(id);
-      await prisma.setting.deleteMany({ where: { key: keyOf(id) } });
+      await prisma.setting.deleteMany({ where: { key: backupKeyOf(id) } });
     },
     viewOf: async (destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> => ({
       backup: getsDatabase(destination) ? await stateOf(destination) : null,

@@ -2,11 +2,13 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { channelConfig } from "#core/channels/contract.ts";
 import { readKeys } from "#core/copies/index.ts";
+import { getsDatabase } from "#core/copies/names.ts";
 import type { Database } from "#core/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits } from "#core/kernel/secret-box.ts";
 import { hasSecret, placeWords, storedPlace } from "#core/storage/contract.ts";
 import { databaseName } from "../backup/held.ts";
+import { backupKeyOf } from "../backup/state.ts";
 import { keyFileOf, markInFile, oldKeyFiles } from "./key-file.ts";
 import { type Keyring, markOf } from "./keyring.ts";
 
@@ -57,6 +59,7 @@ async function clustersIn({ prisma }: Database) {
 
 async function destinationsIn({ prisma }: Database, box: Keyring) {
   const contexts = encryptedColumns.Destination;
+  const backedUp = await prisma.setting.findMany({ where: { key: { startsWith: backupKeyOf("") } } });
   return (await prisma.destination.findMany({ orderBy: { name: "asc" } })).map((row) => {
     const text = openIfFits(box, row.sealedConfig, contexts.sealedConfig(row.id));
     const keys =
@@ -66,6 +69,7 @@ async function destinationsIn({ prisma }: Database, box: Keyring) {
     return {
       name: row.name,
       location: config === null ? null : placeWords(config),
+      hasBackups: getsDatabase(row) || backedUp.some(({ key }) => key === backupKeyOf(row.id)),
       hasAccessKey: hasSecret(Object.fromEntries(fields)),
       isEncrypted: keys !== null && readKeys(keys).used.length > 0,
     };

@@ -121,7 +121,7 @@ it("the old key opens nothing new, and everything still works with the new one",
   for (const text of [
     "prod: its Consul token",
     "bucket: the access key for s3://copies/",
-    "disk: new copies get a new key",
+    "disk: its encryption keys",
     "channel ops",
     "recovery codes of ada",
   ])
