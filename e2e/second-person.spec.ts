@@ -1,5 +1,7 @@
+import type { ApprovalList } from "#core/approvals/contract.ts";
 import type { RestoreDetail } from "#core/restore/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { makeTempFolder } from "#testing/leftovers.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signInAs } from "./support/people.ts";
@@ -113,4 +115,47 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
   await callConsul(world.dc1, "GET", "/v1/acl/policy/name/for-two");
   await context.close();
   expect((await page.request.delete(`/api/v1/clusters/${clusterId}`, { headers })).status()).toBe(200);
+});
+
+test("the pages of clusters, destinations and channels say that a weaker setting waits for approval", async ({
+  page,
+  world,
+}) => {
+  const { id: clusterId } = await send<{ id: string }>(page, "post", "/clusters", {
+    name: "watched",
+    addresses: [world.dc1.httpAddress],
+    token: world.federation.managementToken ?? "",
+    restoreApproval: "second-person",
+  });
+  const add = (path: string, name: string, config: object) =>
+    send<{ id: string }>(page, "put", path, { name, clusterId, config });
+  const channel = await add("/alerts/channels", "night shift", { kind: "slack", url: world.dc1.httpAddress });
+  const destination = await add("/destinations", "shelf", {
+    kind: "folder",
+    path: makeTempFolder("snapkeep-shelf-"),
+  });
+  const dialog = page.getByRole("dialog");
+  for (const [path, name, turnedOff, text] of [
+    ["/clusters", "watched", "Live check", "turn off the live check"],
+    ["/destinations", "shelf", "Enabled", "disable the destination shelf"],
+    ["/alerts", "night shift", "Enabled", "disable the channel night shift"],
+    ["/alerts", "night shift", null, "remove the channel night shift"],
+  ] as const) {
+    await page.goto(path);
+    await page.getByRole("button", { name: `Actions for ${name}` }).click();
+    await page.getByRole("menuitem", { name: turnedOff === null ? "Remove…" : "Edit…" }).click();
+    if (turnedOff !== null) await dialog.getByRole("switch", { name: turnedOff }).press("Space");
+    await dialog.getByRole("button", { name: /^(Save|Remove night shift)/ }).click();
+    await expect(page.getByText("Nothing has changed yet.")).toBeVisible();
+    await expect(page.getByText(`ops-primary wants to ${text} (all datacenters in watched).`)).toBeVisible();
+    await page.getByRole("button", { name: "Withdraw" }).click();
+    await expect(page.getByRole("button", { name: "Withdraw" })).toHaveCount(0);
+  }
+  expect((await stored<ApprovalList>(page, "/api/v1/approvals")).waiting).toEqual([]);
+  for (const path of [
+    `/clusters/${clusterId}`,
+    `/alerts/channels/${channel.id}`,
+    `/destinations/${destination.id}`,
+  ])
+    expect(await send(page, "delete", path, {})).toMatchObject({ waiting: false });
 });

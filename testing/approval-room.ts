@@ -6,6 +6,7 @@ import type { Prisma } from "#core/db/generated/client.ts";
 import type { ActContext } from "#core/db/index.ts";
 import type { Caller, Person, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { writeArchive } from "./archive-writer.ts";
 import { makeTempFolder } from "./leftovers.ts";
 import { createRestoreServices } from "./restore-services.ts";
@@ -69,6 +70,8 @@ export async function openApprovalRoom() {
 
   let services = createRestoreServices(db, clock, folder);
   return {
+    db,
+    folder,
     prisma,
     addSnapshot,
     get services() {
@@ -79,7 +82,13 @@ export async function openApprovalRoom() {
       services = createRestoreServices(db, clock, folder);
     },
     createApprovals: (deps: Pick<ApprovalDeps, "people" | "permissionOf" | "perform">) =>
-      createApprovalService({ clock, clusters: services.clusters, store: createApprovalStore(db), ...deps }),
+      createApprovalService({
+        clock,
+        box: createSecretBox("a key for tests, and for nothing else"),
+        clusters: services.clusters,
+        store: createApprovalStore(db),
+        ...deps,
+      }),
     setTime(offsetMs: number): void {
       nowMs = startMs + offsetMs;
     },

@@ -78,9 +78,8 @@ describe("if a cluster requires approvals", () => {
 });
 
 describe("approvals themselves", () => {
-  const addresses = ["http://127.0.0.1:1"];
   const guarded = async (name: string) => {
-    const input = { name, addresses, restoreApproval: "second-person" as const };
+    const input = { name, addresses: [consul.server.httpAddress], restoreApproval: "second-person" as const };
     return { ...input, id: (await snapkeep.execute("clusters.create", input, ada)).id };
   };
   const policyOf = async (id: string) =>
@@ -125,16 +124,16 @@ describe("approvals themselves", () => {
     await snapkeep.execute("approvals.decline", { id: requests[0]?.id ?? "" }, ada);
   });
 
-  it("don't store a new token, and aren't needed for anything else", async () => {
+  it("aren't needed for a new token, and don't store one as plain text", async () => {
     const { id, ...rest } = await guarded("token");
     const update = (change: object) => snapkeep.execute("clusters.update", { ...rest, id, ...change }, ada);
     expect(await update({ objectiveMinutes: 60, token: "t-1" })).toMatchObject({
       waiting: false,
       hasToken: true,
     });
-    expect(await refusal(update({ restoreApproval: "none", token: "t-2" }))).toBe(
-      "conflict: Save the new token, password or key first. Then turn off approvals for restores.",
-    );
+    expect(await update({ restoreApproval: "none", token: "a-new-token" })).toMatchObject({ waiting: true });
+    const stored = await askRecords(snapkeep.dataFolder, `SELECT * FROM "Approval"`);
+    expect(JSON.stringify(stored)).not.toContain("a-new-token");
   });
 
   it("from before an update, without data to compare with, can't be approved", async () => {
@@ -228,13 +227,13 @@ describe("every change that reduces backups waits for an approval, through any i
     expect(await schedules()).toMatchObject([{ cron: "0 * * * *" }]);
   });
 
-  it("and is done although a version since then knows one more setting", async () => {
+  it("and is made if it was requested before an upgrade", async () => {
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 */2 * * *" }, ada);
-    const ask = (text: string, ...values: string[]) =>
-      askRecords<{ inputJson: string }>(snapkeep.dataFolder, text, ...values);
-    const [row] = await ask(`SELECT "inputJson" FROM "Approval" WHERE "id" = ?`, id);
-    const { enabled: _, ...older } = JSON.parse(row?.inputJson ?? "{}");
-    await ask(`UPDATE "Approval" SET "inputJson" = ? WHERE "id" = ?`, JSON.stringify(older), id);
+    // As the last release stored it: the plain input, and the versions of the cluster's schedules.
+    const state = (await schedules()).map((one) => `${one.id}@${one.updatedAt}`).join(" ");
+    const older = JSON.stringify({ clusterId, cron: "0 */2 * * *" });
+    const sql = `UPDATE "Approval" SET "sealedInput" = NULL, "inputJson" = ?, "state" = ? WHERE "id" = ?`;
+    await askRecords(snapkeep.dataFolder, sql, older, state, id);
     await snapkeep.execute("approvals.agree", { id }, bob);
     expect(await schedules()).toMatchObject([{ cron: "0 */2 * * *", enabled: true }]);
     expect((await waiting(bob)).map((one) => one.id)).not.toContain(id);

@@ -22,3 +22,5 @@ export type ApprovalList = z.infer<typeof approvalList>;
 export const approvalRef = z.object({ id: z.string().min(1).max(60) });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
+/** The answer of such an operation while it waits: the ID is that of the request. */
+export const waitingRef = (id: string) => ({ id, waiting: true });

@@ -1,4 +1,3 @@
-export { type Effect, joined, placesIn, stateOf } from "./effect.ts";
 export { createApprovalOperations } from "./operations.ts";
-export { type ApprovalService, createApprovalService } from "./service.ts";
+export { type ApprovalService, changedSinceRequest, createApprovalService, type Effect } from "./service.ts";
 export { type ApprovalStore, createApprovalStore } from "./store.ts";

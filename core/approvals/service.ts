@@ -6,9 +6,16 @@ import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, personOf, type RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Permission } from "#core/kernel/permission.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { ApprovalList } from "./contract.ts";
-import type { Effect } from "./effect.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
+
+/** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
+export type Effect = {
+  text: string | null;
+  /** The state at the time of the request. */
+  state: string;
+};
 
 /** The requested operation. */
 export type Asked = {
@@ -16,6 +23,8 @@ export type Asked = {
   input: object;
   clusterId: string;
   datacenter: string | null;
+  /** Other places that it affects: "2 more clusters". */
+  alsoIn?: string | null;
   /**
    * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.
    */
@@ -23,12 +32,17 @@ export type Asked = {
 } & Effect;
 /** Older requests are probably no longer wanted. */
 const keptMs = 7 * 24 * 3_600_000;
+const inputContext = (id: string): string => `approval:${id}:input`;
+export const changedSinceRequest = (): AppError =>
+  conflict("The settings have changed since this was requested. Decline it and make the change again.");
+type Where = Pick<Asked, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
-/** Holds changes that could silently end backups, if the cluster requires approval. */
+/** Holds changes until another user approves them. */
 export function createApprovalService(deps: {
   store: ApprovalStore;
   clusters: Pick<ClusterService, "get">;
+  box: SecretBox;
   clock: Clock;
   people: () => Promise<Pick<PersonView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
   /** The permission that an operation requires. */
@@ -36,7 +50,7 @@ export function createApprovalService(deps: {
   /** Runs an operation as the given caller. */
   perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
 }) {
-  const { store, clusters, clock } = deps;
+  const { store, clusters, box, clock } = deps;
   const weekAgo = () => new Date(clock.nowMs() - keptMs);
 
   async function find(id: string): Promise<ApprovalRecord> {
@@ -45,18 +59,15 @@ export function createApprovalService(deps: {
     return found;
   }
 
-  const needed = ({
-    operation,
-    clusterId,
-    datacenter,
-  }: Pick<Asked, "operation" | "clusterId" | "datacenter">) => ({
+  const needed = ({ operation, clusterId, datacenter }: Where) => ({
     permission: deps.permissionOf(operation),
-    // Destinations belong to no cluster, whichever copies they have.
-    places: operation.startsWith("copies.") ? [everywhere] : [{ clusterId, datacenter }],
+    // Destinations and channels belong to no cluster, whichever ones they serve.
+    places: /^(copies|alerts)\./.test(operation) ? [everywhere] : [{ clusterId, datacenter }],
   });
 
-  /** Whether another user could approve it. Users who have never signed in don't count. */
-  async function couldApprove(asked: Asked, caller: Caller): Promise<boolean> {
+  /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
+  async function waits(asked: Where & Pick<Asked, "unlessAlone">, caller: Caller): Promise<boolean> {
+    if (asked.unlessAlone !== true) return true;
     const { permission, places } = needed(asked);
     return (await deps.people()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
@@ -67,36 +78,38 @@ export function createApprovalService(deps: {
     );
   }
 
+  /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
+  async function request({ caller, subject, tx }: ActContext, asked: Asked): Promise<string> {
+    const { operation, clusterId, datacenter, state, alsoIn } = asked;
+    const { name } = await clusters.get(clusterId);
+    // The log must not say that the change was made.
+    subject.action = `${subject.action}.request`;
+    const id = newApprovalId();
+    const by = { byUserId: personOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
+    const text = `${asked.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
+    const input = { inputJson: "null", sealedInput: box.seal(JSON.stringify(asked.input), inputContext(id)) };
+    await store.removeBefore(weekAgo(), tx);
+    await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
+    return id;
+  }
+
   return {
     find,
+    waits,
+    request,
 
     /**
+     * For an action that knows its own effect. Changes of settings are judged by `core/protection`.
      * @returns the ID of the waiting request; null: the change can be made now.
      * @throws AppError `conflict` if the state has changed since the request.
      */
-    async hold(context: ActContext, change: Asked): Promise<string | null> {
-      const { input, text: weaker, unlessAlone = false, ...asked } = change;
-      const { caller, request } = context;
-      const approved = request.cause?.kind === "approval" ? request.cause : null;
-      if (approved !== null && approved.state !== asked.state)
-        throw conflict(
-          "The settings have changed since this was requested. Decline it and make the change again.",
-        );
-      if (caller.kind === "system" || weaker === null || approved !== null) return null;
-      const { name, restoreApproval } = await clusters.get(asked.clusterId);
-      if (restoreApproval !== "second-person") return null;
-      if (unlessAlone && !(await couldApprove(change, caller))) return null;
-      // The log must not say that the change was made.
-      context.subject.action = `${context.subject.action}.request`;
-      const id = newApprovalId();
-      const by = { byUserId: personOf(caller), byName: caller.name };
-      const at = new Date(clock.nowMs());
-      const where =
-        asked.datacenter === null ? `all datacenters in ${name}` : `${asked.datacenter} in ${name}`;
-      const text = `${weaker} (${where})`;
-      await store.removeBefore(weekAgo(), context.tx);
-      await store.create({ id, ...asked, ...by, text, at, inputJson: JSON.stringify(input) }, context.tx);
-      return id;
+    async hold(context: ActContext, asked: Asked): Promise<string | null> {
+      const { caller } = context;
+      const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
+      if (approved !== null && approved.state !== asked.state) throw changedSinceRequest();
+      if (caller.kind === "system" || asked.text === null || approved !== null) return null;
+      if ((await clusters.get(asked.clusterId)).restoreApproval !== "second-person") return null;
+      return (await waits(asked, caller)) ? request(context, asked) : null;
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
@@ -117,8 +130,9 @@ export function createApprovalService(deps: {
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
-    async agree(id: string, { caller, request }: Pick<ActContext, "caller" | "request">): Promise<void> {
-      const { operation, inputJson, byUserId, state } = await find(id);
+    async agree(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
+      const { caller } = context;
+      const { operation, inputJson, sealedInput, byUserId, state } = await find(id);
       if (caller.kind === "token")
         throw new AppError({
           code: "forbidden",
@@ -129,8 +143,13 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "You can't approve your own request.",
         });
-      const input = JSON.parse(inputJson) as object;
-      await deps.perform(operation, caller, input, { ...request, cause: { kind: "approval", state } });
+      const input = JSON.parse(
+        sealedInput === null ? inputJson : box.open(sealedInput, inputContext(id)),
+      ) as object;
+      await deps.perform(operation, caller, input, {
+        ...context.request,
+        cause: { kind: "approval", state },
+      });
       await store.remove(id);
     },
 

@@ -1,14 +1,12 @@
 import { z } from "zod";
 import { touches } from "#core/access/contract.ts";
-import { type ActContext, operation } from "#core/db/index.ts";
+import { operation } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { conflict } from "#core/kernel/errors.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { askAgent } from "./agent-facts.ts";
 import {
   agentAnswer,
   agentQuestion,
-  type ClusterView,
   clusterInput,
   clusterList,
   clusterRef,
@@ -25,58 +23,15 @@ import type { ClusterService } from "./service.ts";
 
 const all = { kind: "cluster", id: null, label: "clusters" };
 
-/**
- * Holds a change if the cluster requires approval. @returns the ID of the request; null: the change can be made now.
- */
-type Hold = (
-  context: ActContext,
-  change: {
-    operation: string;
-    input: object;
-    clusterId: string;
-    datacenter: null;
-    text: string | null;
-    state: string;
-    unlessAlone: true;
-  },
-) => Promise<string | null>;
-
-type Weaker = { before: ClusterView; text: string | null };
 /** True if nothing has changed yet because another user must approve it. */
 const waiting = z.boolean().default(false);
-
-/** A waiting request is stored with its input, so it must not contain secrets. */
-function assertNoSecrets(
-  text: string | null,
-  before: ClusterView,
-  input: Partial<Record<string, unknown>>,
-): void {
-  const hasSecret = [input.token, input.httpAuth, input.clientKeyPem].some((one) => (one ?? "") !== "");
-  if (text === null || before.restoreApproval !== "second-person" || !hasSecret) return;
-  throw conflict(`Save the new token, password or key first. Then ${text}.`);
-}
-
-/** Describes how a change weakens monitoring or approvals, or returns null. */
-function reductionText(before: ClusterView, input: z.output<typeof clusterInput>): string | null {
-  if (input.restoreApproval === "none") return "turn off approvals for restores";
-  const { removalPercent = before.removalPercent, watchedFolders = before.watchedFolders } = input;
-  if (removalPercent < before.removalPercent)
-    return removalPercent === 0
-      ? "turn off the alert for removed records"
-      : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`;
-  if (before.liveCheck && input.liveCheck === false) return "turn off the live check";
-  return before.watchedFolders.every((folder) => watchedFolders.includes(folder))
-    ? null
-    : "stop watching a folder";
-}
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
   health: Pick<HealthMonitor, "clusterOf" | "datacenters" | "refresh" | "remove">;
-  approvals: { hold: Hold };
   clock: Clock;
 }) {
-  const { clusters, health, approvals, clock } = deps;
+  const { clusters, health, clock } = deps;
   const targetOf = async (id: string) => {
     const cluster = await clusters.get(id);
     return { kind: "cluster", id, label: cluster.name, places: [{ clusterId: id, datacenter: null }] };
@@ -95,17 +50,6 @@ export function createClusterOperations(deps: {
     "liveCheck",
   ];
   const seenWith = "cluster.read" as const;
-  /** Disabling approvals, or removing the cluster with them, needs approval, too. */
-  const hold = (context: ActContext, operation: string, input: { id: string }, { before, text }: Weaker) =>
-    approvals.hold(context, {
-      operation,
-      input,
-      clusterId: input.id,
-      datacenter: null,
-      text: before.restoreApproval === "second-person" ? text : null,
-      state: `${before.id}@${before.updatedAt}`,
-      unlessAlone: true,
-    });
   /** A changed cluster shows at once, without waiting for the next round. */
   const refreshHealth = () => void health.refresh().catch(() => undefined);
 
@@ -201,6 +145,7 @@ export function createClusterOperations(deps: {
       api: ["PUT /clusters/{id}", "Update a cluster"],
       input: clusterInput.extend({ id: z.string() }),
       output: clusterView.extend({ waiting }),
+      whileWaiting: async (_, { id }) => ({ ...(await clusters.get(id)), waiting: true }),
       permission: "cluster.manage",
       audit: "change",
       signIn: "recent",
@@ -210,10 +155,6 @@ export function createClusterOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: async (context, input) => {
         const before = await clusters.get(input.id);
-        const text = reductionText(before, input);
-        assertNoSecrets(text, before, input);
-        if ((await hold(context, "clusters.update", input, { before, text })) !== null)
-          return { ...before, waiting: true };
         const updated = await clusters.update(input.id, input, context.tx);
         context.changed(before, updated);
         context.afterCommit(refreshHealth);
@@ -224,6 +165,7 @@ export function createClusterOperations(deps: {
       api: ["DELETE /clusters/{id}", "Remove a cluster; its snapshots are kept"],
       input: clusterRef,
       output: clusterRef.extend({ waiting }),
+      whileWaiting: (_, { id }) => ({ id, waiting: true }),
       permission: "cluster.manage",
       audit: "change",
       signIn: "recent",
@@ -233,9 +175,6 @@ export function createClusterOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: async (context, input) => {
         const before = await clusters.get(input.id);
-        const removal = { before, text: "remove the cluster" };
-        if ((await hold(context, "clusters.remove", input, removal)) !== null)
-          return { id: input.id, waiting: true };
         await clusters.remove(input.id, context.tx);
         context.changed(before, null);
         context.afterCommit(refreshHealth);

@@ -1,7 +1,6 @@
 import { readsForeignWords } from "#core/access/contract.ts";
-import { savedRef } from "#core/approvals/contract.ts";
-import type { ApprovalService, Effect } from "#core/approvals/index.ts";
-import { type ActContext, operation } from "#core/db/index.ts";
+import { savedRef, waitingRef } from "#core/approvals/contract.ts";
+import { operation } from "#core/db/index.ts";
 import { startedBy } from "#core/jobs/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { effect } from "#core/retention/contract.ts";
@@ -36,31 +35,9 @@ const auditFields = [
   "enabled",
 ];
 
-export function createCopyOperations(deps: {
-  copies: CopyService;
-  approvals: Pick<ApprovalService, "hold">;
-}) {
-  const { copies, approvals } = deps;
+export function createCopyOperations(deps: { copies: CopyService }) {
+  const { copies } = deps;
   const targetOf = async (id: string) => ({ ...own, id, label: (await copies.find(id)).name });
-  /** A destination can have copies of several clusters, and each may require approval. */
-  async function hold(
-    context: ActContext,
-    operation: string,
-    input: object,
-    { clusterIds, ...effect }: Effect & { clusterIds: string[] },
-  ): Promise<string | null> {
-    for (const clusterId of clusterIds) {
-      const waiting = await approvals.hold(context, {
-        operation,
-        input,
-        clusterId,
-        datacenter: null,
-        ...effect,
-      });
-      if (waiting !== null) return waiting;
-    }
-    return null;
-  }
   const managing = { permission: "destination.manage", output: destinationRef } as const;
   return {
     "copies.destinations": operation({
@@ -86,6 +63,7 @@ export function createCopyOperations(deps: {
       ...managing,
       input: saveDestinationInput,
       output: savedRef,
+      whileWaiting: waitingRef,
       audit: "change",
       signIn: "recent",
       auditAction: "destination.set",
@@ -94,9 +72,6 @@ export function createCopyOperations(deps: {
       // The settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
       before: async (input, caller) => (caller?.kind === "system" ? undefined : copies.checkMove(input)),
       run: async (context, input) => {
-        const effect = await copies.effectOf(input.id, input, context);
-        const waiting = await hold(context, "copies.saveDestination", input, effect);
-        if (waiting !== null) return { id: waiting, waiting: true };
         const { before, after } = await copies.save(input, context.caller.name, context.tx);
         context.changed(before, after);
         return { id: after.id };
@@ -118,15 +93,13 @@ export function createCopyOperations(deps: {
       ...managing,
       input: destinationRef,
       output: savedRef,
+      whileWaiting: waitingRef,
       audit: "change",
       signIn: "recent",
       auditAction: "destination.remove",
       auditFields,
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
-        const effect = await copies.effectOf(id, null, context);
-        const waiting = await hold(context, "copies.removeDestination", { id }, effect);
-        if (waiting !== null) return { id: waiting, waiting: true };
         context.changed(await copies.remove(id, context.tx), null);
         return { id };
       },
@@ -192,6 +165,8 @@ export function createCopyOperations(deps: {
       ],
       ...managing,
       input: chooseDatabaseInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
       audit: "change",
       auditAction: "destination.choose_database",
       auditFields: ["databaseChoice"],

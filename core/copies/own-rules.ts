@@ -1,16 +1,12 @@
 import type { z } from "zod";
-import { stateOf } from "#core/approvals/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
-import { AppError, conflict } from "#core/kernel/errors.ts";
-import type { Caller } from "#core/kernel/operation.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { type Effect, type KeepRules, keepRules } from "#core/retention/contract.ts";
 import { assertKeepsSomething, type RetentionService } from "#core/retention/index.ts";
-import { hasSecret } from "#core/storage/contract.ts";
 import type { keepPreviewInput, saveDestinationInput } from "./contract.ts";
 import { copiesToDelete, type Keeping } from "./copy-rules.ts";
-import { copyReductionText, destinationReductionText } from "./reduces-backups.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 
 /** The destination's own retention rules. null: copies stay as long as their snapshots, plus outliveDays. */
@@ -44,25 +40,6 @@ export function createOwnRules(deps: {
       assertUnambiguousZone(rules.timeZone, before === null ? undefined : ownRules(before)?.timeZone);
       assertKeepsSomething(rules);
       return JSON.stringify(rules);
-    },
-
-    /** Describes what a change removes, and the affected clusters. `input` null: the destination is removed. */
-    async effectOf(input: Input | null, before: DestinationRecord | null, caller: Caller) {
-      if (before === null) return { text: null, state: "", clusterIds: [] };
-      const rules = input?.rules === undefined ? ownRules(before) : input.rules;
-      const { outliveDays } = input ?? before;
-      const text =
-        destinationReductionText(before.name, before, input) ??
-        copyReductionText(before.name, keepingOf(before), { rules, outliveDays });
-      const its = await concerned(before.clusterId);
-      const isHeld =
-        text !== null &&
-        caller.kind !== "system" &&
-        its.some((one) => one.restoreApproval === "second-person");
-      // A waiting request is stored with its input, so it must not contain secrets.
-      if (isHeld && input !== null && (input.config !== undefined || hasSecret(input.placeChanges ?? {})))
-        throw conflict("This change requires approval. Save the destination and its key separately first.");
-      return { text, state: stateOf([before]), clusterIds: its.map(({ id }) => id) };
     },
 
     /** @throws AppError if locks should follow the rules, but there are none. */

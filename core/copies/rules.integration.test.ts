@@ -135,8 +135,7 @@ describe("copies by rules of their own", () => {
       env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
     });
     const fewer = { id, name: "second", rules: { daily: 3 } };
-    await expect(save(fewer)).rejects.toThrow(/Save the destination and its key separately/);
-    const asked = await snapkeep.execute("copies.saveDestination", fewer);
+    const asked = await save(fewer);
     expect(asked.waiting).toBe(true);
     const daily = async () =>
       (await snapkeep.execute("copies.destinations", {})).destinations[0]?.rules?.daily;

@@ -8,7 +8,6 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newDestinationId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Caller } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { OldDatabase, RetentionService } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
@@ -94,12 +93,6 @@ export function createCopyService(deps: {
     coverage: createCoverage({ store, places, lostWith, clock }),
 
     preview: own.preview,
-    /** Describes how a change reduces copies. `input` null: the destination is removed. */
-    effectOf: async (
-      id: string | undefined,
-      input: SaveInput | null,
-      { caller, tx }: { caller: Caller; tx: Tx },
-    ) => own.effectOf(input, id === undefined ? null : await store.findDestination(id, tx), caller),
 
     /** Call it before `save`, outside of the transaction. @throws AppError if a new location lacks needed archives. */
     async checkMove(input: SaveInput): Promise<void> {

@@ -17,6 +17,7 @@ export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { checkPostgresql, openPostgresql } from "./postgresql/open.ts";
 export { postgresqlWords } from "./postgresql/words.ts";
+export { withSavepoint } from "./savepoint.ts";
 export { createSeenTime } from "./seen-time.ts";
 export { probeRecords, readSetting, writeSetting } from "./settings.ts";
 export type { SqlWords } from "./sql-words.ts";

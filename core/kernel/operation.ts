@@ -237,6 +237,11 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
    * A check that takes too long for a transaction. It runs right before `run`, outside of the transaction.
    */
   before?(input: z.output<Input>, caller: Caller | null): Promise<void>;
+  /**
+   * The answer if the change weakens the protection of a datacenter, and waits for approval. If unset, such a change
+   * is refused.
+   */
+  whileWaiting?(requestId: string, input: z.output<Input>): Promise<z.input<Output>> | z.input<Output>;
   run(context: Context, input: z.output<Input>): Promise<z.input<Output>>;
 };
 

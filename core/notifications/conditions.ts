@@ -405,7 +405,7 @@ export const conditions = {
       const said = {
         severity: "warning",
         title: "A part of the settings file has no effect.",
-        detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
+        detail: doubt ?? "",
         action: link("Schedules", "/schedules"),
       } as const;
       return doubt === null ? [] : [{ said }];

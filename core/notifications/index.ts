@@ -4,6 +4,7 @@ export { createNotificationOperations } from "./operations.ts";
 export { alertsOf } from "./pending-messages.ts";
 export { createNotificationService } from "./service.ts";
 export { createSnapshotSummaries } from "./snapshot-summaries.ts";
-export { createNotificationStore } from "./store.ts";
+export { type ChannelRecord, createNotificationStore } from "./store.ts";
 export { createStatusReader, type DatacenterStatus } from "./system-status.ts";
+export { channelHost } from "./view.ts";
 export { createWatch } from "./watch.ts";

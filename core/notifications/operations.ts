@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { savedRef, waitingRef } from "#core/approvals/contract.ts";
 import { operation } from "#core/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import {
@@ -66,7 +67,8 @@ export function createNotificationOperations({ notifications }: { notifications:
     "alerts.saveChannel": operation({
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
       input: saveChannelInput,
-      output: channelRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.set",
@@ -81,7 +83,8 @@ export function createNotificationOperations({ notifications }: { notifications:
     "alerts.removeChannel": operation({
       api: ["DELETE /alerts/channels/{id}", "Remove a notification channel"],
       input: channelRef,
-      output: channelRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.remove",

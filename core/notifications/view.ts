@@ -24,14 +24,14 @@ export function toChannel(
     ...rest,
     only: JSON.parse(onlyJson) as ChannelView["only"],
     fixed,
-    host: config === null ? lostText : hostOf(config),
+    host: config === null ? lostText : channelHost(config),
     ...settingsOf(config),
     updatedAt: rest.updatedAt.toISOString(),
     last,
   };
 }
 
-function hostOf(config: ChannelConfig): string {
+export function channelHost(config: ChannelConfig): string {
   if (config.kind === "email") return config.to;
   if (config.kind !== "consul") return new URL(config.url).host;
   return config.address === undefined ? config.service : `${config.service} at ${config.address}`;

@@ -4,47 +4,55 @@ import type { Timetable } from "#core/kernel/cron.ts";
 import type { Datacenter, Place } from "#core/kernel/permission.ts";
 import type { Rules } from "#core/retention/index.ts";
 
-type InCluster = { clusterId: string; datacenter: string | null };
+/** `updatedAt`: an ISO time. */
+export type Stored = { id: string; updatedAt: string };
+type InCluster = Stored & { clusterId: string; datacenter: string | null };
 
-export type ClusterSettings = {
-  id: string;
+export type ClusterSettings = Stored & {
   name: string;
   /** The Consul that snapshots come from, and that restores go to. */
   addresses: readonly string[];
+  tlsServerName: string;
+  tlsVerify: boolean;
   objectiveMinutes: number;
   requiresApproval: boolean;
   removalPercent: number;
   watchedFolders: readonly string[];
+  liveCheck: boolean;
 };
-export type ScheduleSettings = InCluster & Timetable & { id: string; enabled: boolean };
+export type ScheduleSettings = InCluster & Timetable & { enabled: boolean };
 export type RetentionSettings = InCluster & Rules & { enabled: boolean };
 
 /** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
 export type Lock = { days: number | "rules"; isFinal: boolean };
-export type DestinationSettings = Place & {
-  id: string;
-  name: string;
-  enabled: boolean;
-  /** Without secrets. null: its settings were encrypted with a lost key. */
-  location: string | null;
-  lock: Lock | null;
-  /** null: copies stay as long as their snapshots, plus `outliveDays`. */
-  rules: Rules | null;
-  outliveDays: number;
-  /** After how many days a local archive with a copy there is removed. null: never. */
-  giveUpDays: number | null;
-};
+export type DestinationSettings = Stored &
+  Place & {
+    name: string;
+    enabled: boolean;
+    /** Without secrets. null: its settings were encrypted with a lost key. */
+    location: string | null;
+    lock: Lock | null;
+    /** Whether it gets backups of Snapkeep's database. */
+    getsDatabase: boolean;
+    /** null: copies stay as long as their snapshots, plus `outliveDays`. */
+    rules: Rules | null;
+    outliveDays: number;
+    /** After how many days a local archive with a copy there is removed. null: never. */
+    giveUpDays: number | null;
+  };
 
-export type ChannelSettings = Place & {
-  id: string;
-  name: string;
-  kind: ChannelKind;
-  enabled: boolean;
-  /** Identifies who gets its messages. It can be a secret. null: its settings were encrypted with a lost key. */
-  recipient: string | null;
-  /** What it gets: `overdue critical`. Empty for a heartbeat. */
-  alerts: ReadonlySet<string>;
-};
+export type ChannelSettings = Stored &
+  Place & {
+    name: string;
+    kind: ChannelKind;
+    enabled: boolean;
+    /** Identifies who gets its messages. It can be a secret. null: its settings were encrypted with a lost key. */
+    recipient: string | null;
+    /** The part of the recipient that is no secret. */
+    host: string;
+    /** What it gets: `overdue critical`. Empty for a heartbeat. */
+    alerts: ReadonlySet<string>;
+  };
 
 /** All settings that protect datacenters. */
 export type Settings = {

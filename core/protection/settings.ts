@@ -1,14 +1,29 @@
 import type { ChannelConfig } from "#core/channels/contract.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
-import { createCopyStore, keepingOf, type Places } from "#core/copies/index.ts";
+import { createCopyStore, type DestinationRecord, keepingOf, type Places } from "#core/copies/index.ts";
+import { getsDatabase } from "#core/copies/names.ts";
 import type { Database } from "#core/db/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { alertsOf, createNotificationStore, knownChannelConfig } from "#core/notifications/index.ts";
+import {
+  alertsOf,
+  type ChannelRecord,
+  channelHost,
+  createNotificationStore,
+  knownChannelConfig,
+} from "#core/notifications/index.ts";
 import { createRetentionStore } from "#core/retention/index.ts";
+import { ruleNames } from "#core/retention/names.ts";
 import { createScheduleStore } from "#core/schedules/index.ts";
 import { type PlaceConfig, placeWords } from "#core/storage/contract.ts";
-import type { ClusterSettings, Lock, Settings } from "./protection.ts";
+import type {
+  ChannelSettings,
+  ClusterSettings,
+  DestinationSettings,
+  Lock,
+  Settings,
+  Stored,
+} from "./protection.ts";
 
 /** Reads all settings with five queries. Inside a transaction, it sees the changes made there. */
 export function createSettingsReader(deps: {
@@ -21,31 +36,62 @@ export function createSettingsReader(deps: {
   const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
   const [copies, notifications] = [createCopyStore(db), createNotificationStore(db)];
   return async () => ({
-    clusters: (await clusters.list()).map(toClusterSettings),
-    schedules: await schedules.list(),
-    retentions: await retention.list(),
-    destinations: (await copies.destinations()).map((row) => {
-      const config = places.knownConfigOf(row);
-      return { ...row, ...keepingOf(row), location: config && placeWords(config), lock: lockOf(config) };
-    }),
-    channels: (await notifications.channels()).map((row) => {
-      const config = knownChannelConfig(box, row);
-      const alerts = alertsOf(row);
-      return {
-        ...row,
-        // A channel for all clusters gets the alerts of all datacenters.
-        datacenter: row.clusterId === null && alerts.size > 0 ? null : row.datacenter,
-        recipient: config && recipientOf(config),
-        alerts,
-      };
-    }),
+    clusters: (await clusters.list()).map(toCluster),
+    schedules: (await schedules.list()).map((row) => ({
+      ...pick(row, "clusterId", "datacenter", "cron", "timeZone", "enabled"),
+      ...stored(row),
+    })),
+    retentions: (await retention.list()).map((row) => ({
+      ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
+      ...stored(row),
+    })),
+    destinations: (await copies.destinations()).map((row) => ({
+      ...toDestination(row, places.knownConfigOf(row)),
+      // Snapkeep doesn't back up PostgreSQL.
+      getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
+    })),
+    channels: (await notifications.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
   });
 }
 
-const toClusterSettings = (cluster: ClusterView): ClusterSettings => ({
-  ...cluster,
+/** Other columns, such as the last editor, must not make two settings differ. */
+const pick = <Row, Name extends keyof Row>(row: Row, ...names: Name[]): Pick<Row, Name> =>
+  Object.fromEntries(names.map((name) => [name, row[name]])) as Pick<Row, Name>;
+
+const stored = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => ({
+  id,
+  updatedAt: updatedAt.toISOString(),
+});
+
+const toCluster = (cluster: ClusterView): ClusterSettings => ({
+  ...pick(cluster, "id", "updatedAt", "name", "addresses", "tlsServerName", "tlsVerify"),
+  ...pick(cluster, "objectiveMinutes", "removalPercent", "watchedFolders", "liveCheck"),
   requiresApproval: cluster.restoreApproval === "second-person",
 });
+
+const toDestination = (
+  row: DestinationRecord,
+  config: PlaceConfig | null,
+): Omit<DestinationSettings, "getsDatabase"> => ({
+  ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays"),
+  ...stored(row),
+  ...keepingOf(row),
+  location: config && placeWords(config),
+  lock: lockOf(config),
+});
+
+function toChannel(row: ChannelRecord, config: ChannelConfig | null): ChannelSettings {
+  const alerts = alertsOf(row);
+  return {
+    ...pick(row, "name", "kind", "clusterId", "enabled"),
+    ...stored(row),
+    // A channel for all clusters gets the alerts of all datacenters. Only a heartbeat can be limited to a name.
+    datacenter: row.clusterId === null && alerts.size > 0 ? null : row.datacenter,
+    recipient: config && recipientOf(config),
+    host: config === null ? "" : channelHost(config),
+    alerts,
+  };
+}
 
 function lockOf(config: PlaceConfig | null): Lock | null {
   if (config?.kind !== "s3") return null;

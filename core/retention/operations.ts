@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { savedRef } from "#core/approvals/contract.ts";
-import type { ApprovalService } from "#core/approvals/index.ts";
+import { savedRef, waitingRef } from "#core/approvals/contract.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { operation } from "#core/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
@@ -57,10 +56,9 @@ export const createOutlookOperations = (deps: {
 export function createRetentionOperations(deps: {
   retention: RetentionService;
   clusters: ClusterService;
-  approvals: Pick<ApprovalService, "hold">;
   snapshots: Pick<SnapshotService, "placeOf">;
 }) {
-  const { retention, clusters, approvals, snapshots } = deps;
+  const { retention, clusters, snapshots } = deps;
   return {
     "retention.list": operation({
       api: ["GET /retention", "List retention rules and the last deletions"],
@@ -98,6 +96,7 @@ export function createRetentionOperations(deps: {
       api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
       input: saveRetentionInput,
       output: savedRef,
+      whileWaiting: waitingRef,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "retention.set",
@@ -105,11 +104,6 @@ export function createRetentionOperations(deps: {
       seenWith: "cluster.read",
       target: (_, input) => datacenterTarget(clusters, input),
       run: async (context, input) => {
-        const { clusterId, datacenter } = input;
-        const effect = await retention.effectOf(input, null, context.tx);
-        const asked = { operation: "retention.save", input, clusterId, datacenter, ...effect };
-        const waiting = await approvals.hold(context, asked);
-        if (waiting !== null) return { id: waiting, waiting: true };
         const { before, after } = await retention.save(input, context.caller.name, context.tx);
         context.changed(before, after);
         return { id: after.id };
@@ -119,6 +113,7 @@ export function createRetentionOperations(deps: {
       api: ["DELETE /retention/{id}", "Remove retention rules"],
       input: retentionRef,
       output: savedRef,
+      whileWaiting: waitingRef,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "retention.remove",
@@ -130,11 +125,6 @@ export function createRetentionOperations(deps: {
         id,
       }),
       run: async (context, input) => {
-        const { clusterId, datacenter } = await retention.find(input.id);
-        const effect = await retention.effectOf(null, input.id, context.tx);
-        const asked = { operation: "retention.remove", input, clusterId, datacenter, ...effect };
-        const waiting = await approvals.hold(context, asked);
-        if (waiting !== null) return { id: waiting, waiting: true };
         context.changed(await retention.remove(input.id, context.tx), null);
         return { id: input.id };
       },

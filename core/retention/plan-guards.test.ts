@@ -3,7 +3,6 @@ import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
 import { ownNowOf, withOwnClocks } from "./own-clocks.ts";
 import { type Candidate, certainUntil, plan, type Rules } from "./plan.ts";
-import { reductionText } from "./reduces-backups.ts";
 
 /** A Saturday. */
 const now = Date.parse("2026-12-19T12:30Z");
@@ -298,38 +297,5 @@ describe("the clock that dated a snapshot", () => {
   it("of an upload is the one at its arrival", () => {
     const [one] = withOwnClocks([came(1, -dayMs, 0)], { wallMs: now, seenMs: now });
     expect(one?.ownNow).toBe(now - dayMs);
-  });
-});
-
-describe("a change of rules", () => {
-  const numbers = { last: 5, hourly: 5, daily: 5, weekly: 5, monthly: 5, yearly: 5, leastDays: 5 };
-  const usual = { ...noRules, ...numbers, enabled: true, clusterId: "c", datacenter: null };
-  type Change = Partial<Rules> & { enabled?: boolean; datacenter?: string };
-  const places = ["dc1", "dc2"].map((datacenter) => ({ clusterId: "c", datacenter }));
-  const rows = (changes: Change[]) => changes.map((change) => ({ ...usual, ...change }));
-  const automatic = "delete old snapshots automatically";
-
-  it.each(Object.keys(numbers))("needs approval if it lowers %s", (name) => {
-    expect(reductionText([usual], rows([{ [name]: 4 }]), places)).toBe(
-      `keep fewer snapshots: ${name} 4 instead of 5`,
-    );
-    expect(reductionText([usual], rows([{ [name]: 6 }]), places)).toBeNull();
-  });
-
-  it.each<[string, Change[], Change[], string | null]>([
-    ["adds the first ones", [], [{}], automatic],
-    ["turns them on", [{ enabled: false }], [{}], automatic],
-    ["only concerns the second datacenter", [], [{ datacenter: "dc2" }], automatic],
-    [
-      "lowers one and raises another",
-      [{}],
-      [{ last: 9, daily: 1 }],
-      "keep fewer snapshots: daily 1 instead of 5",
-    ],
-    ["turns them off", [{}], [{ enabled: false, last: 0 }], null],
-    ["removes them", [{}], [], null],
-    ["changes nothing", [{}], [{}], null],
-  ])("that %s says what more can be deleted", (_, before, after, text) => {
-    expect(reductionText(rows(before), rows(after), places)).toBe(text);
   });
 });

@@ -1,6 +1,5 @@
 import type { z } from "zod";
 import { type Reach, touches } from "#core/access/contract.ts";
-import { type Effect, placesIn, stateOf } from "#core/approvals/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { holdsFor } from "#core/clusters/names.ts";
 import type { Tx } from "#core/db/index.ts";
@@ -24,12 +23,9 @@ import type {
 import { graceMs } from "./names.ts";
 import { ownNowOf, withOwnClocks } from "./own-clocks.ts";
 import { plan, type Reason, type Rules } from "./plan.ts";
-import { reductionText } from "./reduces-backups.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 import type { RetentionRecord, RetentionStore, RunRecord } from "./store.ts";
 import { whyWords } from "./words.ts";
-
-const nowhere = { clusterId: "", datacenter: null };
 
 export type RetentionServiceDeps = {
   store: RetentionStore;
@@ -144,26 +140,6 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const found = await store.find(id);
       if (found === null) throw noSuch("retention");
       return found;
-    },
-
-    /** Describes which additional deletions a change allows. `input` null: the rules with this ID are removed. */
-    async effectOf(
-      input: z.output<typeof saveRetentionInput> | null,
-      id: string | null,
-      tx: Tx,
-    ): Promise<Effect> {
-      const all = await store.list(tx);
-      const { clusterId, datacenter } = input ?? all.find((one) => one.id === id) ?? nowhere;
-      const before = all.filter((one) => one.clusterId === clusterId);
-      const others = before.filter((one) => one.datacenter !== datacenter);
-      const seen = (await snapshots.places()).filter((place) => place.clusterId === clusterId);
-      const places = placesIn(
-        clusterId,
-        datacenter,
-        [...seen, ...before].flatMap((one) => one.datacenter ?? []),
-      );
-      const after = input === null ? others : [...others, input];
-      return { text: reductionText(before, after, places), state: stateOf(before) };
     },
 
     async save(input: z.output<typeof saveRetentionInput>, byName: string, tx: Tx) {

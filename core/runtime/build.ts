@@ -2,6 +2,7 @@ import { createApprovalService } from "#core/approvals/index.ts";
 import { systemRequest } from "#core/audit/index.ts";
 import { explainDamage } from "#core/db/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
+import { createApprovalGuard } from "#core/protection/index.ts";
 import { allOrNone } from "./all-or-none.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";
@@ -57,11 +58,13 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     permissionOf: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),
   });
-  const operations = createOperations({
+  const guard = createApprovalGuard({ ...services, approvals });
+  const unguarded = createOperations({
     ...services,
     approvals,
     reschedule: () => scheduler.reschedule(),
   });
+  const operations = guard.around(unguarded);
   const endpoints = endpointsOf(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
@@ -78,12 +81,18 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
+  const forFile = guard.around(unguarded, {
+    isFile: true,
+    clusterIds: await guard.requiringApproval(),
+    onWaiting: (change) => log.warn({ change }, "a change in the settings file is waiting for approval"),
+  });
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     ...base,
+    requests: stores.approvals,
     together: (work) =>
       allOrNone(executing, (run) =>
         work((name, input) =>
-          run(operations[name], { kind: "system", name: "settings file" }, input, systemRequest()),
+          run(forFile[name], { kind: "system", name: "settings file" }, input, systemRequest()),
         ),
       ),
   });

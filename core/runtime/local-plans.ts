@@ -39,7 +39,6 @@ export function createLocalPlans({
   archivesFolder,
   box,
   clock,
-  onReduction = () => undefined,
 }: {
   db: Database;
   env: Env;
@@ -48,8 +47,6 @@ export function createLocalPlans({
   archivesFolder: string;
   box: SecretBox;
   clock: SeenClock;
-  /** Gets the words for each change that would need approval on the pages. */
-  onReduction?: (text: string) => void;
 }) {
   const health = {
     refresh: async () => undefined,
@@ -59,13 +56,6 @@ export function createLocalPlans({
     clusterOf: () => null,
   };
   const snapshots = { get: nobody, placeOf: nobody, keptOf: nobody, places: async () => [] };
-  // A user with access to the host needs no approval.
-  const approvals = {
-    async hold(_: unknown, { text }: { text: string | null }) {
-      if (text !== null) onReduction(text);
-      return null;
-    },
-  };
   const common = { clusters, managed, clock };
   const schedules = createScheduleService({ ...common, store: createScheduleStore(db), health });
   const retention = createRetentionService({
@@ -88,9 +78,9 @@ export function createLocalPlans({
     retention,
   });
   return {
-    ...createCopyOperations({ copies, approvals }),
-    ...createClusterOperations({ clusters, health, approvals, clock }),
-    ...createScheduleOperations({ schedules, clusters, retention, approvals, reschedule: () => undefined }),
-    ...createRetentionOperations({ retention, clusters, approvals, snapshots }),
+    ...createCopyOperations({ copies }),
+    ...createClusterOperations({ clusters, health, clock }),
+    ...createScheduleOperations({ schedules, clusters, retention, reschedule: () => undefined }),
+    ...createRetentionOperations({ retention, clusters, snapshots }),
   };
 }

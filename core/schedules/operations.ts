@@ -1,5 +1,4 @@
-import { savedRef } from "#core/approvals/contract.ts";
-import { type ApprovalService, joined } from "#core/approvals/index.ts";
+import { savedRef, waitingRef } from "#core/approvals/contract.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { operation } from "#core/db/index.ts";
 import { ruleNames } from "#core/retention/contract.ts";
@@ -43,12 +42,11 @@ const placeOf = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterI
 export function createScheduleOperations(deps: {
   schedules: ScheduleService;
   clusters: ClusterService;
-  retention: Pick<RetentionService, "effectOf" | "ownAt" | "remove" | "save">;
-  approvals: Pick<ApprovalService, "hold">;
+  retention: Pick<RetentionService, "ownAt" | "remove" | "save">;
   /** Call it after every change. */
   reschedule: () => void;
 }) {
-  const { schedules, clusters, retention, approvals, reschedule } = deps;
+  const { schedules, clusters, retention, reschedule } = deps;
   const reading = { permission: "snapshot.read" as const, audit: "none" as const, target: () => all };
   return {
     "schedules.list": operation({
@@ -86,6 +84,7 @@ export function createScheduleOperations(deps: {
       api: ["PUT /schedules", "Set the schedule of a cluster or datacenter"],
       input: saveScheduleWithRulesInput,
       output: savedRef,
+      whileWaiting: waitingRef,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "schedule.set",
@@ -96,12 +95,6 @@ export function createScheduleOperations(deps: {
         const { retention: given, ...schedule } = input;
         const place = placeOf(input);
         const rules = given === undefined ? null : { ...given, ...place };
-        const alone = await schedules.effectOf(schedule, null, context.tx);
-        const effect =
-          rules === null ? alone : joined(alone, await retention.effectOf(rules, null, context.tx));
-        const asked = { operation: "schedules.save", input, ...place, ...effect };
-        const waiting = await approvals.hold(context, asked);
-        if (waiting !== null) return { id: waiting, waiting: true };
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
         const kept = rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
         context.changed(toEntry(before, kept?.before ?? null), toEntry(after, kept?.after ?? null));
@@ -113,6 +106,7 @@ export function createScheduleOperations(deps: {
       api: ["DELETE /schedules/{id}", "Delete a schedule"],
       input: removeScheduleInput,
       output: savedRef,
+      whileWaiting: waitingRef,
       permission: "schedule.manage",
       audit: "change",
       auditAction: "schedule.remove",
@@ -127,12 +121,6 @@ export function createScheduleOperations(deps: {
         const { id } = input;
         const place = placeOf(await schedules.find(id));
         const rules = input.retention === "keep" ? null : await retention.ownAt(place, context.tx);
-        const alone = await schedules.effectOf(null, id, context.tx);
-        const effect =
-          rules === null ? alone : joined(alone, await retention.effectOf(null, rules.id, context.tx));
-        const asked = { operation: "schedules.remove", input, ...place, ...effect };
-        const waiting = await approvals.hold(context, asked);
-        if (waiting !== null) return { id: waiting, waiting: true };
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);
         context.changed(toEntry(removed, rules), null);

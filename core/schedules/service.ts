@@ -1,6 +1,5 @@
 import type { z } from "zod";
 import { type Reach, touches } from "#core/access/contract.ts";
-import { type Effect, placesIn, stateOf } from "#core/approvals/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import { holdsFor } from "#core/clusters/names.ts";
 import { type Tx, toJson } from "#core/db/index.ts";
@@ -33,7 +32,6 @@ import {
 } from "./contract.ts";
 import { badStates } from "./names.ts";
 import { inKinds } from "./recent.ts";
-import { reductionText } from "./reduces-backups.ts";
 import { nextStart, spreadMs } from "./slots.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
@@ -59,7 +57,6 @@ const marksMost = 30;
 const recentMs = 30 * 24 * 3_600_000;
 /** For a schedule that always fails, the latest runs are enough. */
 const badMost = 1_000;
-const nowhere = { clusterId: "", datacenter: null };
 
 /** Manages schedules. `clock.ts` runs them. */
 export function createScheduleService({ store, clusters, health, managed, clock }: ScheduleServiceDeps) {
@@ -149,29 +146,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       return found;
     },
 
-    /** Describes how a change reduces backups. `input` null: the schedule with this ID is removed. */
-    async effectOf(
-      input: z.output<typeof saveScheduleInput> | null,
-      id: string | null,
-      tx: Tx,
-    ): Promise<Effect> {
-      if (input !== null) assertTimetable(input, now());
-      const all = await store.list(tx);
-      const { clusterId, datacenter } = input ?? all.find((one) => one.id === id) ?? nowhere;
-      const before = all.filter((one) => one.clusterId === clusterId);
-      const others = before.filter((one) => one.datacenter !== datacenter);
-      const own = before.find((one) => one.datacenter === datacenter);
-      if (input !== null) assertUnambiguousZone(input.timeZone, own?.timeZone);
-      const after = input === null ? others : [...others, input];
-      const known = [...health.seen(clusterId), ...before.flatMap((one) => one.datacenter ?? [])];
-      const places = placesIn(clusterId, datacenter, known);
-      return { text: reductionText(before, after, places, now()), state: stateOf(before) };
-    },
-
     async save(input: z.output<typeof saveScheduleInput>, byName: string, tx: Tx) {
       assertTimetable(input, now());
       await clusters.get(input.clusterId);
       const before = await store.findAt(input.clusterId, input.datacenter, tx);
+      assertUnambiguousZone(input.timeZone, before?.timeZone);
       if (before !== null) managed.assertFree(before.id);
       const after: ScheduleRecord = {
         ...input,

@@ -7,6 +7,7 @@ import { useTimetable } from "#app/_client/use-timetable.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatObjective } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import { draftOf, ObjectiveField, toInput, updateCluster } from "#app/(console)/clusters/index.ts";
 import { minuteOfDay, saveSchedule } from "#app/(console)/schedules/index.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
@@ -26,14 +27,16 @@ export function ObjectiveStep({ cluster, onBack, onDone }: Props) {
   const table = useTimetable({ cron: cronFor(minutes, minuteOfDay()), timeZone: "UTC" });
   const save = useMutation({
     mutationFn: async () => {
-      if (!fixed && minutes !== cluster.objectiveMinutes)
-        await unwrapped(updateCluster({ ...toInput(draftOf(changed)), id: cluster.id }));
+      const isChanged = !fixed && minutes !== cluster.objectiveMinutes;
+      const input = { ...toInput(draftOf(changed)), id: cluster.id };
+      const isWaiting = isChanged && sayIfWaiting(await unwrapped(updateCluster(input)));
       if (scheduled)
         await unwrapped(saveSchedule({ clusterId: cluster.id, cron: cronFor(minutes, minuteOfDay()) }));
+      return isWaiting ? cluster : changed;
     },
-    onSuccess: async () => {
+    onSuccess: async (saved) => {
       await queries.invalidateQueries({ queryKey: ["clusters"] });
-      onDone(changed);
+      onDone(saved);
     },
   });
   return (

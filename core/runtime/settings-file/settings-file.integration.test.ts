@@ -210,7 +210,7 @@ it("the configuration of the Enterprise agent is taken over by the command, besi
 });
 
 it("the agent's configuration reduces the backups of a cluster only with a flag, and shows old and new", async () => {
-  const running = await start({ clusters: [{ name: "fixed", addresses: ["127.0.0.1:1"] }] });
+  const running = await start({ clusters: [{ name: "fixed", addresses: [consul.server.httpAddress] }] });
   const addresses = [consul.server.httpAddress];
   const { id: clusterId } = await running.execute("clusters.create", {
     name: "prod",

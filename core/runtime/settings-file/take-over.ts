@@ -1,6 +1,10 @@
+import { createApprovalService, createApprovalStore } from "#core/approvals/index.ts";
+import { createPlaces } from "#core/copies/index.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
+import { createApprovalGuard, createSettingsReader, weakenings } from "#core/protection/index.ts";
 import { allOrNone } from "../all-or-none.ts";
 import { createLocalPlans } from "../local-plans.ts";
+import { named } from "../named.ts";
 import type { Operations } from "../operations.ts";
 import { applySettings } from "./apply.ts";
 import type { Settings } from "./form.ts";
@@ -8,8 +12,8 @@ import { readLastApplied } from "./last-applied.ts";
 
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };
-/** `reductions`: how the changes reduce backups, as parts of a sentence. */
-type TakeOver = { changes: SettingChange[]; reductions: string[] };
+/** As parts of a sentence: how the changes that are made reduce backups, and the changes that wait for approval. */
+type TakeOver = { changes: SettingChange[]; reductions: string[]; waiting: string[] };
 
 type Deps = {
   executing: Parameters<typeof allOrNone>[0];
@@ -25,26 +29,47 @@ const rolledBack = new Error("The settings were only tried.");
  * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
  */
 export function createTakeOver({ executing, planning, caller, requestHere }: Deps) {
-  const { clusters, managed } = planning.records;
+  const { db, box, clock, deletion, records } = planning;
+  const { clusters, managed } = records;
+  const plans = named(createLocalPlans(planning)) as Operations;
+  const places = createPlaces({ box, deletion, targets: records.targets });
+  const readSettings = createSettingsReader({ db, box, clusters, places });
+  const approvals = createApprovalService({
+    ...{ box, clock, clusters, store: createApprovalStore(db) },
+    people: () => records.access.people.list(null),
+    permissionOf: (name) => plans[name as keyof Operations].permission ?? "cluster.manage",
+    perform: () => Promise.reject(new Error("Only the server makes approved changes.")),
+  });
+  const guard = createApprovalGuard({ readSettings, clusters, approvals, managed, clock });
   /** @param isWanted decides whether the changes stay. */
   return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
     const applied = await readLastApplied(planning.db.prisma);
     if (applied !== null) managed.hold(applied.file, applied.ids);
     const changes: SettingChange[] = [];
-    const texts: string[] = [];
-    const found = () => ({ changes, reductions: [...new Set([...texts, ...lossesIn(changes)])] });
-    const planned = createLocalPlans({ ...planning, onReduction: (text) => texts.push(text) }) as Operations;
+    const waiting: string[] = [];
+    let reductions: string[] = [];
+    const found = () => ({ changes, reductions, waiting });
+    const planned = guard.around(plans, {
+      isFile: false,
+      clusterIds: await guard.requiringApproval(),
+      onWaiting: (text) => waiting.push(text),
+    });
     const { audit } = executing;
     const write: typeof audit.write = (subject, outcome, ...rest) => {
       if (outcome === "ok") changes.push(...replacedBy(subject));
       return audit.write(subject, outcome, ...rest);
     };
     await allOrNone({ ...executing, audit: { ...audit, write } }, async (run) => {
+      const before = await readSettings();
       await applySettings(settings, {
         clusters,
         execute: (name, input) => run(planned[name], caller, input, requestHere()),
       });
+      // `lossesIn` has its own words for the cluster.
+      const weaker = weakenings(before, await readSettings(), new Date(clock.nowMs()));
+      const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
+      reductions = [...new Set([...texts, ...lossesIn(changes)])];
       if (!isWanted(found())) throw rolledBack;
     }).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
     return found();
@@ -63,7 +88,7 @@ function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">)
     .map((field) => ({ setting: `${kind}.${field}`, before: before[field], after: after[field] }));
 }
 
-/** Changes that need no approval on the pages, but that an operator doesn't expect of an import. */
+/** Changes that an operator doesn't expect of an import, even if they weaken nothing. */
 function lossesIn(changes: readonly SettingChange[]): string[] {
   return changes.flatMap(({ setting, before, after }) => {
     if (setting === "cluster.addresses" && Array.isArray(before) && Array.isArray(after))

@@ -8,6 +8,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
+import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import css from "./alerts.module.css";
@@ -40,6 +41,7 @@ export function AlertsView() {
           )
         }
       />
+      {mayManage && <PendingApprovals />}
       <ListFrame
         list={alerts}
         failed="Could not load alerts"

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/channels/names.ts";
 import type {
   ChannelList,
@@ -48,7 +49,10 @@ export function ChannelDialog({ saved, conditions, ...common }: Props) {
         enabled,
         ...(isTyped ? { config: configOf(kind, typed) } : {}),
       }),
-    common.onClose,
+    (output) => {
+      sayIfWaiting(output);
+      common.onClose();
+    },
   );
   return (
     <ActionDialog

@@ -3,6 +3,7 @@ import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
 import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";
@@ -13,10 +14,16 @@ import { keyOfInput, useConnectionTest } from "./use-connection-test.ts";
 export function useClusterForm(saved: ClusterView | null, onSaved: () => void) {
   const [draft, setDraft] = useState<ClusterDraft>(() => (saved === null ? newDraft() : draftOf(saved)));
   const testing = useConnectionTest();
-  const save = useAction((): Promise<ActionResult<unknown>> => {
-    const input = toInput(draft);
-    return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
-  }, onSaved);
+  const save = useAction(
+    (): Promise<ActionResult<unknown>> => {
+      const input = toInput(draft);
+      return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
+    },
+    (output) => {
+      sayIfWaiting(output);
+      onSaved();
+    },
+  );
   const input = toTestInput(draft, saved?.id ?? null);
   const outdated = testing.testedKey !== undefined && testing.testedKey !== keyOfInput(input);
   const tested = testing.report !== undefined && !outdated;

@@ -5,6 +5,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { Destination } from "#core/copies/contract.ts";
 import { chooseDatabase } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
@@ -16,7 +17,13 @@ type Props = { destination: Destination; opened: boolean; onClose: () => void };
 export function DatabaseDialog({ destination, ...common }: Props) {
   const { id, name, isSealed, databaseUse } = destination;
   const [answer, setAnswer] = useState<string | null>(null);
-  const choice = useAction(() => chooseDatabase({ id, getsDatabase: answer === "yes" }), common.onClose);
+  const choice = useAction(
+    () => chooseDatabase({ id, getsDatabase: answer === "yes" }),
+    (output) => {
+      sayIfWaiting(output);
+      common.onClose();
+    },
+  );
   const { data } = useQuery(destinationsQuery);
   const loss = databaseUse === "none" ? null : lossOf(destination, data?.destinations ?? []);
   const isDeleting = answer === "no" && databaseUse !== "none";

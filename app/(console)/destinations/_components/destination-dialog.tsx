@@ -5,6 +5,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { Destination, SaveDestinationInput } from "#core/copies/contract.ts";
 import type { PlaceKind } from "#core/storage/names.ts";
 import { saveDestination } from "../actions.ts";
@@ -85,9 +86,10 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
   const scope = { clusterId: place?.clusterId ?? null, datacenter: place?.datacenter ?? null };
   const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
-  const save = useAction(saveDestination, async ({ id }) => {
+  const save = useAction(saveDestination, async (output) => {
+    const { id } = output;
     onClose();
-    if (saved !== null) return;
+    if (sayIfWaiting(output) || saved !== null) return;
     const { destinations } = await client.fetchQuery({ ...destinationsQuery, staleTime: 0 });
     const added = destinations.find((one) => one.id === id);
     const enable = () => saveDestination({ id, ...settings });

@@ -8,6 +8,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { saveFile } from "#app/_ui/save-file.ts";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { Destination } from "#core/copies/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 
@@ -34,9 +35,9 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
       isEncrypted.current = true;
       return first.enable();
     },
-    () => {
+    (output) => {
       common.onClose();
-      first?.onDone();
+      if (!sayIfWaiting(output)) first?.onDone();
     },
   );
   const key = kit.data?.recoveryKey ?? null;

@@ -1,0 +1,268 @@
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import path from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { user } from "#testing/approval-room.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
+import { noteSecret } from "#testing/evidence.ts";
+import { makeTempFolder } from "#testing/leftovers.ts";
+import { refusal } from "#testing/refusal.ts";
+import {
+  type OperationName,
+  startRuntime,
+  systemCaller,
+  type TestRuntime,
+  testEnv,
+  testRequest,
+} from "#testing/runtime.ts";
+import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
+
+/** No test needs an answer of Consul, a bucket or a channel. */
+const nowhere = createServer((_, response) => response.writeHead(403).end());
+const folder = makeTempFolder("snapkeep-protection-");
+const bob = user("bob");
+const secret = noteSecret("a-secret-in-a-request");
+let url: string;
+let snapkeep: TestRuntime;
+const ids = { cluster: "", schedule: "", retention: "", destination: "", channel: "" };
+
+const run = (name: OperationName, input: object, caller?: Parameters<TestRuntime["execute"]>[2]) =>
+  snapkeep.execute(name, input as never, caller) as Promise<{ id: string; waiting?: boolean }>;
+const waiting = async () => (await snapkeep.execute("approvals.list", {})).waiting;
+const stored = () =>
+  Promise.all(
+    ["Cluster", "Schedule", "Retention", "Destination", "Channel"].map(async (table) =>
+      askRecords(snapkeep.dataFolder, `SELECT "id", "updatedAt" FROM "${table}" ORDER BY "id"`),
+    ),
+  );
+const prod = () => ({ id: ids.cluster, name: "prod", addresses: [url] });
+const vault = () => ({ id: ids.destination, name: "vault", clusterId: ids.cluster });
+const ops = () => ({ id: ids.channel, name: "ops" });
+
+beforeAll(async () => {
+  await once(nowhere.listen(0, "127.0.0.1"), "listening");
+  url = `http://127.0.0.1:${(nowhere.address() as AddressInfo).port}`;
+  snapkeep = await startRuntime({ consulAddress: "" });
+  const grants = [{ role: "administrator" as const }];
+  const { password } = await snapkeep.execute("people.create", { name: "carol", grants });
+  const signIn = {
+    username: "carol",
+    password: password ?? "",
+    newPassword: noteSecret("a pass phrase of her own"),
+  };
+  await snapkeep.runtime.sessions.signIn(signIn, new Headers(), testRequest());
+  const add = async (name: OperationName, input: object) => (await run(name, input, systemCaller)).id;
+  ids.cluster = await add("clusters.create", { ...prod(), token: "first", restoreApproval: "second-person" });
+  const clusterId = ids.cluster;
+  ids.schedule = await add("schedules.save", { clusterId, cron: "0 0 1 * *" });
+  await add("retention.save", { clusterId, daily: 7 });
+  ids.retention = await add("retention.save", { clusterId, datacenter: "dc1", daily: 90 });
+  const bucket = {
+    kind: "s3",
+    bucket: "locked",
+    endpoint: url,
+    accessKeyId: "A",
+    secretAccessKey: "B",
+    lockDays: 90,
+  };
+  ids.destination = await add("copies.saveDestination", { name: "vault", clusterId, config: bucket });
+  if (!isOnPostgresql) await add("copies.chooseDatabase", { ...vault(), getsDatabase: true });
+  ids.channel = await add("alerts.saveChannel", { name: "ops", config: { kind: "slack", url } });
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  nowhere.close();
+});
+
+const here = { kind: "folder", path: path.join(folder, "copies") };
+/** Changes that weaken the protection, by operation. */
+const weakening: [OperationName, string, () => object][] = [
+  [
+    "clusters.update",
+    "connect to Consul at",
+    () => ({ ...prod(), addresses: [`${url}/other`], token: secret }),
+  ],
+  ["clusters.update", "raise the objective", () => ({ ...prod(), objectiveMinutes: 525_600 })],
+  ["clusters.update", "turn off the alert for removed records", () => ({ ...prod(), removalPercent: 0 })],
+  ["clusters.update", "turn off approvals", () => ({ ...prod(), restoreApproval: "none" })],
+  ["clusters.update", "turn off the live check", () => ({ ...prod(), liveCheck: false })],
+  ["clusters.remove", "remove the cluster", prod],
+  ["schedules.save", "less often", () => ({ clusterId: ids.cluster, cron: "0 0 1 1 *" })],
+  ["schedules.remove", "remove the schedule (all datacenters in prod)", () => ({ id: ids.schedule })],
+  ["retention.save", "keep fewer snapshots", () => ({ clusterId: ids.cluster, daily: 1 })],
+  ["retention.remove", "daily 7 instead of 90 (dc1 in prod)", () => ({ id: ids.retention })],
+  ["copies.saveDestination", "turn off Object Lock", () => ({ ...vault(), placeChanges: { lockDays: "0" } })],
+  ["copies.saveDestination", "/copies and turn off Object Lock", () => ({ ...vault(), config: here })],
+  ["copies.saveDestination", "remove local archives", () => ({ name: "new", giveUpDays: 0, config: here })],
+  ["copies.chooseDatabase", "stop backing up", () => ({ ...vault(), getsDatabase: false })],
+  ["copies.removeDestination", "remove the destination", vault],
+  ["alerts.saveChannel", "send fewer alerts", () => ({ ...ops(), only: ["overdue"] })],
+  ["alerts.saveChannel", "send fewer alerts", () => ({ ...ops(), leastSeverity: "critical" })],
+  [
+    "alerts.saveChannel",
+    "another recipient",
+    () => ({ ...ops(), config: { kind: "slack", url: `${url}/${secret}` } }),
+  ],
+  ["alerts.removeChannel", "remove the channel", ops],
+];
+
+/** Why the other operations that manage something weaken no setting of `protection.ts`. */
+const others: Record<string, readonly string[]> = {
+  "They add something.": ["clusters.create", "copies.copyOlder", "copies.beginKeys", "copies.confirmKeys"],
+  "They change no setting.": [
+    "clusters.test",
+    "copies.test",
+    "copies.retry",
+    "alerts.test",
+    "alerts.tryChannel",
+  ],
+  "They change what a page shows.": ["protection.markNotNeeded", "protection.markNeeded"],
+  "Only a datacenter that Consul no longer lists can be removed.": ["clusters.removeDatacenter"],
+  "They end a hold, and the approved settings apply again.": [
+    "retention.release",
+    "copies.confirmDestination",
+    "copies.accept",
+  ],
+  "It has a request of its own.": ["removals.confirm"],
+  "It replaces a token that Consul rejects.": ["restores.usePreviousToken"],
+};
+
+it("every operation that manages settings is shown to wait here, or has a reason not to", () => {
+  const all = Object.values(snapkeep.runtime.operations);
+  const managing = all.filter(
+    ({ audit, permission }) =>
+      audit !== "none" && permission?.endsWith(".manage") && !/^(access|audit|token)\./.test(permission),
+  );
+  const shown = [...new Set(weakening.map(([name]) => name))].sort();
+  expect(managing.map(({ name }) => name).sort()).toEqual([...shown, ...Object.values(others).flat()].sort());
+  expect(all.flatMap(({ name, whileWaiting }) => (whileWaiting ? [name] : [])).sort()).toEqual(shown);
+});
+
+// Snapkeep doesn't back up PostgreSQL.
+const possible = weakening.filter(([name]) => !isOnPostgresql || name !== "copies.chooseDatabase");
+it.each(possible)("%s waits, and changes nothing, if it would: %s", async (name, text, input) => {
+  const before = await stored();
+  expect(await run(name, input())).toMatchObject({ waiting: true });
+  expect(await stored()).toEqual(before);
+  const requests = await waiting();
+  expect(requests).toMatchObject([{ text: expect.stringContaining(text) }]);
+  expect((await snapkeep.auditRows()).at(-1)?.action).toMatch(/\.request$/);
+  expect(JSON.stringify(await askRecords(snapkeep.dataFolder, `SELECT * FROM "Approval"`))).not.toContain(
+    secret,
+  );
+  await run("approvals.decline", { id: requests[0]?.id });
+});
+
+it("a change that weakens nothing is made at once, and an invalid one is refused instead of waiting", async () => {
+  const stronger = { ...prod(), token: "renewed", removalPercent: 60 };
+  expect(await run("clusters.update", stronger)).toMatchObject({ waiting: false, removalPercent: 60 });
+  expect(await refusal(run("retention.save", { clusterId: ids.cluster, daily: 0 }))).toMatch(
+    /^invalid_input/,
+  );
+  expect(await waiting()).toEqual([]);
+});
+
+it("approved changes are made with their secrets, in any order", async () => {
+  await run("clusters.update", { ...prod(), addresses: [`${url}/other`], token: secret });
+  await run("copies.saveDestination", { name: "new", giveUpDays: 0, clusterId: ids.cluster, config: here });
+  await run("alerts.removeChannel", ops());
+  for (const { id } of await waiting()) await run("approvals.agree", { id }, bob);
+  expect((await snapkeep.execute("clusters.list", {})).clusters).toMatchObject([
+    { addresses: [`${url}/other`] },
+  ]);
+  expect((await stored()).map((rows) => rows.length)).toEqual([1, 1, 2, 2, 0]);
+});
+
+describe("on the Snapkeep host", () => {
+  const file = path.join(folder, "settings.json");
+  const lab = () => ({ name: "lab", addresses: [url], restoreApproval: "second-person" });
+  const labs = async () => {
+    const { schedules } = await snapkeep.execute("schedules.list", {});
+    const { retentions } = await snapkeep.execute("retention.list", {});
+    const isLab = ({ clusterId }: { clusterId: string }) => clusterId !== ids.cluster;
+    return [schedules.find(isLab)?.cron, retentions.find(isLab)?.daily, (await waiting()).length];
+  };
+  async function start(cron: string, daily: number): Promise<void> {
+    const cluster = "lab";
+    writeFileSync(
+      file,
+      JSON.stringify({ clusters: [lab()], schedules: [{ cluster, cron }], retention: [{ cluster, daily }] }),
+    );
+    await snapkeep.stop();
+    snapkeep = await startRuntime({
+      consulAddress: "",
+      dataFolder: snapkeep.dataFolder,
+      env: { SNAPKEEP_SETTINGS: file },
+    });
+  }
+
+  it("the settings file waits only with its weaker entries, and asks again at each start", async () => {
+    await start("0 0 1 * *", 7);
+    expect(await labs()).toEqual(["0 0 1 * *", 7, 0]);
+    await start("0 0 1,15 * *", 3);
+    expect(await labs()).toEqual(["0 0 1,15 * *", 7, 1]);
+    await start("0 0 1,15 * *", 3);
+    expect(await waiting()).toMatchObject([{ byName: "settings file" }]);
+    await run("approvals.agree", { id: (await waiting())[0]?.id }, bob);
+    expect(await labs()).toEqual(["0 0 1,15 * *", 3, 0]);
+    const clusterId = (await snapkeep.execute("clusters.list", {})).clusters.find(
+      ({ name }) => name === "lab",
+    )?.id;
+    expect(await refusal(run("retention.save", { clusterId, daily: 9 }))).toMatch(/This is managed in/);
+  });
+
+  it("a destination that locks by waiting rules doesn't keep Snapkeep from starting", async () => {
+    const config = {
+      kind: "s3",
+      bucket: "later",
+      endpoint: url,
+      accessKeyId: "A",
+      secretAccessKey: "B",
+      lockBy: "rules",
+    };
+    await run("clusters.create", { ...lab(), name: "new" });
+    const cluster = "new";
+    writeFileSync(
+      file,
+      JSON.stringify({
+        retention: [{ cluster, daily: 7 }],
+        destinations: [{ name: "later", cluster, config }],
+      }),
+    );
+    await snapkeep.stop();
+    snapkeep = await startRuntime({
+      consulAddress: "",
+      dataFolder: snapkeep.dataFolder,
+      env: { SNAPKEEP_SETTINGS: file },
+    });
+    await snapkeep.runtime.watch();
+    const { alarms } = await snapkeep.execute("alerts.list", {});
+    expect(alarms.find(({ condition }) => condition === "settings")?.detail).toContain(
+      "the destination later needs",
+    );
+    await run("approvals.decline", { id: (await waiting())[0]?.id });
+  });
+
+  it("an import waits, too, and says so", async () => {
+    const agent = path.join(folder, "agent.json");
+    const snapshot = { interval: "1h", retain: 2 };
+    writeFileSync(agent, JSON.stringify({ snapshot_agent: { http_addr: url, token: "t", snapshot } }));
+    const env = testEnv({ consulAddress: "" }, snapkeep.dataFolder);
+    const done = await runInProcess(
+      snapkeep.dataFolder,
+      ["import", agent, "--cluster", "prod", "--reduce-backups"],
+      env,
+    );
+    expect(done).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/must approve .*keep fewer snapshots/),
+    });
+    const { retentions } = await snapkeep.execute("retention.list", {});
+    expect(retentions).toContainEqual(expect.objectContaining({ clusterId: ids.cluster, daily: 7 }));
+    expect((await waiting()).map(({ byName }) => byName)).toContainEqual(
+      expect.stringMatching(/^command line/),
+    );
+  });
+});

@@ -1,0 +1,89 @@
+import { expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import {
+  channel,
+  cluster,
+  critical,
+  destination,
+  retention,
+  schedule,
+} from "#testing/protection-settings.ts";
+import { factsOf, type State } from "./facts.ts";
+import type { Protection } from "./protection.ts";
+
+const nowMs = Date.parse("2027-03-01T12:00:00Z");
+const ago = (ms: number) => new Date(nowMs - ms);
+const copied = (ms: number) => ({ latestAway: { takenAt: ago(ms), destinationName: "far" } });
+const protection: Protection = {
+  ...{ cluster: cluster(), schedule: schedule(), retention: retention() },
+  ...{ destinations: [destination()], channels: [channel()] },
+};
+const state: State = {
+  ...{ nowMs, lastGood: { id: "s-1", takenAt: ago(0).toISOString() }, ...copied(hourMs) },
+  ...{ lastProven: { at: ago(35 * dayMs).toISOString() }, latestRun: null },
+  ...{ awayIds: new Set(["e"]), lastDeliveries: new Map() },
+};
+const failed = { lastDeliveries: new Map([["n", { hasFailed: true, at: ago(0) }]]) };
+const getting = (id: string, alerts: string[]) => channel({ id, alerts: new Set(alerts) });
+
+it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
+  ["everything is just in time", {}, {}, []],
+  ["the schedule is disabled", { schedule: schedule({ enabled: false }) }, {}, ["The schedule is disabled"]],
+  [
+    "a run is retried",
+    {},
+    { latestRun: { state: "retrying", dueAt: ago(0) } },
+    ["The latest scheduled run failed"],
+  ],
+  [
+    "a run was missed",
+    {},
+    { latestRun: { state: "missed", dueAt: ago(0) } },
+    ["The latest scheduled run was missed"],
+  ],
+  [
+    "the copy is older than the objective",
+    {},
+    copied(hourMs + 1),
+    ["The latest copy off this host is too old"],
+  ],
+  [
+    "an old copy is the latest snapshot",
+    {},
+    { ...copied(dayMs), lastGood: { id: "s-1", takenAt: ago(dayMs).toISOString() } },
+    [],
+  ],
+  ["a destination has no copy", {}, { latestAway: null }, ["No copy off this host"]],
+  ["retention is disabled", { retention: retention({ enabled: false }) }, {}, ["Retention is off"]],
+  ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No restore proven for over 35 days"]],
+  [
+    "the channel is disabled",
+    { channels: [channel({ enabled: false })] },
+    {},
+    ["No channel gets critical alerts"],
+  ],
+  ["there is only a heartbeat", { channels: [getting("n", [])] }, {}, ["No channel gets critical alerts"]],
+  [
+    "an alert is left out",
+    { channels: [getting("n", critical.slice(1))] },
+    {},
+    ["Some critical alerts reach no channel"],
+  ],
+  [
+    "two channels share the alerts",
+    { channels: [getting("n", critical.slice(1)), getting("m", critical.slice(0, 1))] },
+    {},
+    [],
+  ],
+  ["the delivery failed", {}, failed, ["The last notification failed"]],
+  ["only one of two channels failed", { channels: [channel(), channel({ id: "m" })] }, failed, []],
+  [
+    "the channel's key is lost",
+    { channels: [channel({ recipient: null })] },
+    {},
+    ["A channel can't send notifications"],
+  ],
+])("the gaps are right if %s", (_, settings, now, titles) => {
+  const facts = factsOf({ ...protection, ...settings }, { ...state, ...now }, {});
+  expect(facts.filter((fact) => fact.state !== "ok").map(({ title }) => title)).toEqual(titles);
+});

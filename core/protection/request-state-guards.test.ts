@@ -1,0 +1,61 @@
+import { describe, expect, it } from "vitest";
+import { destination, retention, schedule, settingsWith } from "#testing/protection-settings.ts";
+import type { Settings } from "./protection.ts";
+import { earlierStates, stateOf, versionsOf } from "./request-state.ts";
+
+const row = (id: string, updatedMs = 0) => ({ id, updatedAt: new Date(updatedMs).toISOString() });
+
+describe("the versions of rows", () => {
+  it.each([
+    ["are the same in another order", [row("b"), row("a")], true],
+    ["differ if a row was changed a millisecond later", [row("a"), row("b", 1)], false],
+    ["differ if a row was replaced", [row("a"), row("c")], false],
+    ["differ if a row was added", [row("a"), row("b"), row("c")], false],
+    ["differ if all rows were deleted", [], false],
+  ])("%s", (_, rows, isSame) => {
+    expect(versionsOf(rows) === versionsOf([row("a"), row("b")])).toBe(isSame);
+  });
+
+  it("are never empty, like the state of a request from an old version", () => {
+    expect(versionsOf([])).toBe("none");
+  });
+});
+
+it.each<[string, Partial<Settings>, string[], boolean]>([
+  ["nothing has changed", {}, ["one", "other"], true],
+  ["its schedule was saved again", { schedules: [schedule(row("s", 1))] }, ["one", "other"], false],
+  ["its rules were saved again", { retentions: [retention(row("g", 1))] }, ["one", "other"], false],
+  [
+    "another cluster got rules",
+    { retentions: [retention(), retention({ id: "h", clusterId: "b" })] },
+    ["one", "other"],
+    true,
+  ],
+  ["a destination was added", { destinations: [destination()] }, ["other", "one", "one"], true],
+  ["it now weakens more", {}, ["one", "other", "third"], false],
+])("a request to remove a schedule and its rules is judged again if %s", (_, meanwhile, texts, isValid) => {
+  function stateWith(more: Partial<Settings>, weakened: string[]): string {
+    const before = settingsWith({ schedules: [schedule()], retentions: [retention()], ...more });
+    return stateOf(before, { ...before, schedules: [], retentions: before.retentions.slice(1) }, weakened);
+  }
+  expect(stateWith(meanwhile, texts) === stateWith({}, ["one", "other"])).toBe(isValid);
+});
+
+const at = "@2027-01-01T00:00:00.000Z";
+it.each<[string, object, string, boolean]>([
+  ["schedules.save", { clusterId: "c" }, `s${at}`, true],
+  ["schedules.remove", { id: "s" }, `s${at} none`, true],
+  ["schedules.save", { clusterId: "c" }, "none", false],
+  ["schedules.save", { clusterId: "c" }, "", false],
+  ["retention.save", { clusterId: "c" }, "none", true],
+  ["retention.save", { clusterId: "c" }, `g${at}`, false],
+  ["copies.saveDestination", { id: "e", clusterId: "c" }, `e${at}`, true],
+  ["copies.removeDestination", { id: "e" }, "e@2026-01-01T00:00:00.000Z", false],
+  ["clusters.update", { id: "c" }, `c${at}`, true],
+])(
+  "an earlier version's request for %s of %o with the state '%s' is valid: %s",
+  (name, input, state, isValid) => {
+    const now = settingsWith({ schedules: [schedule()], destinations: [destination()] });
+    expect(earlierStates(name, input, now).includes(state)).toBe(isValid);
+  },
+);

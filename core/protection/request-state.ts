@@ -1,0 +1,44 @@
+import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { Settings, Stored } from "./protection.ts";
+
+/** Begins the state of a request that comes from the settings file. */
+export const fromFile = "file ";
+
+export const rowsOf = (settings: Settings): Stored[] => Object.values(settings).flat();
+
+/** Another row or another version is another text. Never empty: only requests of old versions have an empty state. */
+export const versionsOf = (rows: readonly Stored[]): string =>
+  rows
+    .map(({ id, updatedAt }) => `${id}@${updatedAt}`)
+    .sort()
+    .join(" ") || "none";
+
+/**
+ * Identifies what a request asks for: the versions of the rows that it changes, and what it weakens. An approval only
+ * applies while both are the same, so it does what its text says. Changes to other rows don't end it.
+ */
+export function stateOf(before: Settings, after: Settings, texts: readonly string[]): string {
+  const next = new Map(rowsOf(after).map((row) => [row.id, row]));
+  const changed = rowsOf(before).filter(
+    (row) => !isDeepStrictEqual(row, { ...next.get(row.id), updatedAt: row.updatedAt }),
+  );
+  const asked = JSON.stringify([versionsOf(changed), [...new Set(texts)].sort()]);
+  return `effect ${createHash("sha256").update(asked).digest("hex")}`;
+}
+
+/** The states that earlier versions stored for a request of this operation, if the settings are as they were. */
+export function earlierStates(
+  operation: string,
+  input: { id?: string; clusterId?: string },
+  now: Settings,
+): string[] {
+  const isAsked = ({ id }: Stored) => id === input.id;
+  const clusterId = input.clusterId ?? [...now.schedules, ...now.retentions].find(isAsked)?.clusterId;
+  const [schedules = "", retentions = ""] = [now.schedules, now.retentions].map((rows) =>
+    versionsOf(rows.filter((row) => row.clusterId === clusterId)),
+  );
+  if (operation.startsWith("schedules.")) return [schedules, `${schedules} ${retentions}`];
+  if (operation.startsWith("retention.")) return [retentions];
+  return [versionsOf(rowsOf(now).filter(isAsked))];
+}

@@ -1,0 +1,49 @@
+import type {
+  ChannelSettings,
+  ClusterSettings,
+  DestinationSettings,
+  RetentionSettings,
+  ScheduleSettings,
+  Settings,
+} from "#core/protection/protection.ts";
+import { noRules } from "#core/retention/names.ts";
+
+const stored = { updatedAt: "2027-01-01T00:00:00.000Z", clusterId: "c", datacenter: null, enabled: true };
+
+/** Makes a row with some values changed. */
+const rowOf =
+  <Row>(usual: Row) =>
+  (change: Partial<Row> = {}): Row => ({ ...usual, ...change });
+
+export const cluster = rowOf<ClusterSettings>({
+  ...{ id: "c", updatedAt: stored.updatedAt, name: "prod", requiresApproval: true },
+  ...{ addresses: ["a:8500", "b:8500"], tlsServerName: "", tlsVerify: true },
+  ...{ objectiveMinutes: 60, removalPercent: 50, watchedFolders: ["vault/"], liveCheck: true },
+});
+export const schedule = rowOf<ScheduleSettings>({
+  ...stored,
+  id: "s",
+  cron: "*/30 * * * *",
+  timeZone: "UTC",
+});
+export const retention = rowOf<RetentionSettings>({ ...stored, id: "g", ...noRules, last: 5 });
+export const destination = rowOf<DestinationSettings>({
+  ...{ ...stored, id: "e", name: "far", clusterId: null, location: "s3://far" },
+  ...{ getsDatabase: true, lock: null, rules: null, outliveDays: 30, giveUpDays: null },
+});
+export const critical = ["no-snapshot", "overdue", "no-leader", "unreachable", "removal"].map(
+  (condition) => `${condition} critical`,
+);
+export const channel = rowOf<ChannelSettings>({
+  ...{ ...stored, id: "n", name: "ops", kind: "slack", clusterId: null },
+  ...{ recipient: "slack one", host: "chat", alerts: new Set(critical) },
+});
+
+/** The cluster `c` with these settings. */
+export const settingsWith = rowOf<Settings>({
+  clusters: [cluster()],
+  schedules: [],
+  retentions: [],
+  destinations: [],
+  channels: [],
+});
