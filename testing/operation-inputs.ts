@@ -143,6 +143,8 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "changes.suggestFolders": { clusterId },
     "changes.findKeys": { q: "a" },
     "removals.list": {},
+    "losses.list": {},
+    "losses.markIntended": { id: removalId, reason },
     "removals.confirm": { id: removalId, reason },
     "comparisons.start": { a: { snapshotId }, b: { snapshotId } },
     "comparisons.get": comparison,

@@ -135,6 +135,8 @@ export const operationTable: Record<OperationName, Line> = {
   "changes.suggestFolders": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "changes.findKeys": ["none", "snapshot.changes", all, "somewhere", "contents"],
   "removals.list": ["none", "removal.list", all, "somewhere"],
+  "losses.list": ["none", "loss.list", all, "somewhere"],
+  "losses.markIntended": ["change", "loss.intended", administrator, "place"],
   "removals.confirm": ["change", "removal.confirm", administrator, "place"],
   "comparisons.start": ["long-act", "snapshot.compare", all, "place", "comparison"],
   "comparisons.get": ["none", "snapshot.compare", all, "place"],

@@ -57,6 +57,7 @@ export interface TestRuntimeOptions {
   drillScheduleEveryMs?: number;
   scheduleEveryMs?: number;
   archiveChecksEveryMs?: number;
+  liveChecksEveryMs?: number;
 }
 
 export type TestRuntime = Awaited<ReturnType<typeof startRuntime>>;
@@ -121,6 +122,8 @@ export async function startRuntime(options: TestRuntimeOptions) {
     migrationsFolder: options.migrationsFolder ?? migrationsFolder,
     // Only on request, because other tests check the contents of destinations.
     backupsEveryMs: 24 * 3_600_000,
+    // Only on request, because other tests count the requests to Consul.
+    liveChecksEveryMs: options.liveChecksEveryMs ?? 24 * 3_600_000,
     ...(options.clock === undefined ? {} : { clock: options.clock }),
     ...(options.aroundStore === undefined ? {} : { aroundStore: options.aroundStore }),
     ...(options.drillScheduleEveryMs === undefined

@@ -1,4 +1,4 @@
-import type { Earlier, KeyPlace } from "#core/archive/changes/index.ts";
+import { type Earlier, type KeyPlace, rootFolder } from "#core/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import { openStored } from "#core/contents/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
@@ -10,8 +10,6 @@ import type { ChangeFilter, ChangeStore } from "./store.ts";
 const snapshotsMax = 2_000;
 /** Snapshots after which keys were removed. */
 const removalsMax = 200;
-
-const allKeys: KeyPlace = { keyId: "", text: "", isUtf8: true, isFolder: true };
 
 export type Good = Awaited<ReturnType<ChangeStore["goodOf"]>>[number];
 export type Looked = {
@@ -53,7 +51,7 @@ export function createEarlierSnapshots({ store, archives }: { store: ChangeStore
     const earlier = [...found].map(([source, places]) => ({ source, places, open: open(source) }));
     const [, before] = good;
     const isCompared = before === undefined || (await store.find(latest.id)) !== null;
-    const uncompared = isCompared ? null : { source: before, places: [allKeys], open: open(before) };
+    const uncompared = isCompared ? null : { source: before, places: [rootFolder], open: open(before) };
     return { latest, openLatest: open(latest), earlier, isWhole: removals.length < removalsMax, uncompared };
   };
 }

@@ -1,5 +1,9 @@
 export { createGrowth, type Growth } from "./growth.ts";
 export { jumpOf, type SizeChange } from "./growth-rule.ts";
+export { createLossOperations } from "./losses/operations.ts";
+export { createLossReports } from "./losses/reports.ts";
+export { createLosses, type Losses } from "./losses/service.ts";
+export { createLossStore } from "./losses/store.ts";
 export { createChangeOperations } from "./operations.ts";
 export { createRemovalChecks } from "./removal-check.ts";
 export { createRemovalOperations } from "./removal-operations.ts";

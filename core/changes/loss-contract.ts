@@ -23,7 +23,7 @@ export const missingPart = z.object({
   count: z.number(),
   /** How many the snapshot has in this folder, or of this type. */
   of: z.number(),
-  /** The first five names. */
+  /** The first 20 names. */
   names: z.array(z.string()),
   /** Empty for nodes and services, which only a full restore writes. */
   selections: z.array(missingSelection),
@@ -62,6 +62,8 @@ export const liveCheck = z.object({
   state: z.enum(liveCheckStates),
   /** When names were last read from Consul, or null. */
   checkedAt: z.string().nullable(),
+  /** How many keys Consul listed then, or null. */
+  keys: z.number().nullable(),
   /** Why the state is `partial` or `failed`, in whole sentences. */
   problem: z.string().nullable(),
   notChecked: z.array(z.enum(lossKinds)),
@@ -75,7 +77,7 @@ export const liveState = z.object({
   check: liveCheck,
   /** Critical ones first, then those that lead, then the newest. A failed check leaves them as they were last seen. */
   losses: z.array(loss),
-  /** A suspected or open removal. Where a loss has its ID, that loss has the exact counts. */
+  /** A suspected or open removal, unless its keys are back. Where a loss has its ID, that loss has the exact counts. */
   removal: removal.nullable(),
 });
 export type LiveState = z.infer<typeof liveState>;

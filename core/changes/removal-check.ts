@@ -20,6 +20,8 @@ export function createRemovalChecks(deps: {
   restoringPlaces: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
   writtenAt: (place: Datacenter, since: Date) => Promise<Date | null>;
+  /** Whether the live check has seen that the records are back. */
+  isBack: (row: RemovalRecord) => Promise<boolean>;
   removalCheckMs: number;
   clock: SeenClock;
   log: Logger;
@@ -27,6 +29,8 @@ export function createRemovalChecks(deps: {
   const { store, snapshots, removalCheckMs, clock, log } = deps;
   /** Since when this process has wanted a second snapshot, by the removal's id. */
   const wantedMs = new Map<string, number>();
+  /** The removals for which a snapshot was taken because the live check saw their records again. */
+  const proven = new Set<string>();
 
   async function runRound(): Promise<void> {
     const all = await store.standing();
@@ -34,10 +38,17 @@ export function createRemovalChecks(deps: {
     const restoring = await deps.restoringPlaces();
     for (const row of all) {
       if (restoring.has(keyOf(row))) continue;
-      await (row.state === "suspected" ? lookAgain(row) : lookAfterWrites(row)).catch((error: unknown) =>
+      await look(row).catch((error: unknown) =>
         log.info({ err: error, removalId: row.id }, "second snapshot could not be taken yet"),
       );
     }
+  }
+
+  async function look(row: RemovalRecord): Promise<void> {
+    if (proven.has(row.id) || !(await deps.isBack(row)))
+      return row.state === "suspected" ? lookAgain(row) : lookAfterWrites(row);
+    proven.add(row.id);
+    await storeArchive(row);
   }
 
   async function lookAgain(row: RemovalRecord): Promise<void> {

@@ -1,5 +1,6 @@
 import type { Effect } from "#core/approvals/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
+import { type Loss, lossWords } from "./contract.ts";
 import { toLost } from "./removal-view.ts";
 import type { Lost } from "./rule.ts";
 import type { RemovalRecord } from "./store.ts";
@@ -30,4 +31,10 @@ export const confirmedWords = (row: Pick<RemovalRecord, "lostJson">): Effect => 
     .map(({ name }) => name)
     .sort()
     .join(" "),
+});
+
+/** The same for a loss. It needs a new request if its count changes. */
+export const intendedWords = ({ id, count, parts }: Loss): Effect => ({
+  text: `mark the loss of ${lossWords(parts)} as intended`,
+  state: `${id} ${count}`,
 });

@@ -80,7 +80,10 @@ it("is found from the stored counts if the earlier archive and its index aren't 
   expect(await removal()).toMatchObject({ state: "suspected" });
   // What changed is unknown, so no page says that nothing did.
   const { rows, waiting } = await snapkeep.execute("changes.list", place);
-  expect({ isListed: rows.some(({ id }) => id === wiped), waiting }).toEqual({ isListed: false, waiting: 1 });
+  expect({ isListed: rows.some(({ snapshotId }) => snapshotId === wiped), waiting }).toEqual({
+    isListed: false,
+    waiting: 1,
+  });
   await checkRemovals();
   expect((await alerts()).open).toContain("removal");
 });

@@ -204,6 +204,23 @@ export function createRemovals(deps: RemovalDeps) {
       return goOn(standing, one, cluster.removalPercent);
     },
 
+    /** The types for which a snapshot would raise a removal now, if it had so many fewer than the latest one. */
+    async wouldRaise(place: Datacenter, fewer: RecordCounts): Promise<string[]> {
+      const nowMs = clock.nowMs();
+      const { history, reasons, restore } = await usualBefore(place, new Date(nowMs + 1));
+      const references = referencesAt(
+        nowMs,
+        history,
+        restore === null ? reasons : [...reasons, restore.reason],
+      );
+      const left = Object.entries(fewer).map(([name, count]) => [
+        name,
+        Math.max(0, (references.last?.[name] ?? 0) - count),
+      ]);
+      const { removalPercent } = await clusters.get(place.clusterId);
+      return findLost(Object.fromEntries(left), references, removalPercent).map(({ name }) => name);
+    },
+
     async page(input: z.output<typeof removalsInput>, reach: Reach): Promise<RemovalsPage> {
       const { cursor, limit, ...place } = input;
       const found = await store.page({ ...place, reach }, readTimeCursor(cursor), limit);
@@ -226,7 +243,7 @@ export function createRemovals(deps: RemovalDeps) {
     async whyNeeded(snapshotId: string): Promise<string | null> {
       const found = (await standing()).find(({ fullSnapshotId }) => fullSnapshotId === snapshotId);
       if (found === undefined) return null;
-      return `${found.datacenter} has lost ${lostWords(toLost(found))}, and this is the last snapshot that has them. Restore them, or confirm the removal first.`;
+      return `${found.datacenter} has lost ${lostWords(toLost(found))}, and this is the last snapshot that has them. Restore them, or mark the removal as intended first.`;
     },
 
     /** The removals that raise an alert. */

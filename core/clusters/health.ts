@@ -266,6 +266,10 @@ export function createHealthMonitor(deps: HealthDeps) {
     seen: (clusterId: string) =>
       [...known.values()].filter((entry) => entry.clusterId === clusterId).map((entry) => entry.datacenter),
 
+    /** All known datacenters with their last state, without asking. */
+    places: () =>
+      [...known.values()].map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
+
     refresh,
     start(): void {
       const look = () =>

@@ -131,7 +131,22 @@ export function createConsulClient(
     isSnapshot: true,
   });
 
+  /** Resolves with the unread body of a response with 200 or 404. */
+  const openList = (path: string, wanted: Omit<ItemsOptions, "itemBytesMax">): Promise<Answer> =>
+    readFrom(rounds.inOrder(), async (address) => {
+      const got = await sender.get(address, path, {
+        token: wanted.token,
+        headersTimeout: wanted.firstByteTimeoutMs,
+        bodyTimeout: wanted.idleTimeoutMs,
+        highWaterMark: bodyBufferBytes,
+        signal: wanted.signal,
+      });
+      if (got.statusCode === 200 || got.statusCode === 404) return got;
+      throw fromAnswer(await refusalIn(got, wanted.token));
+    });
+
   return {
+    openList,
     withoutSecrets: sender.clean,
     addresses: sender.addresses.map((address) => address.text),
 
@@ -150,17 +165,7 @@ export function createConsulClient(
      * @throws AppError `consul_broken_stream` if the list is incomplete.
      */
     getItems: async function* (path: string, wanted: ItemsOptions): AsyncGenerator<string> {
-      const answer = await readFrom(rounds.inOrder(), async (address) => {
-        const got = await sender.get(address, path, {
-          token: wanted.token,
-          headersTimeout: wanted.firstByteTimeoutMs,
-          bodyTimeout: wanted.idleTimeoutMs,
-          highWaterMark: bodyBufferBytes,
-          signal: wanted.signal,
-        });
-        if (got.statusCode === 200 || got.statusCode === 404) return got;
-        throw fromAnswer(await refusalIn(got, wanted.token));
-      });
+      const answer = await openList(path, wanted);
       if (answer.statusCode === 404) await answer.body.dump();
       else yield* jsonItems(answer.body, wanted.itemBytesMax);
     },

@@ -30,11 +30,15 @@ export {
   readTokenSelf,
 } from "./facts.ts";
 export type { HeaderPair } from "./headers.ts";
+export { jsonItems } from "./json-items.ts";
+export { readJsonTexts } from "./json-texts.ts";
 export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary } from "./primary.ts";
 export { type Proxies, readProxies } from "./proxies.ts";
+export { type ListedResource, readFullyReadable } from "./readable.ts";
 export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "./renewal.ts";
 export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
+export { type ListRequest, type OpenList, openStaleList } from "./stale-list.ts";
 export { isVaultActive, vaultWarning } from "./vault.ts";

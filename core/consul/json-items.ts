@@ -19,8 +19,7 @@ export async function* jsonItems(body: AsyncIterable<Buffer>, itemBytesMax: numb
   try {
     for await (const chunk of body) for (const item of cutter.push(chunk)) yield item;
   } catch (error) {
-    if (isAppError(error)) throw error;
-    throw broken(`Consul's response was interrupted: ${faultWords(error)}.`, error);
+    throw interrupted(error);
   }
   if (!cutter.isDone()) throw broken("Consul's response was incomplete.");
 }
@@ -101,10 +100,13 @@ function createCutter(itemBytesMax: number) {
   };
 }
 
-function notAList(): AppError {
+export const interrupted = (error: unknown): AppError =>
+  isAppError(error) ? error : broken(`Consul's response was interrupted: ${faultWords(error)}.`, error);
+
+export function notAList(): AppError {
   return new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
 }
 
-function broken(userMessage: string, cause?: unknown): AppError {
+export function broken(userMessage: string, cause?: unknown): AppError {
   return new AppError({ code: "consul_broken_stream", userMessage, retryable: true, cause });
 }

@@ -34,6 +34,7 @@ const rulesActions = [
   "destination.accept",
   "retention.release",
   "removal.confirm",
+  "loss.intended",
   "setup.first_admin",
   "person.add",
   "person.grants",

@@ -1,6 +1,6 @@
 import type { ApprovalStore } from "#core/approvals/index.ts";
 import type { AuditService } from "#core/audit/index.ts";
-import type { Growth } from "#core/changes/index.ts";
+import type { Growth, Losses } from "#core/changes/index.ts";
 import type { Severity } from "#core/channels/names.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { Destination } from "#core/copies/contract.ts";
@@ -22,6 +22,7 @@ export type Known = SystemStatus & {
     clusters: Pick<ClusterService, "list">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "newestEnded">;
+    losses: Pick<Losses, "all">;
     oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. */

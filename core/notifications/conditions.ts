@@ -1,4 +1,4 @@
-import { conditionOf, troubleOf } from "#core/clusters/names.ts";
+import { conditionOf, datacenterHref, troubleOf } from "#core/clusters/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
@@ -21,6 +21,7 @@ import {
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
 import { exposures, withoutBackup } from "./exposures.ts";
+import { findLosses } from "./loss-alerts.ts";
 import { changeHref, proofDaysMost } from "./names.ts";
 import { sizeProblems } from "./size-problems.ts";
 
@@ -137,7 +138,7 @@ export const conditions = {
   removal: {
     label: "Records removed",
     worst: "critical",
-    find: inEach(({ clusterId: cluster, datacenter, removal }, name) => {
+    find: inEach(({ clusterId, datacenter, removal }, name) => {
       if (removal === null) return null;
       const { lost, after, before, lastFull } = removal;
       const when = after === null ? `before ${utc(before)}` : `between ${utc(after)} and ${utc(before)}`;
@@ -148,11 +149,12 @@ export const conditions = {
       return {
         severity: "critical",
         title: `${name} has lost ${lost}.`,
-        detail: `They were removed ${when}. ${way} Retention keeps the snapshots from before until the records are back or you confirm the removal.`,
-        action: link("What changed", `/comparisons?${new URLSearchParams({ cluster, datacenter })}`),
+        detail: `They were removed ${when}. ${way} Retention keeps the snapshots from before until the records are back or you mark the removal as intended.`,
+        action: link("Open", datacenterHref({ clusterId, datacenter })),
       };
     }),
   },
+  loss: { label: "Records missing", worst: "critical", find: findLosses },
   size: { label: "Unusual size", find: sizeProblems },
   clock: {
     label: "Snapshot dated in the future",

@@ -3,6 +3,7 @@ import { severities } from "#core/channels/names.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
+import { isChosen } from "./names.ts";
 import type { AlarmRecord, ChannelRecord } from "./store.ts";
 
 export type SentTimes = Record<string, string>;
@@ -17,8 +18,7 @@ function concerns(
   alarm: Pick<AlarmRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
   if (severities.indexOf(alarm.severity) < severities.indexOf(leastSeverity)) return false;
-  const only = JSON.parse(onlyJson) as string[];
-  if (only.length > 0 && !only.includes(alarm.condition)) return false;
+  if (!isChosen(JSON.parse(onlyJson) as string[], alarm.condition)) return false;
   if (clusterId === null) return true;
   return alarm.clusterId === clusterId && (datacenter === null || alarm.datacenter === datacenter);
 }

@@ -36,6 +36,8 @@ export type RuntimeOptions = {
   backupsEveryMs?: number;
   /** The delay of the second snapshot that confirms a removal; only for tests. */
   removalCheckMs?: number;
+  /** How often to look for live checks that are due; only for tests. */
+  liveChecksEveryMs?: number;
 };
 
 /** What the services of all features share. */

@@ -159,6 +159,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     watch: scheduler.watch,
     summarize: services.summarizer.work,
     checkRemovals: scheduler.checkRemovals,
+    checkLive: scheduler.checkLive,
     copy: scheduler.copy,
     backUp: services.backups.runRound,
     metrics: createMetrics(services),

@@ -68,6 +68,12 @@ it("takes a snapshot and opens it", async () => {
   expect(rows.length).toBeGreaterThan(0);
 });
 
+it("reads every list in the live check, and finds all that the snapshot has", async () => {
+  await snapkeep.runtime.checkLive();
+  const { datacenters } = await snapkeep.execute("losses.list", {});
+  expect(datacenters).toMatchObject([{ check: { state: "checked" }, losses: [] }]);
+});
+
 it("runs a restore drill", async () => {
   const { id } = await snapkeep.execute("drills.start", { snapshotId });
   const drill = await waitFor("the drill to end", async () => {

@@ -7,6 +7,9 @@ import {
   createChangeOperations,
   createChangeService,
   createChangeStore,
+  createLossOperations,
+  createLossReports,
+  createLossStore,
   createRemovalStore,
 } from "#core/changes/index.ts";
 import { createSeenTime, lockInstance, openFault } from "#core/db/index.ts";
@@ -84,6 +87,15 @@ export async function openLocal({
         clock,
       }),
       snapshots: { placeOf: () => Promise.reject(noSuch("snapshot")) },
+    }),
+    ...createLossOperations({
+      losses: createLossReports({
+        store: createLossStore(db),
+        removalStore: createRemovalStore(db),
+        clusters: records.clusters,
+        places: () => snapshotPlaces(db),
+        clock,
+      }),
     }),
     ...createTokenOperations(records.tokens),
     ...createPeopleOperations({ access: records.access }),

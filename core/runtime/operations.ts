@@ -2,7 +2,11 @@ import type { z } from "zod";
 import { createAccountOperations, createPeopleOperations } from "#core/access/index.ts";
 import { type ApprovalService, createApprovalOperations } from "#core/approvals/index.ts";
 import { createAuditOperations } from "#core/audit/index.ts";
-import { createChangeOperations, createRemovalOperations } from "#core/changes/index.ts";
+import {
+  createChangeOperations,
+  createLossOperations,
+  createRemovalOperations,
+} from "#core/changes/index.ts";
 import { createClusterOperations } from "#core/clusters/index.ts";
 import { createComparisonOperations } from "#core/comparisons/index.ts";
 import { createContentsOperations } from "#core/contents/index.ts";
@@ -61,7 +65,8 @@ export function createOperations(deps: OperationDeps) {
     ...createNotificationOperations(deps),
     ...createContentsOperations(deps),
     ...createChangeOperations(deps),
-    ...createRemovalOperations(deps),
+    ...createRemovalOperations({ ...deps, onMarked: () => deps.changes.tell(["datacenters"]) }),
+    ...createLossOperations(deps),
     ...createComparisonOperations(deps),
     ...createRecoveryOperations(deps),
     ...createDrillOperations(deps),

@@ -26,10 +26,8 @@ const judged: readonly Topic[] = [
 
 /** Runs everything scheduled: snapshots, drills, retention, copies and alerts. */
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
-  const { stores, backups, summarizer } = services;
+  const { stores, backups, summarizer, losses, restoringPlaces } = services;
   const { fullUntil } = services.removals;
-  const restoringPlaces = async (): Promise<ReadonlySet<string>> =>
-    new Set([...(await stores.restores.busyPlaces()), ...(await stores.recoveries.writingPlaces())]);
 
   const drills = createDrillSchedule({
     ...services,
@@ -59,6 +57,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: stores.removals,
     take: (place) => execute("snapshots.take", as("removal check"), place, systemRequest()),
     restoringPlaces,
+    isBack: losses.isBack,
     writtenAt: (place, since) => services.ownWrites.writtenAt(place, since, new Date(services.clock.nowMs())),
   });
   const copier = createCopier({
@@ -82,6 +81,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   });
   services.changes.listen((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();
+    if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
     if (!topics.some((topic) => judged.includes(topic))) return;
     services.facts.changed();
     watch.onChange();
@@ -106,12 +106,15 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       void backups.start();
       summarizer.start();
       removalChecks.start();
+      losses.checks.start();
     },
     /** Starts no more jobs. */
     async halt(): Promise<void> {
       await schedules.halt();
       await Promise.all(
-        [sweep, watch, drills, copier, backups, summarizer, removalChecks].map((worker) => worker.stop()),
+        [sweep, watch, drills, copier, backups, summarizer, removalChecks, losses.checks].map((worker) =>
+          worker.stop(),
+        ),
       );
     },
     /** Waits until the results of the last snapshots are written. */
@@ -120,6 +123,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     sweep: sweep.runRound,
     /** Takes the second snapshot for a suspected removal now, if it is due. Runs every 15 seconds. */
     checkRemovals: removalChecks.runRound,
+    /** Compares new snapshots, and runs the live check of every datacenter now. */
+    async checkLive(): Promise<void> {
+      await Promise.all([services.health.refresh(), summarizer.work()]);
+      await losses.checks.checkAll();
+    },
     /** Creates missing copies now. Runs every 15 seconds. */
     async copy(): Promise<void> {
       // A running round may have started before the caller's last change.

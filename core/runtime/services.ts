@@ -4,6 +4,8 @@ import {
   createChangeService,
   createChangeStore,
   createGrowth,
+  createLosses,
+  createLossStore,
   createRemovalStore,
   createRemovals,
   createSummaries,
@@ -109,6 +111,19 @@ export function createServices(base: Base, options: RuntimeOptions) {
     removalCheckMs,
   });
   snapshots.addChangeGuard(removals.whyNeeded);
+  const restoringPlaces = async (): Promise<ReadonlySet<string>> =>
+    new Set([...(await stores.restores.busyPlaces()), ...(await stores.recoveries.writingPlaces())]);
+  const losses = createLosses({
+    ...shared,
+    store: createLossStore(db),
+    removalStore: stores.removals,
+    removals,
+    places: health.places,
+    restoringPlaces,
+    restoredIn: stores.restores.lastReplacing,
+    onNews: () => changes.tell(["datacenters"]),
+    everyMs: options.liveChecksEveryMs,
+  });
   const summaries = createChangeService({
     ...shared,
     store: stores.changes,
@@ -121,7 +136,9 @@ export function createServices(base: Base, options: RuntimeOptions) {
     removals,
     onNew: async (id) => {
       const change = await summaries.get(id);
-      if (change !== null) await sendSummary(change);
+      if (change === null) return;
+      losses.checks.onSnapshot(change);
+      await sendSummary(change);
     },
     bytesPerDay,
   });
@@ -173,7 +190,14 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
 
   const schedules = createScheduleService({ ...shared, store: stores.schedules });
-  const retention = createRetentionService({ ...shared, store: stores.retention, fullOf: removals.full });
+  const retention = createRetentionService({
+    ...shared,
+    store: stores.retention,
+    fullOf: async (place) => {
+      const { latest, before } = await removals.full(place);
+      return { latest, before: new Set([...before, ...(await losses.neededIn(place))]) };
+    },
+  });
   const oldDatabase = createOldDatabase({ ...shared, store: stores.retention });
   const outlook = createOutlook({
     ...shared,
@@ -243,6 +267,8 @@ export function createServices(base: Base, options: RuntimeOptions) {
     ownWrites,
     growth: createGrowth({ store: stores.changes, contents }),
     removals,
+    losses,
+    restoringPlaces,
     summaries,
     summarizer,
     comparisons,

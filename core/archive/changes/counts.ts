@@ -1,8 +1,9 @@
 import { allKeys, type KvReader, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { decodeRecord } from "../contents-index/record-lines.ts";
-import { type FieldValue, type RecordKind, zeroTime } from "../records/visitor.ts";
+import type { RecordKind } from "../records/visitor.ts";
 import type { RecordCounts } from "./contract.ts";
+import { isLastingToken, recordsOf } from "./records.ts";
 
 /** Under which the keys of a folder are counted. */
 export const folderName = (folder: string): string => `folder:${folder}`;
@@ -42,13 +43,7 @@ async function countKeys(kv: KvReader, range = allKeys): Promise<number> {
 
 async function lastingTokens(index: ContentsIndex): Promise<number> {
   let tokens = 0;
-  const isSet = (value: FieldValue | undefined) =>
-    typeof value === "string" && value !== "" && value !== zeroTime;
-  for await (const lines of index.lines("acl-token"))
-    for (const line of lines) {
-      const { AuthMethod, ExpirationTime } = decodeRecord("acl-token", line).fields;
-      if (!isSet(AuthMethod) && !isSet(ExpirationTime)) tokens += 1;
-    }
+  for await (const { fields } of recordsOf(index, "acl-token")) if (isLastingToken(fields)) tokens += 1;
   return tokens;
 }
 

@@ -1,4 +1,7 @@
+export { countAbsentKeys, findAbsentPlaces, hasKey, keyNamesIn, rootFolder } from "./absent-keys.ts";
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
 export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";
+export { createNameSet, type NameSet } from "./name-set.ts";
+export { isLasting, recordsOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";

@@ -1,4 +1,5 @@
-import type { MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
+import type { LiveState, Loss, MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
+import { lossWords } from "#core/changes/names.ts";
 import { names, oneOf, parseArguments } from "../arguments.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -36,10 +37,22 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       const found = (await local.execute("changes.list", { ...place, since, limit: 1 })).missing;
       missing.push(...(found?.places ?? []).map((one) => ({ datacenter: place.datacenter, ...one })));
     }
+    const { datacenters } = await local.execute("losses.list", { datacenter });
+    const losses = datacenters.flatMap((one) => one.losses);
+    const checks = datacenters.map(({ clusterId, datacenter, check }) => ({
+      clusterId,
+      datacenter,
+      ...check,
+    }));
     const write = (text: string) => io.out.write(text);
-    if (format === "json") await io.out.write(`${JSON.stringify({ rows, waiting, missing })}\n`);
+    if (format === "json")
+      await io.out.write(`${JSON.stringify({ rows, waiting, missing, losses, checks })}\n`);
     else {
       await writeTable(write, columns, rows.map(cellsOf));
+      if (losses.length > 0) {
+        await write("\nLosses\n");
+        await writeTable(write, lossColumns, losses.flatMap(lossCellsOf));
+      }
       if (missing.length > 0) {
         await write("\nRemoved and still missing\n");
         await writeTable(write, missingColumns, missing.map(missingCellsOf));
@@ -47,6 +60,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     }
     if (waiting > 0)
       await io.errors.write(`${waiting} snapshots haven't been compared with the one before yet.\n`);
+    for (const line of datacenters.flatMap(uncheckedWords)) await io.errors.write(`${line}\n`);
     const isQuiet =
       waiting === 0 && rows.every(({ added, changed, removed }) => added + changed + removed === 0);
     return values["exit-code"] === true && !isQuiet ? exitCodes.found : exitCodes.fine;
@@ -73,4 +87,19 @@ function cellsOf({ takenAt, before, datacenter, added, changed, removed, removed
 function missingCellsOf({ datacenter, keys, of, last, text }: Missing) {
   const place = text === "" ? "all keys" : visible(text);
   return [datacenter, `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), place];
+}
+
+const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Folder, key or names"];
+
+function lossCellsOf({ datacenter, parts, firstSeenAt, snapshot }: Loss): string[][] {
+  return parts.map((part) => {
+    const where = part.place === null ? part.names.slice(0, 3).join(", ") : part.place.text || "all keys";
+    return [datacenter, lossWords([part]), timeOf(firstSeenAt), snapshot.snapshotId, visible(where)];
+  });
+}
+
+function uncheckedWords({ datacenter, check }: LiveState): string[] {
+  return check.problem === null
+    ? []
+    : [`The live check of ${datacenter} is incomplete. ${visible(check.problem)}`];
 }

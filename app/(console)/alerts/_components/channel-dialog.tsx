@@ -12,6 +12,7 @@ import type {
   ConditionName,
   SaveChannelInput,
 } from "#core/notifications/contract.ts";
+import { isChosen } from "#core/notifications/names.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { saveChannel } from "../actions.ts";
 import css from "./alerts.module.css";
@@ -161,19 +162,21 @@ type OnlyProps = {
 
 function OnlyFields({ all, only, onChange }: OnlyProps) {
   const names = all.map(({ name }) => name);
+  const chosen = names.filter((name) => isChosen(only, name));
   return (
     <details>
-      <summary>{only.length === 0 ? "All alerts" : `${only.length} of ${all.length} alerts`}</summary>
+      <summary>{only.length === 0 ? "The usual alerts" : `${only.length} of ${all.length} alerts`}</summary>
       <fieldset className={css.two} aria-label="Alerts" style={{ paddingTop: 8 }}>
         {all.map(({ name, label }) => (
           <Checkbox
             key={name}
             label={label}
-            checked={only.length === 0 || only.includes(name)}
+            checked={chosen.includes(name)}
             onChange={(event) => {
-              const now = only.length === 0 ? names : only;
-              const next = event.currentTarget.checked ? [...now, name] : now.filter((one) => one !== name);
-              onChange(next.length === all.length ? [] : next);
+              const next = event.currentTarget.checked
+                ? [...chosen, name]
+                : chosen.filter((one) => one !== name);
+              onChange(names.every((one) => next.includes(one) === isChosen([], one)) ? [] : next);
             }}
           />
         ))}

@@ -2,6 +2,7 @@ import type { Shown, StateName } from "#app/_ui/states.ts";
 import { states } from "#app/_ui/states.ts";
 import { type ChannelKind, severities } from "#core/channels/names.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/notifications/contract.ts";
+import { isChosen } from "#core/notifications/names.ts";
 
 type Words = {
   name: string;
@@ -73,9 +74,7 @@ export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" 
 export const hears = (
   { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
   { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
-): boolean =>
-  severities.indexOf(severity) >= severities.indexOf(leastSeverity) &&
-  (only.length === 0 || only.includes(name));
+): boolean => severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isChosen(only, name);
 
 /** A short description of a channel's alerts. */
 export function scopeWords({ kind, leastSeverity, only, datacenter }: ChannelView): string {

@@ -1,0 +1,92 @@
+// Compares the keys of a snapshot with a set of names, such as those that Consul lists now.
+import { isUtf8 } from "node:buffer";
+import { keyBytesOfId } from "../contents-index/key-bytes.ts";
+import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
+import type { ContentsIndex } from "../contents-index/open.ts";
+import type { KeyPlace, PlaceChanges } from "./contract.ts";
+import { createNameSet, type NameSet } from "./name-set.ts";
+import { createPlaceTally } from "./place-tally.ts";
+
+/** The folder that contains all keys. */
+export const rootFolder: KeyPlace = { keyId: "", text: "", isUtf8: true, isFolder: true };
+
+const namesShown = 20;
+const defaultScope = /^(default)?\/(default)?$/;
+const replacement = Buffer.from("\ufffd");
+
+type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean, modifyIndex: number) => void;
+
+/** Leaves out the keys of Enterprise's other namespaces and partitions, which a list of names doesn't show. */
+async function eachKey({ kv }: ContentsIndex, place: KeyPlace, onKey: OnKey): Promise<void> {
+  const bytes = keyBytesOfId(place.keyId);
+  for await (const { block, start, end } of kv.slices(place.isFolder ? keysBelow(bytes) : keyAlone(bytes))) {
+    const { locks, modifyIndexes, scopes } = block.marks();
+    for (let at = start; at < end; at += 1) {
+      if (scopes.size > 0 && !defaultScope.test(scopes.get(at) ?? "/")) continue;
+      onKey(
+        block.keys,
+        block.ends[at] ?? 0,
+        block.ends[at + 1] ?? 0,
+        locks[at] === 1,
+        modifyIndexes[at] ?? 0,
+      );
+    }
+  }
+}
+
+/** Consul's JSON has U+FFFD for each byte that isn't UTF-8. Node's decoder would join some of them. */
+function asListed(key: Uint8Array): Buffer {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at < key.length; ) {
+    const from = at;
+    const length = [1, 2, 3, 4].find((bytes) => isUtf8(key.subarray(from, from + bytes)));
+    parts.push(length === undefined ? replacement : key.subarray(at, at + length));
+    at += length ?? 1;
+  }
+  return Buffer.concat(parts);
+}
+
+export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
+  if (names.has(keys, start, end)) return true;
+  let at = start;
+  while (at < end && (keys[at] ?? 0) < 0x80) at += 1;
+  return at < end && !isUtf8(keys.subarray(at, end)) && names.has(asListed(keys.subarray(start, end)));
+}
+
+/** The names of a snapshot's keys in a folder, or of one key. */
+export async function keyNamesIn(index: ContentsIndex, place: KeyPlace): Promise<NameSet> {
+  const names = createNameSet();
+  await eachKey(index, place, (keys, start, end) => void names.add(keys, start, end));
+  return names;
+}
+
+/** `present`: the names that exist. `counted`: absent keys that were counted already, and that don't count again. */
+export type KeyNames = { present: NameSet; counted: NameSet };
+
+/** The folders or keys that cover the absent keys of a folder, like `removedFrom` of a summary. Locks don't count. */
+export async function findAbsentPlaces(
+  index: ContentsIndex,
+  folder: KeyPlace,
+  { present, counted }: KeyNames,
+): Promise<PlaceChanges[]> {
+  const tally = createPlaceTally();
+  await eachKey(index, folder, (keys, start, end, isLock) => {
+    if (!isLock && !hasKey(present, keys, start, end) && !counted.has(keys, start, end))
+      tally.add("removed", keys, start, end);
+  });
+  return tally.top(20, 1);
+}
+
+/** Counts the absent keys of a folder or one key, and adds them to `counted`. Locks don't count. */
+export async function countAbsentKeys(index: ContentsIndex, place: KeyPlace, { present, counted }: KeyNames) {
+  const found = { count: 0, of: 0, names: [] as string[], modifyIndex: 0 };
+  await eachKey(index, place, (keys, start, end, isLock, modifyIndex) => {
+    if (isLock) return;
+    found.of += 1;
+    if (hasKey(present, keys, start, end) || !counted.add(keys, start, end)) return;
+    found.count += 1;
+    found.modifyIndex = Math.max(found.modifyIndex, modifyIndex);
+    if (found.names.length < namesShown) found.names.push(keys.toString("utf8", start, end));
+  });
+  return found;
+}

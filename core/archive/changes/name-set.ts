@@ -1,0 +1,72 @@
+export type NameSet = ReturnType<typeof createNameSet>;
+
+/** The hash of the name that was read last. Two numbers in variables cost less than a pair for each name. */
+let high = 0;
+let low = 0;
+
+function hash(bytes: Uint8Array, start: number, end: number): void {
+  let a = 0x811c9dc5 | 0;
+  let b = end - start;
+  for (let at = start; at < end; at += 1) {
+    const byte = bytes[at] ?? 0;
+    a = Math.imul(a ^ byte, 0x9e3779b1);
+    a ^= a >>> 15;
+    b = Math.imul(b + byte, 0x85ebca6b);
+    b ^= b >>> 13;
+  }
+  high = a;
+  // Zero marks an empty slot.
+  low = b | 1;
+}
+
+/**
+ * A set of names in any order, as hashes of 63 bits: 16 MB for a million names, however long they are. If two names had
+ * the same hash, a missing one would count as present, never the reverse.
+ */
+export function createNameSet() {
+  let slots = new Int32Array(2 * 16);
+  let size = 0;
+  let sum = 0;
+
+  /** The slot that has this hash, or the empty one where it belongs. */
+  function slotOf(a: number, b: number): number {
+    const mask = slots.length - 2;
+    let at = (a << 1) & mask;
+    while (slots[at + 1] !== 0 && (slots[at] !== a || slots[at + 1] !== b)) at = (at + 2) & mask;
+    return at;
+  }
+
+  function put(a: number, b: number): boolean {
+    const at = slotOf(a, b);
+    if (slots[at + 1] !== 0) return false;
+    slots[at] = a;
+    slots[at + 1] = b;
+    return true;
+  }
+
+  function grow(): void {
+    const old = slots;
+    slots = new Int32Array(old.length * 2);
+    for (let at = 0; at < old.length; at += 2) if (old[at + 1] !== 0) put(old[at] ?? 0, old[at + 1] ?? 0);
+  }
+
+  return {
+    /** @returns false if the set had it already */
+    add(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
+      hash(bytes, start, end);
+      if (!put(high, low)) return false;
+      size += 1;
+      sum = (sum + (high >>> 0) * 2 ** 16 + (low >>> 16)) % 2 ** 48;
+      if (size * 8 > slots.length * 3) grow();
+      return true;
+    },
+    has(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
+      hash(bytes, start, end);
+      return slots[slotOf(high, low) + 1] !== 0;
+    },
+    size: () => size,
+    bytes: () => slots.byteLength,
+    /** The same for sets with the same names. */
+    digest: () => `${size}:${sum}`,
+  };
+}

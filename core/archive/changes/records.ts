@@ -1,0 +1,23 @@
+import { isDerivedRecord } from "../compare/derived-fields.ts";
+import type { IndexedRecord } from "../contents-index/contract.ts";
+import type { ContentsIndex } from "../contents-index/open.ts";
+import { decodeRecord } from "../contents-index/record-lines.ts";
+import { type FieldValue, type RecordFields, type RecordKind, zeroTime } from "../records/visitor.ts";
+
+/** All records of a type, block by block. */
+export async function* recordsOf(index: ContentsIndex, kind: RecordKind): AsyncGenerator<IndexedRecord> {
+  for await (const lines of index.lines(kind)) for (const line of lines) yield decodeRecord(kind, line);
+}
+
+const isSet = (value: FieldValue | undefined): boolean =>
+  typeof value === "string" && value !== "" && value !== zeroTime;
+
+/** Tokens that a login creates or that expire come and go in normal operation. */
+export const isLastingToken = ({ AuthMethod, ExpirationTime }: RecordFields): boolean =>
+  !isSet(AuthMethod) && !isSet(ExpirationTime);
+
+/** Whether a record stays until a user removes it. A prepared query with a session ends with that session. */
+export function isLasting({ kind, identity, fields }: IndexedRecord): boolean {
+  if (kind === "acl-token") return isLastingToken(fields);
+  return kind === "prepared-query" ? !isSet(fields.Session) : !isDerivedRecord(kind, identity);
+}

@@ -1,0 +1,46 @@
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+
+/** When a datacenter is checked, in monotonic time. */
+export type Pace = {
+  /** The end of the last check, and of the pause that it has earned. */
+  checkedMs: number;
+  pausedUntilMs: number;
+  /** When the pauses of all checks so far would end if none had been skipped. */
+  owedUntilMs: number;
+  watchedUntilMs: number;
+};
+
+const everyMs = minuteMs;
+const watchedEveryMs = 15_000;
+/** An open page asks every 15 seconds. */
+export const watchedForMs = 45_000;
+/** Keeps a check below 0.5% of a core, for Consul and for Snapkeep. */
+const pausesPerCheck = 200;
+/** A check that waited for a timeout or a stalled host says little about its cost. */
+const pauseMsMax = { done: 30 * minuteMs, failed: 5 * minuteMs };
+/** An open page can skip this much of the pauses, which is 18 seconds of work. Then it has to wait, too. */
+const creditMs = hourMs;
+
+const never = Number.NEGATIVE_INFINITY;
+export const firstPace: Pace = {
+  checkedMs: never,
+  pausedUntilMs: never,
+  owedUntilMs: never,
+  watchedUntilMs: never,
+};
+
+export function afterCheck(pace: Pace, startedMs: number, nowMs: number, outcome: "done" | "failed"): Pace {
+  const pauseMs = Math.min(pausesPerCheck * (nowMs - startedMs), pauseMsMax[outcome]);
+  const owedUntilMs = Math.max(pace.owedUntilMs, nowMs) + pauseMs;
+  return { ...pace, checkedMs: nowMs, pausedUntilMs: nowMs + pauseMs, owedUntilMs };
+}
+
+/** When the next check is due without an open page. */
+export const nextMs = ({ checkedMs, pausedUntilMs }: Pace): number =>
+  Math.max(checkedMs + everyMs, pausedUntilMs);
+
+export function isDue(pace: Pace, nowMs: number): boolean {
+  if (nowMs >= pace.watchedUntilMs) return nowMs >= nextMs(pace);
+  const isRested = nowMs >= pace.pausedUntilMs || pace.owedUntilMs - nowMs <= creditMs;
+  return isRested && nowMs >= pace.checkedMs + watchedEveryMs;
+}

@@ -1,0 +1,221 @@
+import { minuteMs } from "#core/kernel/durations.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { StoredCheck } from "../losses/store.ts";
+import {
+  type CheckDeps,
+  type CheckedPlace,
+  createCheck,
+  emptyMemory,
+  type Memory,
+  type Occasion,
+  type Outcome,
+} from "./check.ts";
+import { listedKinds } from "./lists.ts";
+import { afterCheck, firstPace, isDue, nextMs, type Pace, watchedForMs } from "./pace.ts";
+
+export type LiveDeps = CheckDeps & {
+  /** All known datacenters with their health, without asking Consul. */
+  places: () => readonly CheckedPlace[];
+  /** Datacenters that Snapkeep is writing to, by `keyOf`. */
+  restoringPlaces: () => Promise<ReadonlySet<string>>;
+  /** The losses or the state of a check have changed. */
+  onNews: () => void;
+  /** How often to look for checks that are due. */
+  everyMs?: number | undefined;
+  log: Logger;
+};
+export type LiveChecks = ReturnType<typeof createLiveChecks>;
+
+type Known = {
+  memory: Memory;
+  pace: Pace;
+  /** Why the next check shouldn't wait for its time. */
+  news: "snapshots" | "restored" | null;
+  running: Promise<void> | null;
+};
+
+const atOnce = 4;
+/** For the names of all datacenters: four with a million keys each, or 500 with 10,000. */
+const namesBytesMax = 68 * 1024 * 1024;
+/** A result counts for this long after the next check was due. */
+const graceMs = 5 * minuteMs;
+
+/** Runs the live checks in the background, and stores what they find. All viewers share the results. */
+export function createLiveChecks(deps: LiveDeps) {
+  const { store, clock, log } = deps;
+  const stopping = new AbortController();
+  const check = createCheck(deps, stopping.signal);
+  const known = new Map<string, Known>();
+  let restoring: ReadonlySet<string> = new Set();
+  let timer: NodeJS.Timeout | null = null;
+
+  function knownOf(key: string): Known {
+    const found = known.get(key) ?? { memory: emptyMemory(), pace: firstPace, news: null, running: null };
+    known.set(key, found);
+    return found;
+  }
+
+  /** A check that failed still compares the snapshots, which can show a loss, too. */
+  async function checkOrFail(place: CheckedPlace, memory: Memory, occasion: Occasion): Promise<Outcome> {
+    try {
+      return await check(place, memory, occasion);
+    } catch (error) {
+      if (!isAppError(error) && !stopping.signal.aborted)
+        log.warn({ err: error, ...place }, "live check failed");
+      memory.listedAfter = null;
+      const problem = isAppError(error) ? sentence(error.userMessage) : "Snapkeep's log says why.";
+      const { update } = await check(place, memory, "snapshots").catch(() => ({ update: null }));
+      const notChecked = [...(memory.basis?.wanted.keys() ?? listedKinds)];
+      return { check: { state: "failed", keys: null, problem, notChecked }, update };
+    }
+  }
+
+  async function run(place: CheckedPlace, one: Known, occasion: Occasion): Promise<void> {
+    const startedMs = clock.monotonicMs();
+    const outcome = await checkOrFail(place, one.memory, occasion);
+    if (occasion !== "snapshots")
+      one.pace = afterCheck(
+        one.pace,
+        startedMs,
+        clock.monotonicMs(),
+        outcome.check?.state === "failed" ? "failed" : "done",
+      );
+    // A restore that began in the meantime may have changed the lists while they were read.
+    if (stopping.signal.aborted || restoring.has(keyOf(place)) || one.news === "restored")
+      one.memory.judged = null;
+    else await save(place, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
+  }
+
+  async function save(
+    place: Datacenter,
+    { check: result, update }: Outcome,
+    nextInMs: number,
+  ): Promise<void> {
+    const nowMs = clock.nowMs();
+    const isNews = await store.transaction(async (tx) => {
+      const before = await store.report(place, tx);
+      const isRead = result?.state === "checked" || result?.state === "partial";
+      const checkedAt = isRead ? new Date(nowMs).toISOString() : (before.check?.checkedAt ?? null);
+      const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
+      const stored = result === null ? before.check : { ...result, checkedAt, validUntil };
+      const found = update === null ? before.found : update(before.found);
+      const hasChanged =
+        JSON.stringify([shown(before.check, nowMs), before.found]) !==
+        JSON.stringify([shown(stored, nowMs), found]);
+      if (hasChanged || isRead) await store.put({ ...before, check: stored, found }, tx);
+      return hasChanged;
+    });
+    if (isNews) deps.onNews();
+  }
+
+  /** Keeps the names of open pages longest, and drops the largest sets first. Their index still spares a listing. */
+  function dropNames(): void {
+    const bytesOf = ({ memory }: Known) =>
+      [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
+    const nowMs = clock.monotonicMs();
+    const isWatched = ({ pace }: Known) => Number(pace.watchedUntilMs > nowMs);
+    const idle = [...known.values()].filter(({ running }) => running === null);
+    let bytes = idle.reduce((sum, one) => sum + bytesOf(one), 0);
+    if (bytes <= namesBytesMax) return;
+    for (const one of idle.sort((a, b) => isWatched(a) - isWatched(b) || bytesOf(b) - bytesOf(a))) {
+      if (bytes <= namesBytesMax) return;
+      bytes -= bytesOf(one);
+      one.memory.listings = new Map(
+        [...one.memory.listings].map(([kind, list]) => [kind, { ...list, names: null }]),
+      );
+    }
+  }
+
+  function begin(place: CheckedPlace, one: Known, occasion: Occasion): Promise<void> {
+    if (one.news !== null) one.memory.basis = null;
+    one.news = null;
+    one.running = run(place, one, occasion)
+      .catch((error: unknown) => {
+        one.memory.judged = null;
+        log.warn({ err: error, ...place }, "result of the live check could not be saved");
+      })
+      .finally(() => {
+        one.running = null;
+        dropNames();
+      });
+    return one.running;
+  }
+
+  function occasionOf({ pace, news }: Known, nowMs: number): Occasion | null {
+    if (news === "restored") return news;
+    const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
+    if (isRested || isDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
+    return news;
+  }
+
+  /** Open pages and restores come first, then the datacenters that have waited longest. */
+  function beginDue(): void {
+    if (stopping.signal.aborted) return;
+    const nowMs = clock.monotonicMs();
+    const places = new Map(deps.places().map((place) => [keyOf(place), place]));
+    for (const [key, { running }] of known) if (running === null && !places.has(key)) known.delete(key);
+    const free = atOnce - [...known.values()].filter(({ running }) => running !== null).length;
+    const due = [...places].flatMap(([key, place]) => {
+      const one = knownOf(key);
+      const occasion = one.running !== null || restoring.has(key) ? null : occasionOf(one, nowMs);
+      return occasion === null ? [] : [{ place, one, occasion, rank: occasion === "due" ? 1 : 0 }];
+    });
+    due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
+    for (const { place, one, occasion } of due.slice(0, Math.max(0, free)))
+      void begin(place, one, occasion).then(() => due.length > free && beginDue());
+  }
+
+  /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */
+  async function noteRestores(): Promise<void> {
+    restoring = await deps.restoringPlaces();
+    for (const key of restoring) knownOf(key).news = "restored";
+  }
+  const onRestores = (): void =>
+    void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
+
+  return {
+    memoryOf: (place: Datacenter): Memory => known.get(keyOf(place))?.memory ?? emptyMemory(),
+    /** The datacenter's page is open. */
+    watch(place: Datacenter): void {
+      const one = knownOf(keyOf(place));
+      one.pace = { ...one.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
+    },
+    /** A snapshot was compared with the one before it. */
+    onSnapshot(place: Datacenter): void {
+      knownOf(keyOf(place)).news ??= "snapshots";
+    },
+    /** A restore or partial restore has changed its state. */
+    onRestores,
+    /** Checks every datacenter now, whatever its pause. */
+    async checkAll(): Promise<void> {
+      await noteRestores();
+      for (const place of deps.places()) {
+        const one = knownOf(keyOf(place));
+        while (one.running !== null) await one.running;
+        if (!restoring.has(keyOf(place))) await begin(place, one, one.news === "restored" ? one.news : "due");
+      }
+    },
+    start(): void {
+      onRestores();
+      timer ??= setInterval(beginDue, deps.everyMs ?? 1_000);
+      timer.unref();
+    },
+    async stop(): Promise<void> {
+      stopping.abort();
+      if (timer !== null) clearInterval(timer);
+      await Promise.all([...known.values()].map(({ running }) => running));
+    },
+  };
+}
+
+/** What a page shows of a check, besides its time. */
+const shown = (check: StoredCheck | null, nowMs: number) =>
+  check && [
+    check.state,
+    check.problem,
+    check.notChecked,
+    Date.parse(check.validUntil) < nowMs && check.state === "checked",
+  ];

@@ -1,0 +1,119 @@
+import {
+  countAbsentKeys,
+  createNameSet,
+  findAbsentPlaces,
+  type KeyPlace,
+  keyNamesIn,
+  type NameSet,
+} from "#core/archive/changes/index.ts";
+import { type ContentsIndex, keyBytesOfId, toKeyName } from "#core/archive/contents-index/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { MissingPart } from "../contract.ts";
+import type { LossKind } from "../names.ts";
+import { folderOf } from "../routine.ts";
+import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
+
+/** The names that Consul listed, by record type. */
+export type LiveNames = ReadonlyMap<LossKind, NameSet>;
+export type PartFinder = ReturnType<typeof createPartFinder>;
+/** `modifyIndex`: of the key that was written last. */
+export type CountedPart = MissingPart & { modifyIndex: number };
+
+/** A plan takes 200 selections, and prefixes of 2,000 characters. */
+const identitiesMax = 20;
+const prefixCharsMax = 2_000;
+const namesShown = 20;
+const onlyMissing = true as const;
+
+/**
+ * Finds what snapshots have and the datacenter lacks. Each record counts once, in the first part that has it.
+ * @param latest stands in for the datacenter where there are no live names
+ */
+export function createPartFinder(live: LiveNames, latest: ContentsIndex) {
+  const counted = createNameSet();
+  const countedRecords = new Set<string>();
+  const records = new Map<LossKind, NameSet>(live);
+  const keysAt = async (place: KeyPlace) => ({
+    present: live.get("kv") ?? (await keyNamesIn(latest, place)),
+    counted,
+  });
+
+  return {
+    /** The folders or keys below a folder that lack something. */
+    places: async (index: ContentsIndex, folder: KeyPlace) =>
+      findAbsentPlaces(index, folder, await keysAt(folder)),
+
+    async keys(index: ContentsIndex, places: readonly KeyPlace[]): Promise<CountedPart[]> {
+      const parts: CountedPart[] = [];
+      for (const place of places) {
+        const found = await countAbsentKeys(index, place, await keysAt(place));
+        const selection = place.isFolder ? { prefix: place.text } : { keyId: place.keyId };
+        if (found.count > 0)
+          parts.push({ kind: "kv", place, ...found, selections: [{ ...selection, onlyMissing }] });
+      }
+      return parts;
+    },
+
+    async records(index: ContentsIndex, kind: RecordKind): Promise<CountedPart[]> {
+      const identities: string[] = [];
+      const shown = new Set<string>();
+      let of = 0;
+      for await (const { identity, names } of namedRecords(index, kind)) {
+        const present = records.get(kind) ?? (await recordNamesIn(latest, kind));
+        records.set(kind, present);
+        of += 1;
+        const key = `${kind}:${kind === "service" ? identity : names.at(-1)}`;
+        if (names.some((name) => present.has(Buffer.from(name))) || countedRecords.has(key)) continue;
+        countedRecords.add(key);
+        identities.push(identity);
+        if (shown.size < namesShown) shown.add(names.at(-1) ?? identity);
+      }
+      if (identities.length === 0) return [];
+      const selections = selectionsOf(kind, identities);
+      return [
+        { kind, place: null, count: identities.length, of, names: [...shown], selections, modifyIndex: 0 },
+      ];
+    },
+  };
+}
+
+function selectionsOf(kind: RecordKind, identities: readonly string[]): MissingPart["selections"] {
+  if (kind === "node" || kind === "service") return [];
+  if (identities.length > identitiesMax) return [{ kind, onlyMissing }];
+  return identities.map((identity) => ({ kind, identity, onlyMissing }));
+}
+
+/** Whether a folder or key includes another one. Parts without keys include each other. */
+export function includes(outer: KeyPlace | null, inner: KeyPlace | null): boolean {
+  if (outer === null || inner === null) return outer === inner;
+  return outer.isFolder ? inner.text.startsWith(outer.text) : outer.keyId === inner.keyId;
+}
+
+export const overlap = (a: KeyPlace | null, b: KeyPlace | null): boolean => includes(a, b) || includes(b, a);
+
+export const toFolder = (text: string): KeyPlace => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
+
+/** The innermost folder that contains all of them and that a plan takes as a prefix. */
+export function commonFolder(places: readonly KeyPlace[]): KeyPlace {
+  const [first = Buffer.alloc(0), ...others] = places.map(({ keyId }) => keyBytesOfId(keyId));
+  for (let end = first.lastIndexOf("/"); end >= 0; end = end === 0 ? -1 : first.lastIndexOf("/", end - 1)) {
+    const folder = first.subarray(0, end + 1);
+    const name = toKeyName(folder);
+    const isCommon = others.every((other) => folder.equals(other.subarray(0, folder.length)));
+    if (isCommon && name.isUtf8 && name.text.length <= prefixCharsMax) return { ...name, isFolder: true };
+  }
+  return toFolder("");
+}
+
+/** One place for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
+export function joinPlaces(places: readonly KeyPlace[]): KeyPlace[] {
+  const groups = groupBy(places, ({ text, keyId }) => (/\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`));
+  const joined = [...groups.values()].flatMap(([first, ...others]): KeyPlace[] => {
+    if (first === undefined) return [];
+    if (first.isFolder || others.length > 0) return [commonFolder([first, ...others])];
+    return [{ keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false }];
+  });
+  return joined.filter(
+    (place) => !joined.some((other) => other.keyId !== place.keyId && includes(other, place)),
+  );
+}

@@ -1,0 +1,76 @@
+import { hasKey } from "#core/archive/changes/index.ts";
+import { ContentsIndexError } from "#core/archive/contents-index/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ComingBack } from "../contract.ts";
+import { liveNamesOf } from "../live/check.ts";
+import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
+import type { Summary } from "../routine.ts";
+import { findComingBack } from "./coming-back.ts";
+import { openIndex } from "./judge.ts";
+import { createLossReports, type ReportDeps } from "./reports.ts";
+import { historyOf } from "./sources.ts";
+
+export type Losses = ReturnType<typeof createLosses>;
+
+/** Open pages repeat their requests. */
+const answersMax = 20;
+
+/** Says what is missing in a datacenter now. Only the checks in the background ask Consul. */
+export function createLosses(deps: LiveDeps & ReportDeps) {
+  const { store, clock } = deps;
+  const reports = createLossReports(deps);
+  const checks = createLiveChecks(deps);
+  const answers = new Map<string, Promise<ComingBack | null>>();
+
+  return {
+    ...reports,
+    checks,
+    watch: checks.watch,
+
+    /** The summaries from which `createRoutine` learns. */
+    history: (place: Datacenter, since: Date): Promise<Summary[]> => historyOf(store, place, since),
+
+    /** Whether a key existed at the last check. null: there are no live names. */
+    hasKey(place: Datacenter, key: Uint8Array): boolean | null {
+      const names = liveNamesOf(checks.memoryOf(place)).get("kv");
+      return names === undefined ? null : hasKey(names, key);
+    },
+
+    /** What a snapshot has and the datacenter lacks. null: an index can't be read, or there is nothing to compare with. */
+    async comingBack(place: Datacenter, snapshotId: string): Promise<ComingBack | null> {
+      const latestId = (await store.takenUntil(place, new Date(clock.nowMs())))?.id;
+      if (latestId === undefined) return null;
+      const memory = checks.memoryOf(place);
+      const live = liveNamesOf(memory.listedAfter === latestId ? memory : { ...memory, listings: new Map() });
+      const { losses } = await reports.of(place);
+      const key = JSON.stringify([
+        snapshotId,
+        latestId,
+        [...live.values()].map((names) => names.digest()),
+        losses,
+      ]);
+      const find = async () => {
+        const [picked, latest] = [await openIndex(deps, snapshotId), await openIndex(deps, latestId)];
+        return picked === null || latest === null
+          ? null
+          : findComingBack(snapshotId, { picked, latest, live }, losses);
+      };
+      const answer = answers.get(key) ?? find();
+      answers.set(key, answer);
+      for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
+      const found = await answer.catch((error: unknown) => {
+        answers.delete(key);
+        if (error instanceof ContentsIndexError) return null;
+        throw error;
+      });
+      if (found === null) answers.delete(key);
+      return found;
+    },
+
+    /** The snapshots that retention has to keep, because a loss that leads is restored from them. */
+    async neededIn(place: Datacenter): Promise<string[]> {
+      const { losses } = await reports.of(place);
+      return losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
+    },
+  };
+}

@@ -1,0 +1,74 @@
+import { randomUUID } from "node:crypto";
+import { z } from "zod";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { ConsulClient } from "./client.ts";
+import { parseAs } from "./facts.ts";
+import { readRights } from "./rights.ts";
+
+const resources = ["acl", "intention", "key", "node", "query", "service"] as const;
+export type ListedResource = (typeof resources)[number];
+
+const links = z.array(z.object({ ID: z.string() })).nullish();
+/** A token, role or policy. Tokens from before 1.4 have their own rules. */
+const ruled = z.object({ Policies: links, Roles: links, Rules: z.string().nullish() });
+
+/**
+ * The resources of which the token can read every name. Consul leaves the others out of its lists, and only says so
+ * since 1.11, and never to a request without a token. A token that can read a random name has a rule for all names, and
+ * only a rule with `deny` can take one of them away.
+ * @throws AppError if Consul doesn't respond, or doesn't let the token read its own rules.
+ */
+export async function readFullyReadable(
+  client: ConsulClient,
+  datacenter: string,
+): Promise<ReadonlySet<ListedResource>> {
+  const read = async (what: string) => {
+    const path = `/v1/acl/${what}?dc=${encodeURIComponent(datacenter)}&stale=`;
+    return parseAs(ruled, await client.getJson(path), path);
+  };
+  const token = await read("token/self").catch((error: unknown) => {
+    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage)) return null;
+    throw error;
+  });
+  if (token === null) return new Set(resources);
+  const Segment = randomUUID();
+  const asked = resources.map((Resource) => ({ Resource, Segment, Access: "read" as const }));
+  const allowed = await readRights(client, { datacenter, token: undefined }, asked);
+  const holders = [token];
+  for (const { ID } of token.Roles ?? []) holders.push(await read(`role/${encodeURIComponent(ID)}`));
+  for (const id of new Set(holders.flatMap(({ Policies }) => (Policies ?? []).map(({ ID }) => ID))))
+    holders.push(await read(`policy/${encodeURIComponent(id)}`));
+  const denied = holders.flatMap(({ Rules }) => deniedIn(Rules ?? ""));
+  return new Set(resources.filter((resource, at) => allowed?.[at] === true && !denied.includes(resource)));
+}
+
+/** Texts in quotes, comments, braces and words, in HCL and JSON. */
+const tokens = /"(?:[^"\\]|\\.)*"|(?:#|\/\/).*|\/\*[\s\S]*?\*\/|[{}[\]]|[\w-]+/g;
+/** Rules such as `operator = "write"`, which end with their value. */
+const blockless = /^(acl|keyring|mesh|operator|peering)$/;
+
+/** The resources for which rules deny something. A `deny` in an unknown block, such as a namespace, counts for all. */
+export function deniedIn(rules: string): ListedResource[] {
+  const outside = rules.trimStart().startsWith("{") ? 1 : 0;
+  const denied = new Set<ListedResource>();
+  let [depth, block] = [0, ""];
+  for (const [token] of rules.matchAll(tokens)) {
+    const word = token.replace(/^"|"$/g, "").toLowerCase();
+    if (token.startsWith("#") || token.startsWith("/")) continue;
+    if (token === "{" || token === "[") depth += 1;
+    else if (token === "}" || token === "]") {
+      depth -= 1;
+      if (depth === outside) block = "";
+    } else if (block === "") block = word;
+    else if (blockless.test(block)) block = "";
+    else if (word === "deny") for (const one of resourcesOf(block)) denied.add(one);
+  }
+  return [...denied];
+}
+
+function resourcesOf(block: string): readonly ListedResource[] {
+  if (/^(agent|event|session)(_prefix)?$/.test(block)) return [];
+  const found = resources.find((resource) => block === resource || block === `${resource}_prefix`);
+  if (found === undefined) return resources;
+  return found === "service" ? ["service", "intention"] : [found];
+}
