@@ -36,7 +36,8 @@ ingress:
   nginxAnnotations: true
 
 # Restores the latest backup from a destination if the volume is new. Arguments of `snapkeep backup --restore`, such as
-# ["s3://acme-consul/snapkeep/", "--recovery-key", "/run/secrets/snapkeep/recovery-key"], with the keys of the bucket in secretName.
+# ["s3://acme-consul/snapkeep/", "--recovery-key", "/run/secrets/snapkeep/recovery-key"]. Add "--rehearsal" for a test.
+# The restore gets settings, secretName and secretFilesName, too: put the keys of the bucket and AWS_ENDPOINT_URL there.
 # Only for SQLite, so several instances ignore it. If Snapkeep was running in another Kubernetes cluster, turn that off first.
 restoreFrom: []
 

@@ -61,6 +61,25 @@ job "snapkeep" {
     #    volume      = "data"
     #    destination = "/data"
     #  }
+    #  # Add AWS_ENDPOINT_URL unless it is AWS, and SNAPKEEP_SECRET if the task below has it.
+    #  template {
+    #    destination = "secrets/restore.env"
+    #    env         = true
+    #    data        = <<-EOT
+    #      {{ with nomadVar "nomad/jobs/snapkeep" }}
+    #      AWS_ACCESS_KEY_ID={{ .aws_access_key_id }}
+    #      AWS_SECRET_ACCESS_KEY={{ .aws_secret_access_key }}
+    #      {{ end }}
+    #    EOT
+    #  }
+    #  # For an encrypted destination. Add --recovery-key /secrets/kit.txt to the command.
+    #  #template {
+    #  #  destination = "secrets/kit.txt"
+    #  #  data        = "{{ with nomadVar \"nomad/jobs/snapkeep/snapkeep/restore\" }}{{ .recovery_key }}{{ end }}"
+    #  #}
+    #  resources {
+    #    memory = 512
+    #  }
     #}
 
     task "snapkeep" {

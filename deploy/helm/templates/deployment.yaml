@@ -19,7 +19,8 @@
 {{- end }}
 {{- if .Values.settingsFile }}
 {{- $_ := set $given "SNAPKEEP_SETTINGS" "/etc/snapkeep/settings.json" }}
-{{- end -}}
+{{- end }}
+{{- $settings := merge (deepCopy .Values.settings) $given -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -76,6 +77,11 @@ spec:
           image: {{ $.Values.image | quote }}
           command: [sh, -c, 'test -e /data/snapkeep.db || exec snapkeep backup --restore "$@"', restore]
           args: {{ toJson . }}
+          env:
+            {{- range $name, $value := $settings }}
+            - name: {{ $name }}
+              value: {{ $value | quote }}
+            {{- end }}
           {{- with $.Values.secretName }}
           envFrom:
             - secretRef:
@@ -101,7 +107,7 @@ spec:
         - name: snapkeep
           image: {{ .Values.image | quote }}
           env:
-            {{- range $name, $value := merge (deepCopy .Values.settings) $given }}
+            {{- range $name, $value := $settings }}
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}
