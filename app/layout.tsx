@@ -1,6 +1,8 @@
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { requestNonce } from "./_server/request.ts";
+import { getRuntime } from "./_server/runtime.ts";
+import { RehearsalBanner } from "./_ui/rehearsal-banner.tsx";
 import { ColorSchemeScript } from "./color-scheme-script.tsx";
 import { inter, jetbrainsMono } from "./fonts.ts";
 import "./globals.css";
@@ -38,7 +40,10 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
         <StyleAttributesScript nonce={nonce} />
         <ColorSchemeScript nonce={nonce} />
       </head>
-      <body>{children}</body>
+      <body>
+        {getRuntime().isRehearsal && <RehearsalBanner />}
+        {children}
+      </body>
     </html>
   );
 }

@@ -42,9 +42,9 @@ export const hasOwnS3 = hasS3 && !process.env.S3_TEST_ENDPOINT;
 /** versitygw gives no temporary keys. */
 export const hasTemporaryKeys = hasOwnS3 && isMinio(process.env.S3_BIN ?? "");
 
-const region = "us-east-1";
-
 type Options = {
+  /** The server refuses requests that are signed for another one. */
+  region?: string;
   /** Buckets are also found by host names of this domain. */
   domain?: string;
   /** For HTTPS with this certificate for 127.0.0.1, signed by `caPem`. */
@@ -52,7 +52,7 @@ type Options = {
 };
 
 /** A server that verifies signatures like real buckets. */
-export async function startS3Server({ domain, tls }: Options = {}): Promise<S3Server> {
+export async function startS3Server({ domain, tls, region }: Options = {}): Promise<S3Server> {
   const { S3_BIN: program, S3_TEST_ENDPOINT: named } = process.env;
   const accessKeyId = process.env.S3_TEST_ACCESS_KEY ?? "snapkeep";
   const secretAccessKey = process.env.S3_TEST_SECRET_KEY ?? "snapkeep-secret-key";
@@ -60,10 +60,10 @@ export async function startS3Server({ domain, tls }: Options = {}): Promise<S3Se
   const block = named ? null : await reservePorts(1);
   const port = block?.ports[0] ?? 0;
   const endpoint = named || `${tls === undefined ? "http" : "https"}://127.0.0.1:${port}`;
-  const options = { port, folder, accessKeyId, secretAccessKey, domain, tls };
+  const options = { port, folder, accessKeyId, secretAccessKey, domain, tls, region };
   const child = named ? null : start(program ?? "versitygw", options);
   const client = new S3Client({
-    region,
+    region: region ?? "us-east-1",
     endpoint,
     forcePathStyle: true,
     credentials: { accessKeyId, secretAccessKey },
@@ -139,7 +139,7 @@ function isMinio(program: string): boolean {
   return path.basename(program).startsWith("minio");
 }
 
-function start(program: string, { port, folder, accessKeyId, secretAccessKey, domain, tls }: Start) {
+function start(program: string, { port, folder, accessKeyId, secretAccessKey, domain, tls, region }: Start) {
   const address = `127.0.0.1:${port}`;
   const buckets = path.join(folder, "buckets");
   const versions = path.join(folder, "versions");
@@ -163,12 +163,14 @@ function start(program: string, { port, folder, accessKeyId, secretAccessKey, do
           MINIO_ROOT_USER: accessKeyId,
           MINIO_ROOT_PASSWORD: secretAccessKey,
           MINIO_BROWSER: "off",
+          ...(region === undefined ? {} : { MINIO_SITE_REGION: region }),
           ...(domain === undefined ? {} : { MINIO_DOMAIN: domain }),
         },
       }
     : {
         args: [
           ...["--port", address],
+          ...(region === undefined ? [] : ["--region", region]),
           ...(tls === undefined ? [] : ["--cert", certificate, "--key", key]),
           ...(domain === undefined ? [] : ["--virtual-domain", domain]),
           ...["posix", "--versioning-dir", versions, buckets],

@@ -68,9 +68,8 @@ const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
 async function inStore(id: string): Promise<string> {
   if (!idPattern.test(id)) throw new UsageError(`File not found: ${visible(id)}.`);
   // Loaded on demand, because validating the environment needs a library.
-  const { readEnv } = await import("#core/kernel/env.ts");
-  const env = readEnvOf(readEnv);
-  const folder = path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
+  const { archivesFolderOf, readCommandEnv } = await import("#core/kernel/archives-folder.ts");
+  const folder = archivesFolderOf(readEnvOf(readCommandEnv));
   const file = path.join(folder, `${id}.snap`);
   if (await exists(file)) return file;
   throw new UsageError(

@@ -267,8 +267,8 @@ ${exitCodesText}
 `;
 
 const backupHelp = `snapkeep backup FILE [--without-archives]
-snapkeep backup --restore FILE [--without-archives]
-snapkeep backup --restore DESTINATION [--recovery-key FILE] [--installation NAME] [--at TIME]
+snapkeep backup --restore FILE [--rehearsal] [--without-archives]
+snapkeep backup --restore DESTINATION [--rehearsal] [--recovery-key FILE] [--installation NAME] [--at TIME]
 
 Writes the database, archived audit entries, the instance key and all archives to FILE (tar). Works while the server
 runs. An existing FILE is replaced only after the new one is complete. --restore creates the folder SNAPKEEP_DATA.
@@ -277,6 +277,7 @@ DESTINATION is a destination of Snapkeep: a folder, s3://bucket/prefix/ or azure
 complete backup is restored. Archives are downloaded when they are needed. Credentials, region and endpoint come from AWS_*
 and AZURE_STORAGE_* variables.
 
+  --rehearsal         for a test beside production: it runs no schedules, sends nothing, and only reads destinations and Consul
   --without-archives  skip the archives, which make up most of the size
   --recovery-key      file with the key of the recovery kit, if the destination is encrypted
   --installation      whose backup to restore, as the command names it. Default: the one that last used the destination
@@ -289,7 +290,7 @@ and AZURE_STORAGE_* variables.
 FILE contains all secrets of your clusters and lets anyone sign in as any user. Protect it like the data folder. A key
 set through SNAPKEEP_SECRET is not included. Store it separately.
 
-Exits with 1 if FILE lacks archives that should be in the archive folder.
+Exits with 1 if archives are missing from the archive folder. An existing FILE then stays, beside FILE.incomplete.
 ${exitCodesText}
 `;
 

@@ -12,6 +12,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ClusterOf, testConnection } from "./connection-test.ts";
@@ -20,6 +21,7 @@ import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
 import { withChangesHeld } from "./held-client.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
+import { withoutChanges } from "./read-only-client.ts";
 import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
 import { parseTexts, toView } from "./view.ts";
 
@@ -37,6 +39,7 @@ export function createClusterService(deps: {
   proxies: Proxies;
   /** With several instances: resolves while this one is certainly the active one. */
   whenActive?: (() => Promise<void>) | undefined;
+  isRehearsal?: boolean;
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
   const { connectionOf, seal } = createCredentials(box, proxies);
@@ -119,7 +122,8 @@ export function createClusterService(deps: {
       if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
       await forget(id);
       const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
-      const client = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+      const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+      const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
       clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
       return client;
     },

@@ -31,6 +31,7 @@ export type CopierDeps = ListingDeps &
     deletion: Deletion;
     snapshots: SnapshotService;
     retention: Pick<RetentionService, "judge" | "rulesAt">;
+    hasSeveralHosts: boolean;
     clock: SeenClock;
   };
 

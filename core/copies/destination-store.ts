@@ -1,5 +1,6 @@
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { archivesLostKey } from "#core/snapshots/names.ts";
 import type { HeldFor } from "./names.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "./unencrypted.ts";
 
@@ -21,6 +22,9 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
       return tx.destination.delete({ where: { id } });
     },
 
+    /** When archives were last lost with their folder. */
+    archivesLostAt: async (): Promise<Date> => new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
+    forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
     /** The id of this installation, which its markers carry. */
     async installation(make: () => string): Promise<string> {
       const known = await readSetting(prisma, installationKey);

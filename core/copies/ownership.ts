@@ -30,6 +30,8 @@ export function createOwnership(deps: {
   onSurprise: (destinationId: string) => void;
   /** Identifies this instance, see `homeOf`. */
   home: string;
+  /** A rehearsal checks that the location is the right one, and leaves the marker to production. */
+  isRehearsal: boolean;
   clock: Clock;
   log: Logger;
 }) {
@@ -94,7 +96,8 @@ export function createOwnership(deps: {
     if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
     const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
     if (heldFor !== inUse.reason) lastRead.set(id, read);
-    if (heldFor === "confirmed") {
+    if (deps.isRehearsal) log.debug({ destination: destination.name }, "marker left to production");
+    else if (heldFor === "confirmed") {
       if (marker?.destination === id) await oldDatabase.noteOriginal();
       await write(destination, place, false, marker);
     } else if ((await takeTurn(destination, place, marker)) !== null) return hold(destination, inUse);

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import type { Deletion } from "#core/deletion/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type PlaceConfig, storedPlace } from "#core/storage/contract.ts";
-import { type CopyPlace, createSealedPlace, openPlace } from "#core/storage/index.ts";
+import { type CopyPlace, createReadOnlyPlace, createSealedPlace, openPlace } from "#core/storage/index.ts";
 import { type DestinationKeys, lostKeys, placeKeysOf, readKeys } from "./keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
@@ -15,10 +16,12 @@ export function createPlaces({
   box,
   targets,
   deletion,
+  isRehearsal,
 }: {
   box: SecretBox;
   targets: TargetPolicy;
   deletion: Pick<Deletion, "guardPlace">;
+  isRehearsal: boolean;
 }) {
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
   const configOf = ({ id, sealedConfig }: DestinationRecord): PlaceConfig =>
@@ -61,7 +64,8 @@ export function createPlaces({
     seal: (id: string, config: PlaceConfig): string => box.seal(JSON.stringify(config), contextOf(id)),
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<CopyPlace> {
-      const place = await openPlace(configOf(destination), { targets, signal });
+      const whole = await openPlace(configOf(destination), { targets, signal });
+      const place = isRehearsal ? createReadOnlyPlace(whole, () => notInRehearsal("destinations")) : whole;
       const keys = keysOf(destination);
       const held = keys === null ? null : await placeKeysOf(keys);
       return deletion.guardPlace(held === null ? place : createSealedPlace(place, held), destination);

@@ -12,13 +12,16 @@ const tryEveryMs = 60 * 60_000;
 /**
  * Frees disk space: removes local archives with a copy that was read in full within the last day. Never removes the
  * latest good snapshot of a datacenter, or archives that are pinned, in use, or were downloaded today. Downloads
- * archives again if they were pinned since, or if their destination no longer has this setting.
+ * archives again if they were pinned since, or if their destination no longer has this setting. Those that
+ * were lost with their host are only downloaded when they are needed.
  */
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "leaveTo" | "fetch">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<boolean>;
+  /** A host that takes over gets the archives of the others, so that each has all of them. */
+  hasSeveralHosts?: boolean;
   clock: Clock;
   log: Logger;
 }) {
@@ -27,7 +30,8 @@ export function createLocalArchiveRemoval(deps: {
 
   return {
     async restoreLocalArchives(destinationId: string, signal: AbortSignal): Promise<void> {
-      for (const { id } of await store.returning(destinationId)) {
+      const awayAfter = deps.hasSeveralHosts ? new Date(0) : await store.archivesLostAt();
+      for (const { id } of await store.returning(destinationId, awayAfter)) {
         const nowMs = clock.monotonicMs();
         if (signal.aborted) return;
         if (nowMs - (triedMs.get(id) ?? Number.NEGATIVE_INFINITY) < tryEveryMs) continue;

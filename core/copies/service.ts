@@ -148,6 +148,8 @@ export function createCopyService(deps: {
       };
       if (places.locksByRules(after)) await own.assertToLockBy(after);
       await store.putDestination(after, tx);
+      // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
+      if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
       if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
       return { before, after };
     },
@@ -156,7 +158,7 @@ export function createCopyService(deps: {
       managed.assertFree(id);
       const { length } = await store.onlyThere(id);
       const advice =
-        "Turn off “Remove older local archives”, accept any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
+        "Turn off “Remove older local archives” (if it is off, turn it on first), accept any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
       if (length > 0) throw conflict(`${onlyThereText(length)} ${advice}`);
       return store.removeDestination(id, tx);
     },

@@ -168,13 +168,13 @@ export function createCopyStore({ prisma, words }: Database) {
     },
     /**
      * Archives that exist only as copies although they are pinned, or although this destination no longer allows
-     * removing local archives.
+     * removing local archives. The latter only if they went away after a time.
      */
-    returning: (destinationId: string) =>
+    returning: (destinationId: string, awayAfter: Date) =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "s"."id" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
         WHERE "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
-          AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND NOT EXISTS (
+          AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${awayAfter} AND NOT EXISTS (
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
         ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,

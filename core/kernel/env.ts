@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
+import { ignoredInRehearsal, rehearsalName } from "./rehearsal.ts";
 import { readSecretFile } from "./secret-file.ts";
 import { isOddPath, settingText } from "./setting-text.ts";
 
@@ -272,7 +274,7 @@ const schema = z.object({
   no_proxy: text,
 });
 
-export type Env = z.output<typeof schema>;
+export type Env = z.output<typeof schema> & { isRehearsal: boolean };
 
 /** Variables with our prefix that aren't settings. Without a warning, a typing mistake would go unnoticed. */
 export function unknownVariables(source: Source = process.env): string[] {
@@ -282,12 +284,19 @@ export function unknownVariables(source: Source = process.env): string[] {
   );
 }
 
+const hasRehearsal = (source: Source): boolean =>
+  existsSync(path.join(schema.shape.SNAPKEEP_DATA.parse(tidy(source).SNAPKEEP_DATA), rehearsalName));
+
 /**
  * The only function that reads the process environment. Consul's own variables mean the same as for Consul's
  * command line.
+ * @param isRehearsal by default, whether the data folder is that of a rehearsal
  * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
-export function readEnv(source: Source = process.env): Env {
+export function readEnv(given: Source = process.env, isRehearsal = hasRehearsal(given)): Env {
+  const source = isRehearsal
+    ? Object.fromEntries(Object.entries(given).filter(([name]) => !ignoredInRehearsal.test(name)))
+    : given;
   const refuse = (lines: string[]) =>
     new AppError({
       code: "invalid_input",
@@ -302,6 +311,6 @@ export function readEnv(source: Source = process.env): Env {
       odd.map(([name]) => `${name}: must be a full path, without ~, variables, quotes or a comment`),
     );
   const result = schema.safeParse(withFileSecrets(tidy(source)));
-  if (result.success) return result.data;
+  if (result.success) return { ...result.data, isRehearsal };
   throw refuse(result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`));
 }

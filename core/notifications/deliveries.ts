@@ -8,6 +8,7 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
@@ -36,6 +37,7 @@ export function createDeliveries(deps: {
   store: NotificationStore;
   box: SecretBox;
   targets: TargetPolicy;
+  isRehearsal: boolean;
   clock: Clock;
   log: Logger;
 }) {
@@ -48,6 +50,7 @@ export function createDeliveries(deps: {
     channelConfig.parse(JSON.parse(box.open(sealedConfig, configContext(id))));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
+    if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });
     const channel = await store.findChannel(delivery.channelId);
     if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
       const text = channel === null ? "The channel was removed." : "The channel was disabled.";

@@ -5,6 +5,7 @@ import { conditionOf } from "#core/clusters/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { createConsulServices } from "./consul-service.ts";
 import type { Deliveries } from "./deliveries.ts";
@@ -23,6 +24,9 @@ export function createHeartbeats(deps: {
   deliveries: Pick<Deliveries, "configOf">;
   clusters: Pick<ClusterService, "client">;
   targets: TargetPolicy;
+  isRehearsal: boolean;
+  /** The name of a destination that this instance has left to another one with the same database, or null. */
+  yieldedDestination: () => Promise<string | null>;
   clock: Clock;
 }) {
   const { store, deliveries, targets, clock } = deps;
@@ -32,6 +36,11 @@ export function createHeartbeats(deps: {
 
   /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
   async function ping(channel: ChannelRecord, its: readonly DatacenterStatus[]): Promise<string | null> {
+    // The pings of a copy would hide that production is dead.
+    if (deps.isRehearsal) throw notInRehearsal("messages");
+    const yielded = await deps.yieldedDestination();
+    if (yielded !== null)
+      throw conflict(`Ping not sent: Another instance with a copy of this database is using ${yielded}.`);
     if (its.length === 0) throw conflict("Ping not sent: It doesn't monitor any datacenter.");
     const why = faultOf(its, clock.nowMs());
     const config = deliveries.configOf(channel);

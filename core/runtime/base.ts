@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { createSeenTime, type Lease } from "#core/db/index.ts";
 import { createDeletion } from "#core/deletion/index.ts";
+import { noteArchivesFolder } from "#core/kernel/archives-folder.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -65,6 +66,12 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   });
   opened.push(database.close);
   const { db } = database;
+  if (env.isRehearsal) log.warn("this is a rehearsal: no schedules run, and nothing is sent");
+  try {
+    noteArchivesFolder(env);
+  } catch (error) {
+    log.warn({ err: error }, "archive folder could not be saved for commands");
+  }
   if (db.migration.applied.length > 0) log.info({ migration: db.migration }, "database migrated");
 
   const seenTime = await createSeenTime({ db, clock: wallClock, log });

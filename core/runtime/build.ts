@@ -23,6 +23,7 @@ import { createOpenApi } from "./open-api.ts";
 import { databaseOf } from "./open-records.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
 import { createReadiness } from "./readiness.ts";
+import { forRehearsal } from "./rehearsal.ts";
 import { createScheduler } from "./scheduler.ts";
 import { createServices } from "./services.ts";
 import { createSessions } from "./sessions.ts";
@@ -64,7 +65,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     approvals,
     reschedule: () => scheduler.reschedule(),
   });
-  const operations = guard.around(unguarded);
+  const operations = guard.around(env.isRehearsal ? forRehearsal(unguarded) : unguarded);
   const endpoints = endpointsOf(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
@@ -121,6 +122,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     dataFolder,
     /** The command that stops two servers of the demo's Consul; null: this is no demo. */
     demo: env.SNAPKEEP_DEMO ?? null,
+    isRehearsal: env.isRehearsal,
     pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,
     readiness: createReadiness({
       ...services,

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import path from "node:path";
 import { checkDatabase, damagedWords } from "#core/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -45,6 +46,8 @@ export async function* checkUp({
   });
   const isOpen = existsSync(dataFolder) ? openToOthers(dataFolder) : null;
   if (isOpen !== null) yield { name: "data folder", result: "warning", text: isOpen };
+  if (env.isRehearsal)
+    yield { name: "data folder", result: "warning", text: "This is a rehearsal. It runs no schedules." };
   yield await askServer(env);
   const url = databaseUrl(env);
   if (url !== null) {
@@ -61,7 +64,7 @@ export async function* checkUp({
       return "whole";
     });
   }
-  yield await checkRoom(env.SNAPKEEP_ARCHIVES ?? path.join(dataFolder, "archives"));
+  yield await checkRoom(archivesFolderOf(env));
   let local: LocalRuntime | null = null;
   yield await found("key", async () => {
     local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });

@@ -64,7 +64,7 @@ export function createLocalPlans({
     snapshots,
     fullOf: nobody,
   });
-  const places = createPlaces({ box, targets, deletion });
+  const places = createPlaces({ box, targets, deletion, isRehearsal: env.isRehearsal });
   const copies = createCopyService({
     ...common,
     store: createCopyStore(db),

@@ -7,6 +7,7 @@ import { createClusterService, createClusterStore, createSeenDatacenters } from 
 import { readProxies } from "#core/consul/index.ts";
 import type { Database } from "#core/db/index.ts";
 import { createEvidenceStore, holdersOf } from "#core/evidence/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -57,6 +58,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     targets,
     proxies: readProxies(env),
     whenActive,
+    isRehearsal: env.isRehearsal,
   });
   const access = createAccessService({
     db,
@@ -87,6 +89,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     clock,
   };
   return {
+    isRehearsal: env.isRehearsal,
     managed,
     targets,
     baseUrl,
@@ -101,9 +104,6 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
     evidence,
   };
 }
-
-export const archivesFolderOf = (env: Env): string =>
-  path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
 
 /** The server's own address, used if none is configured. */
 export function ownAddress({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {

@@ -64,6 +64,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     ...services,
     store: stores.copies,
     found: stores.found,
+    hasSeveralHosts: options.lease !== undefined,
     remove: (id) => execute("snapshots.delete", as("destination"), { id }, systemRequest()),
     fullUntil,
   });
@@ -98,13 +99,14 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       await copier.recover();
     },
     start(): void {
+      watch.start();
+      copier.start();
+      summarizer.start();
+      if (services.isRehearsal) return;
       drills.start();
       schedules.start();
       sweep.start();
-      watch.start();
-      copier.start();
       void backups.start();
-      summarizer.start();
       removalChecks.start();
       losses.checks.start();
     },

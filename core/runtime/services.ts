@@ -251,7 +251,11 @@ export function createServices(base: Base, options: RuntimeOptions) {
   const link = `${baseUrl}/alerts`;
   const notifying = { ...shared, store: stores.notifications, link };
   const deliveries = createDeliveries(notifying);
-  const heartbeats = createHeartbeats({ ...notifying, deliveries });
+  const heartbeats = createHeartbeats({
+    ...notifying,
+    deliveries,
+    yieldedDestination: () => stores.retention.destinationInUse(db.prisma),
+  });
   const sendSummary = createSnapshotSummaries({ ...notifying, link: baseUrl, deliveries });
   const notifications = createNotificationService({
     ...notifying,

@@ -3,6 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
+import { archivesLostKey } from "./names.ts";
 import type { SnapshotStore } from "./store.ts";
 
 const settingKey = "archives.mark";
@@ -36,7 +37,9 @@ export function createMountCheck(deps: {
     const isOurs = kept.length === 0 || kept.some(({ id }) => present.has(id));
     if (!isOurs && !deps.mayBeNew) return false;
     // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
-    if (deps.mayBeNew) await store.leaveToCopies(new Date(clock.nowMs()), [...present]);
+    const now = new Date(clock.nowMs());
+    if (deps.mayBeNew && (await store.leaveToCopies(now, [...present])) > 0)
+      await store.putSetting(archivesLostKey, now.toISOString());
     // Another folder gets another mark, so that a return to the old one is noticed.
     const next = mark ?? (isOurs ? known : null) ?? randomUUID();
     if (mark !== next) await archives.setMark(next);

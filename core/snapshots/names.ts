@@ -1,5 +1,8 @@
 // Lists and limits, without zod: the browser imports these.
 
+/** The setting with the last time at which archives were found to be lost with their folder, and were left to copies. */
+export const archivesLostKey = "archives.lost";
+
 /**
  * The state of a row. `taking` and `uploading` are in progress. `deleting` is a deletion that a crash may have
  * interrupted; the next start finishes it.

@@ -18,3 +18,9 @@ export async function openPlace(
       return config satisfies never;
   }
 }
+
+/** For an address without a region, or with that of the new host: the settings with the bucket's own region. */
+export async function withOwnRegion(config: PlaceConfig, targets: TargetPolicy): Promise<PlaceConfig> {
+  if (config.kind !== "s3") return config;
+  return { ...config, region: await (await import("./s3/region.ts")).findRegion(config, targets) };
+}

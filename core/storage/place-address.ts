@@ -10,7 +10,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * and endpoint come from the variables of the clouds' own programs.
  * @throws AppError with what is missing.
  */
-export function placeOfAddress(address: string, environment: Environment): PlaceConfig | null {
+export function placeOfAddress(address: string, given: Environment): PlaceConfig | null {
+  // Templates of Helm and Nomad leave empty variables.
+  const environment = Object.fromEntries(Object.entries(given).filter(([, value]) => value?.trim()));
   const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/i.exec(address.trim()) ?? [];
   if (scheme === undefined) return null;
   const parts = rest.split("/").filter((part) => part !== "");
@@ -23,6 +25,7 @@ export function placeOfAddress(address: string, environment: Environment): Place
       bucket: bucket ?? "",
       region: environment.AWS_REGION ?? environment.AWS_DEFAULT_REGION,
       endpoint: environment.AWS_ENDPOINT_URL_S3 ?? environment.AWS_ENDPOINT_URL,
+      caFile: environment.AWS_CA_BUNDLE,
       ...prefixOf(names),
     });
   }

@@ -8,6 +8,8 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
+  rmSync,
   statSync,
   truncateSync,
   writeFileSync,
@@ -181,6 +183,30 @@ it("killed in the middle, it leaves the earlier backup whole, and the next one n
   expect(statSync(target).mode & 0o777).toBe(0o600);
   expect(readdirSync(folder).filter((name) => /partial|records/.test(name))).toEqual([]);
   expect(readFileSync(target).equals(earlier)).toBe(false);
+});
+
+it("finds the server's archive folder, and never replaces a file that has archives which it lacks", async () => {
+  const [data, disk, target] = ["own-disk-data", "own-disk", "own-disk.tar"].map((name) =>
+    path.join(folder, name),
+  ) as [string, string, string];
+  const server = await start(data, { SNAPKEEP_ARCHIVES: disk });
+  const [first, second] = [await server.take(), await server.take()];
+  await server.stop();
+  expect((await backup(data, [target])).out).toContain("database and 2 archives");
+  const complete = readFileSync(target);
+
+  renameSync(path.join(disk, `${first.id}.snap`), path.join(disk, "s-unlisted.snap"));
+  expect(await backup(data, [target])).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("was not replaced"),
+  });
+  expect(existsSync(`${target}.incomplete`)).toBe(true);
+  rmSync(path.join(disk, `${second.id}.snap`));
+  expect(await backup(data, [target])).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining("has none"),
+  });
+  expect(readFileSync(target).equals(complete)).toBe(true);
 });
 
 it("on a full disk it fails with an explanation, and leaves no file", async () => {

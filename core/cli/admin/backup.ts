@@ -1,5 +1,6 @@
 import { statSync } from "node:fs";
 import path from "node:path";
+import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
 import { readSecretFile } from "#core/kernel/secret-file.ts";
@@ -24,17 +25,24 @@ import { withRecords } from "./with-records.ts";
 
 const flags = {
   restore: { type: "boolean" },
+  rehearsal: { type: "boolean" },
   "without-archives": { type: "boolean" },
   "recovery-key": { type: "string" },
   ...choiceFlags,
 } as const;
+
+const rehearsalText =
+  "This is a rehearsal: it runs no schedules, sends nothing, and only reads destinations and Consul. You can start it while production runs. To end it, stop it and delete its data folder.";
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, flags);
   const [file = ""] = names(positionals, 1, 1, "one FILE");
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
-  const env = readEnvOf(readEnv);
+  const isRehearsal = values.rehearsal === true;
+  if (isRehearsal && values.restore !== true) throw new UsageError("--rehearsal only works with --restore.");
+  // The flag decides, and not what an earlier attempt has left in the data folder.
+  const env = readEnvOf(values.restore === true ? () => readEnv(process.env, isRehearsal) : readCommandEnv);
   const onBytes = (bytes: number) => io.progress.add(file, bytes, null);
   const withArchives = values["without-archives"] !== true;
   const options = { env, file, withArchives, onBytes };
@@ -52,7 +60,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
             await restoreFromPlace({ env, config: place, identities, onBytes, ...choice }),
             hasSecret,
           )
-        : restoredLines(await restoreBackup(options), withArchives, hasSecret);
+        : restoredLines(await restoreBackup(options), options);
+    lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await io.out.write(`${lines.join("\n")}\n`);
     return exitCodes.fine;
@@ -94,13 +103,14 @@ function placeLines(done: PlaceRestore, hasSecret: boolean): string[] {
     ...(done.hasKey || hasSecret
       ? []
       : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
-    "Make sure that the old host is off. Then start Snapkeep.",
   ];
 }
 
 async function write(options: BackupOptions, io: CommandIo): Promise<ExitCode> {
   const done = await writeBackup(options);
-  const lines = writtenLines(visible(options.file), done, options.withArchives);
+  const lines = writtenLines(visible(done.file), done, options.withArchives);
+  if (done.file !== options.file)
+    lines.push(`${visible(options.file)} was not replaced, because it may have the missing archives.`);
   try {
     const what = `database and ${countOf(done.archives, "archive")}`;
     await withRecords((local) => local.noteBackup(what), { mayMigrate: false });
@@ -139,13 +149,13 @@ function writtenLines(file: string, done: Written, withArchives: boolean): strin
   ];
 }
 
-function restoredLines(done: Restored, withArchives: boolean, hasSecret: boolean): string[] {
+function restoredLines(done: Restored, { env, withArchives }: BackupOptions): string[] {
   return [
-    `${visible(done.dataFolder)}: restored database and ${countOf(done.archives, "archive")}. You can now start Snapkeep.`,
-    ...(done.hasKey || hasSecret
+    `${visible(done.dataFolder)}: restored database and ${countOf(done.archives, "archive")}.`,
+    ...(done.hasKey || env.SNAPKEEP_SECRET !== undefined
       ? []
       : ["The backup doesn't contain the instance key. Set SNAPKEEP_SECRET to its previous value."]),
-    ...(withArchives && done.archives > 0
+    ...((withArchives && done.archives > 0) || env.isRehearsal
       ? []
       : ["Before the first start, copy the archives to the folder set in SNAPKEEP_ARCHIVES."]),
   ];

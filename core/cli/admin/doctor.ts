@@ -1,4 +1,4 @@
-import { readEnv } from "#core/kernel/env.ts";
+import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { checkUp } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { names, parseArguments } from "../arguments.ts";
@@ -14,7 +14,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, { json: { type: "boolean" } });
   names(positionals, 0, 0, "no names");
   let code: ExitCode = exitCodes.fine;
-  for await (const finding of checkUp({ env: readEnvOf(readEnv), migrationsFolder: migrationsFolder() })) {
+  for await (const finding of checkUp({
+    env: readEnvOf(readCommandEnv),
+    migrationsFolder: migrationsFolder(),
+  })) {
     if (finding.result === "block") code = exitCodes.found;
     const { name, result, text } = finding;
     const line = `${marks[result]} ${visible(name).padEnd(12)} ${visible(text)}`;

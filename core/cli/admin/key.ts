@@ -1,4 +1,4 @@
-import { readEnv } from "#core/kernel/env.ts";
+import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";
@@ -17,7 +17,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (rest.length > 0)
     throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
   try {
-    const options = { env: readEnvOf(readEnv), log: createLogger("silent") };
+    const options = { env: readEnvOf(readCommandEnv), log: createLogger("silent") };
     const done = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
     await io.out.write(
       `${rotationLines(done)

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { readEnv } from "#core/kernel/env.ts";
+import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -26,7 +26,7 @@ export async function withRecords<T>(
   { mayMigrate = true } = {},
 ): Promise<T> {
   try {
-    const env = readEnv();
+    const env = readCommandEnv();
     const local = await openLocal({
       env,
       log: createLogger("silent"),

@@ -3,7 +3,7 @@ import { noteInCopy } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type PlaceConfig, placeWords } from "#core/storage/contract.ts";
-import { type Listed, openPlace } from "#core/storage/index.ts";
+import { type Listed, openPlace, withOwnRegion } from "#core/storage/index.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { databaseName, keyName } from "./held.ts";
 import { landDataFolder } from "./land.ts";
@@ -26,7 +26,10 @@ export async function restoreFromPlace(options: Options): Promise<PlaceRestore> 
   const { env, config } = options;
   const where = placeWords(config);
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
-  const opened = await openPlace(config, { targets, signal: new AbortController().signal });
+  const opened = await openPlace(await withOwnRegion(config, targets), {
+    targets,
+    signal: new AbortController().signal,
+  });
   const listed: Listed[] = [];
   for await (const one of opened.list()) listed.push(one);
   const chosen = await chooseSeries({ opened, listed, where }, options);

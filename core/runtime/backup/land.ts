@@ -1,17 +1,19 @@
 import { createHash } from "node:crypto";
-import { open, readdir, rename, rm } from "node:fs/promises";
+import { open, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { lockInstance, openFault } from "#core/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { isAppError } from "#core/kernel/errors.ts";
 import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { rehearsalName } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { archivesName, databaseName } from "./held.ts";
+import { journalName, leftoversIn, lockName, unfinishedSuffix } from "./leftovers.ts";
 
-/** The suffix of unverified files. A killed restore leaves them, and the next one removes them. */
-const suffix = ".restoring";
-const lockName = "instance.lock";
+const rehearsalText = "This data folder is that of a rehearsal. To end the rehearsal, delete the folder.\n";
 
+type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 export type Landing = {
   /** @returns the SHA-256 of the written data. */
   write(name: string, content: AsyncIterable<Buffer>): Promise<string>;
@@ -19,10 +21,6 @@ export type Landing = {
   /** The path of a file until all are verified. */
   unfinished(name: string): string;
 };
-
-/** The archive folder for these settings. */
-export const archivesFolderOf = (env: Env): string =>
-  path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, archivesName));
 
 /**
  * Creates a data folder. The files get their final names after `fill` has written and verified all of them, the
@@ -40,29 +38,45 @@ export async function landDataFolder<Report extends { names: readonly string[] }
     name.startsWith(`${archivesName}/`)
       ? path.join(archives, path.posix.basename(name))
       : path.join(dataFolder, ...name.split("/"));
-  const unfinished = (name: string) => `${placeOf(name)}${suffix}`;
-  await assertEmpty(dataFolder, "set SNAPKEEP_DATA to another folder");
-  if (withArchives) await assertEmpty(archives, "restore with --without-archives");
+  const unfinished = (name: string) => `${placeOf(name)}${unfinishedSuffix}`;
+  const journal = path.join(dataFolder, journalName);
+  const leftovers = async () => [
+    ...(await leftoversIn(dataFolder, dataFolder, "set SNAPKEEP_DATA to another folder")),
+    ...(withArchives ? await leftoversIn(archives, dataFolder, "restore with --without-archives") : []),
+  ];
+  await leftovers();
   await makeFolder(dataFolder);
   const letGo = lockInstance(path.join(dataFolder, lockName));
   const made: string[] = [];
+  function write(file: string, content: Content): Promise<string> {
+    made.push(file);
+    return writeFile(file, content);
+  }
   try {
+    // Only under the lock, because they can be those of a running restore. The journal vouches for the others.
+    for (const file of await leftovers()) if (file !== journal) await rm(file, { force: true });
+    await rm(journal, { force: true });
+    const drop = (name: string) => rm(unfinished(name), { force: true });
     const report = await fill({
       unfinished,
-      write(name, content) {
-        made.push(unfinished(name));
-        return writeFile(unfinished(name), content);
-      },
-      drop: (name) => rm(unfinished(name), { force: true }),
+      write: (name, content) => write(unfinished(name), content),
+      drop,
     });
-    for (const name of [...report.names.filter((name) => name !== databaseName), databaseName]) {
+    const beside = report.names.filter((name) => name !== databaseName);
+    if (env.isRehearsal) {
+      await write(unfinished(rehearsalName), [Buffer.from(rehearsalText)]);
+      beside.push(rehearsalName);
+    }
+    await write(journal, [Buffer.from(beside.map(placeOf).join("\n"))]);
+    for (const name of [...beside, databaseName]) {
       await rename(unfinished(name), placeOf(name));
       made.push(placeOf(name));
     }
+    await rm(journal);
     for (const folder of new Set(made.map((each) => path.dirname(each)))) await syncFolder(folder);
     return { ...report, dataFolder };
   } catch (error) {
-    for (const each of made) await rm(each, { force: true });
+    for (const each of made.toReversed()) await rm(each, { force: true });
     if (!isAppError(error) && error instanceof Error && "syscall" in error)
       throw openFault(path.join(dataFolder, databaseName), error);
     throw error;
@@ -71,7 +85,7 @@ export async function landDataFolder<Report extends { names: readonly string[] }
   }
 }
 
-async function writeFile(file: string, content: AsyncIterable<Buffer>): Promise<string> {
+async function writeFile(file: string, content: Content): Promise<string> {
   await makeFolder(path.dirname(file));
   const hash = createHash("sha256");
   const handle = await open(file, "wx", 0o600);
@@ -86,22 +100,4 @@ async function writeFile(file: string, content: AsyncIterable<Buffer>): Promise<
     await handle.close();
   }
   return hash.digest("hex");
-}
-
-async function assertEmpty(folder: string, otherwise: string): Promise<void> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(
-    (error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT") return [];
-      throw openFault(folder, error);
-    },
-  );
-  const files = entries.filter((entry) => !entry.isDirectory() && entry.name !== lockName);
-  const foreign = files.find(({ name }) => !name.endsWith(suffix));
-  if (foreign !== undefined)
-    throw new AppError({
-      code: "conflict",
-      userMessage: `${folder} is not empty (it contains ${foreign.name}). Backups can only be restored to an empty or new folder. Move this folder away, or ${otherwise}.`,
-    });
-  for (const { parentPath, name } of files)
-    if (name !== lockName) await rm(path.join(parentPath, name), { force: true });
 }

@@ -31,7 +31,9 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
       }
       const names = checkedNames(file, list, sums, withArchives);
       for (const name of sums.keys()) if (!names.includes(name)) await landing.drop(name);
-      noteInCopy(landing.unfinished(databaseName), restoredKey, restoredNote({ from: path.basename(file) }));
+      // A rehearsal doesn't get production's archive folder, so it uses the copies.
+      const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
+      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
       return { names };
     });
     return {

@@ -2,8 +2,10 @@ import { existsSync } from "node:fs";
 import { readFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { copyDatabase, factsOfCopy, lockInstance, openFault } from "#core/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import { databaseUrl } from "../database-url.ts";
 import { isKeyFileOf, keyFileOf } from "../master-key.ts";
@@ -26,6 +28,8 @@ export type BackupOptions = {
   onBytes: (bytes: number) => void;
 };
 export type BackupReport = {
+  /** Not the wanted name if archives are missing and that file exists: it may have their last copies. */
+  file: string;
   bytes: number;
   archives: number;
   /** Archives of the history that aren't included: those that should be in the folder, and those in destinations. */
@@ -42,6 +46,8 @@ export type BackupReport = {
 export async function writeBackup(options: BackupOptions): Promise<BackupReport> {
   const dataFolder = path.resolve(options.env.SNAPKEEP_DATA);
   const file = path.resolve(options.file);
+  // Its file could replace that of production.
+  if (options.env.isRehearsal) throw notInRehearsal("backups");
   if (databaseUrl(options.env) !== null)
     throw new AppError({
       code: "conflict",
@@ -64,9 +70,12 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
     tar = await createTarFile(partial, options.onBytes);
     const held = await fill(tar, { ...options, dataFolder, copy });
     await tar.finish();
-    await rename(partial, file);
+    const incomplete = `${options.file}.incomplete`;
+    const written = held.missing > 0 && existsSync(file) ? incomplete : options.file;
+    await rename(partial, written);
+    if (held.missing === 0 && options.withArchives) await rm(incomplete, { force: true });
     await syncFolder(path.dirname(file));
-    return { ...held, bytes: (await stat(file)).size };
+    return { ...held, file: written, bytes: (await stat(written)).size };
   } catch (error) {
     await tar?.abort();
     await rm(partial, { force: true });
@@ -84,7 +93,7 @@ type Filling = BackupOptions & { dataFolder: string; copy: string };
  * deleted in the meantime is in the tar but not in the list of checksums, so a restore ignores it.
  */
 async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filling) {
-  const folder = path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(dataFolder, archivesName));
+  const folder = archivesFolderOf(env);
   const archives = withArchives ? createArchiveRounds(tar, folder) : null;
   let missing: readonly string[] = [];
   for (;;) {
@@ -102,11 +111,11 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   const count = [...tar.sums.keys()].filter(isArchive).length;
   const absent = archives?.missing(stored) ?? [];
   const lost = absent.filter((id) => !away.has(id)).length;
-  // Usually a job without the server's variables. Its file would replace a backup that has the archives.
-  if (lost > 0 && count === 0)
+  // Usually a disk that isn't mounted.
+  if (lost > 0 && absent.length === stored.size)
     throw new AppError({
       code: "not_found",
-      userMessage: `${folder} has none of the archives of the history. Set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
+      userMessage: `${folder} has none of the archives of the history. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
     });
 
   const hasKey = keyMark === null ? existsSync(keyFileOf(dataFolder)) : isKeyFileOf(dataFolder, keyMark);

@@ -11,7 +11,7 @@ import { startFaultProxy } from "#testing/fault-proxy.ts";
 import { hasOwnS3, hasTemporaryKeys, startS3Server } from "#testing/s3-server.ts";
 import { temporaryKeys } from "#testing/temporary-keys.ts";
 import { placeConfig } from "../contract.ts";
-import { openPlace } from "../open-place.ts";
+import { openPlace, withOwnRegion } from "../open-place.ts";
 
 const bucket = "acme-consul";
 const domain = "s3.localhost";
@@ -43,6 +43,14 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
     const found = await place.open("dc1/one.snap");
     return found === null ? null : text(found);
   }
+
+  it("in its own region, if the address of a restore names none", async () => {
+    const { endpoint, accessKeyId, secretAccessKey } = await started({ region: "eu-central-1" });
+    const typed = placeConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
+    const config = await withOwnRegion(typed, targets);
+    expect(config).toMatchObject({ region: "eu-central-1" });
+    expect(await writeAndRead(config)).toBe("content");
+  });
 
   it.each([
     ["by its host name where the service wants it so", domain, "virtual"],

@@ -1,0 +1,29 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { type Env, readEnv } from "./env.ts";
+
+const noteOf = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "archives.path");
+
+export const archivesFolderOf = (env: Env): string =>
+  path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
+
+function notedFolder(env: Env): string | undefined {
+  try {
+    return readFileSync(noteOf(env), "utf8").trim() || undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Tells commands the server's SNAPKEEP_ARCHIVES. A shell or a cron job usually has only SNAPKEEP_DATA. */
+export function noteArchivesFolder(env: Env): void {
+  const folder = archivesFolderOf(env);
+  if (folder === path.resolve(env.SNAPKEEP_DATA, "archives")) rmSync(noteOf(env), { force: true });
+  else if (folder !== notedFolder(env)) writeFileSync(noteOf(env), `${folder}\n`, { mode: 0o600 });
+}
+
+/** The settings of a command. Without SNAPKEEP_ARCHIVES, it uses the archive folder of the server's last start. */
+export function readCommandEnv(): Env {
+  const env = readEnv();
+  return { ...env, SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? notedFolder(env) };
+}

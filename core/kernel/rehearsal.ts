@@ -1,0 +1,21 @@
+import { AppError } from "./errors.ts";
+
+/** The file that makes a data folder that of a rehearsal: a restored installation that leaves production as it is. */
+export const rehearsalName = "rehearsal";
+
+/** Settings that name what production writes to. A rehearsal usually starts with production's settings. */
+export const ignoredInRehearsal = /^SNAPKEEP_(?:ARCHIVES$|DATABASE_URL|AUDIT_)/;
+
+const limits = {
+  consul: "only reads from Consul. Run a restore drill to prove a snapshot",
+  destinations: "only reads destinations",
+  messages: "sends nothing",
+  backups: "writes no backups",
+} as const;
+export type RehearsalLimit = keyof typeof limits;
+
+export const notInRehearsal = (limit: RehearsalLimit): AppError =>
+  new AppError({
+    code: "conflict",
+    userMessage: `This installation is a rehearsal, so it ${limits[limit]}.`,
+  });

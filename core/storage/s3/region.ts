@@ -1,0 +1,34 @@
+import { ListObjectsV2Command } from "@aws-sdk/client-s3";
+import { z } from "zod";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { PlaceConfig } from "../contract.ts";
+import { connect } from "./connect.ts";
+import { explained } from "./explained.ts";
+
+/** It becomes a part of the host name. */
+const region = z.string().regex(/^[\w-]{1,64}$/);
+/** A refusal names the bucket's region in a header, or only in its text. */
+const namedRegion = z.union([
+  z
+    .object({ $response: z.object({ headers: z.object({ "x-amz-bucket-region": region }) }) })
+    .transform(({ $response }) => $response.headers["x-amz-bucket-region"]),
+  z.object({ Region: region }).transform(({ Region }) => Region),
+]);
+
+/** Asks a bucket for its region. @throws AppError if it can't be listed for another reason. */
+export async function findRegion(
+  config: Extract<PlaceConfig, { kind: "s3" }>,
+  targets: TargetPolicy,
+): Promise<string> {
+  const client = connect(config, targets);
+  try {
+    await client.send(new ListObjectsV2Command({ Bucket: config.bucket, Prefix: config.prefix, MaxKeys: 1 }));
+    return config.region;
+  } catch (error) {
+    const named = namedRegion.safeParse(error).data ?? config.region;
+    if (named === config.region) throw explained(error, `list ${config.bucket}`, config);
+    return named;
+  } finally {
+    client.destroy();
+  }
+}
