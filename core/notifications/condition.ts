@@ -25,8 +25,10 @@ export type Known = SystemStatus & {
     losses: Pick<Losses, "all">;
     oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
-    /** The database backups in each enabled destination. */
-    backups: () => Promise<readonly ({ id: string; name: string } & Destination["backup"])[]>;
+    /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */
+    backups: () => Promise<
+      readonly ({ id: string; name: string; ageMs: number | null } & Destination["backup"])[]
+    >;
     /** Whether each destination gets the database. `fault`: why refused backups couldn't be deleted. */
     databaseUses: () => Promise<
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]

@@ -349,14 +349,17 @@ export const conditions = {
     isShared: true,
     find: async ({ ask, nowMs }) => {
       const all = await ask.backups();
-      const failed = all.filter(
-        ({ fault, lastAt }) => fault !== null && nowMs - Date.parse(lastAt ?? "1970") > backupPatienceMs,
-      );
-      const found = failed.map(({ id, name, lastAt, fault }): Found => {
+      const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): Found[] => {
+        const key = `backup/${id}`;
+        const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
+        if (lateMs === null) return [{ key, said: "as before" }];
+        if (lateMs <= backupPatienceMs) return [];
         const since = lastAt === null ? "" : ` since ${utc(lastAt)}`;
         const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
-        const detail = fault ?? "";
-        return { key: `backup/${id}`, said: { severity: "warning", title, detail, action: toDestinations } };
+        const detail =
+          fault ??
+          "A backup is still running, or hasn't started. After a restore of Snapkeep, backups wait until it has run for 15 minutes.";
+        return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
       });
       if (all.length === 0) return withoutBackup(ask);
       if (all.some(({ needs }) => needs !== "key")) return found;

@@ -267,6 +267,36 @@ describe("backups in a destination", () => {
     await lived.remove();
   });
 
+  it("raise an alert when they are old, also if none has failed", async () => {
+    const copy = await places.folder("old");
+    const lost = await start(path.join(room, "old-lost"), secret);
+    await lost.execute("copies.saveDestination", { name: "old", config: copy.config });
+    await liveOn(lost, "1");
+    await liveOn(lost, "2");
+    await lost.remove();
+    const dataFolder = path.join(room, "old-data");
+    expect((await restore(dataFolder, copy)).code).toBe(0);
+    passedMs += 2 * 3_600_000;
+    const after = await start(dataFolder, secret);
+    const isRaised = async () => {
+      await after.runtime.watch();
+      const { alarms } = await after.execute("alerts.list", {});
+      return alarms.some(({ title, endedAt }) => endedAt === null && title.includes("backed up to old"));
+    };
+    const pass = async (minutes: number) => {
+      passedMs += minutes * 60_000;
+      await after.runtime.copy();
+      await after.runtime.backUp();
+    };
+    // After a pause, Snapkeep first tries a backup.
+    expect(await isRaised()).toBe(false);
+    await pass(1);
+    expect(await isRaised()).toBe(true);
+    await pass(16);
+    expect(await isRaised()).toBe(false);
+    await after.remove();
+  });
+
   it("leave nothing where none is whole, or where there is none", async () => {
     const copy = { ...place, address: path.join(room, "parts-none") };
     cpSync(place.address, copy.address, { recursive: true });

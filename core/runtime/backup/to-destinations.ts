@@ -14,6 +14,8 @@ import { createBackupStates } from "./state.ts";
 const checkEveryMs = 15_000;
 /** A destination gets a part at most this often. */
 const everyMs = 10 * 60_000;
+/** A round that takes longer may hang, so alerts no longer wait for its end. */
+const roundMs = 5 * 60_000;
 
 type Deps = InDestinationDeps & {
   db: Database;
@@ -36,6 +38,9 @@ export function createDestinationBackups(deps: Deps) {
   const states = createBackupStates(deps);
   const inDestination = createInDestination(deps, folder);
   const lastTries = new Map<string, { terms: string; atMs: number }>();
+  /** On the monotonic clock, while a round is running. */
+  let roundBeganMs: number | null = null;
+  let roundEndedAtMs: number | null = null;
 
   async function isDue(destination: DestinationRecord): Promise<boolean> {
     const { id, enabled, heldFor, databaseChoice } = destination;
@@ -63,6 +68,21 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   async function runRound(): Promise<void> {
+    roundBeganMs = clock.monotonicMs();
+    await visitAll().finally(() => {
+      roundBeganMs = null;
+      roundEndedAtMs = clock.nowMs();
+    });
+  }
+
+  /** The age of the last backup when Snapkeep last had the chance to write one. null: it had none since its start. */
+  async function ageOf({ id, updatedAt }: DestinationRecord): Promise<number | null> {
+    const isStuck = roundBeganMs !== null && clock.monotonicMs() - roundBeganMs > roundMs;
+    const atMs = isStuck ? clock.nowMs() : roundEndedAtMs;
+    return atMs === null ? null : atMs - new Date((await states.lastAt(id)) ?? updatedAt).getTime();
+  }
+
+  async function visitAll(): Promise<void> {
     for (const destination of await store.destinations()) {
       const { id, name } = destination;
       if (stopping.signal.aborted || !(await isDue(destination))) continue;
@@ -100,7 +120,12 @@ export function createDestinationBackups(deps: Deps) {
         (one) => one.enabled && one.heldFor === null && getsDatabase(one),
       );
       return Promise.all(
-        all.map(async (one) => ({ id: one.id, name: one.name, ...(await states.stateOf(one)) })),
+        all.map(async (one) => ({
+          id: one.id,
+          name: one.name,
+          ageMs: await ageOf(one),
+          ...(await states.stateOf(one)),
+        })),
       );
     },
     /** For alerts: whether each destination gets the database. */
