@@ -15,6 +15,7 @@ const places = createPlaces({
   box,
   targets: createTargetPolicy(false),
   deletion: { guardPlace: (one) => one },
+  isRehearsal: false,
 });
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };
 const status = { ...dc1, lastGood: { id: "s-1", takenAt: at(-hourMs).toISOString() }, lastProven: null };

@@ -32,7 +32,7 @@ export function createTakeOver({ executing, planning, caller, requestHere }: Dep
   const { db, box, clock, deletion, records } = planning;
   const { clusters, managed } = records;
   const plans = named(createLocalPlans(planning)) as Operations;
-  const places = createPlaces({ box, deletion, targets: records.targets });
+  const places = createPlaces({ ...records, box, deletion });
   const readSettings = createSettingsReader({ db, box, clusters, places });
   const approvals = createApprovalService({
     ...{ box, clock, clusters, store: createApprovalStore(db) },
