@@ -1,8 +1,8 @@
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { inUnits, unknownText } from "#core/kernel/time-words.ts";
 import { bytesText } from "#core/kernel/words.ts";
 
-/** Shown for an unknown value. Zero is 0. */
-export const unknownText = "—";
+export { unknownText };
+
 const minus = "−";
 
 const secondMs = 1_000;
@@ -42,26 +42,6 @@ export function formatRate(bytesPerSecond: number | null | undefined): string {
   return bytesPerSecond === null || bytesPerSecond === undefined
     ? unknownText
     : `${formatBytes(bytesPerSecond)}/s`;
-}
-
-const unitTable: readonly [ms: number, name: string][] = [
-  [dayMs, "d"],
-  [hourMs, "h"],
-  [minuteMs, "min"],
-  [secondMs, "s"],
-];
-
-function inUnits(ms: number, units: number): string {
-  const first = unitTable.findIndex(([size]) => ms >= size);
-  if (first === -1) return "0 s";
-  let rest = ms;
-  const parts: string[] = [];
-  for (const [size, name] of unitTable.slice(first, first + units)) {
-    const count = Math.floor(rest / size);
-    rest -= count * size;
-    if (count > 0) parts.push(`${count} ${name}`);
-  }
-  return parts.join(" ");
 }
 
 /** `84 ms`, `2.4 s`, `4 min 12 s`, `3 h 12 min`, `6 d 4 h`. */

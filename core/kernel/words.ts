@@ -37,6 +37,10 @@ export const countOf = (number: number, one: string, more = `${one}s`): string =
 export const anyOf = (names: readonly string[]): string =>
   names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
 
+/** "a, b and c". */
+export const allOf = (names: readonly string[]): string =>
+  names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+
 /** "a, b and 3 more". */
 export function someOf(names: readonly string[], shown = 3): string {
   const first = names.slice(0, shown).join(", ");

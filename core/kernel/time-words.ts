@@ -1,0 +1,75 @@
+// Times as pages and the server's headlines write them. The browser imports this file, too.
+
+import { dayMs, hourMs, minuteMs } from "./durations.ts";
+
+/** Shown for an unknown value. Zero is 0. */
+export const unknownText = "—";
+const months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"] as const;
+
+/** ISO 8601 text, or milliseconds since 1970. */
+export type Moment = string | number | null | undefined;
+
+export function toDate(at: Moment): Date | null {
+  if (at === null || at === undefined || at === "") return null;
+  const date = new Date(at);
+  return Number.isNaN(date.getTime()) ? null : date;
+}
+
+const two = (value: number) => String(value).padStart(2, "0");
+
+/** `02:32:04`, UTC. */
+export function utcTime(at: Moment): string {
+  const date = toDate(at);
+  if (date === null) return unknownText;
+  return `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
+}
+
+/** `02:32`, UTC. */
+export function utcMinute(at: Moment): string {
+  const text = utcTime(at);
+  return text === unknownText ? text : text.slice(0, 5);
+}
+
+/** `23 Jul`, with the year only if it isn't the current one. */
+export function utcDate(at: Moment, now: number): string {
+  const date = toDate(at);
+  if (date === null) return unknownText;
+  const year = date.getUTCFullYear();
+  const day = `${date.getUTCDate()} ${months[date.getUTCMonth()] ?? ""}`;
+  return year === new Date(now).getUTCFullYear() ? day : `${day} ${year}`;
+}
+
+/** Only the time for today, else `22 Jul 23:32`. @param timeOf use utcTime to include seconds */
+export function utcShort(at: Moment, now: number, timeOf = utcMinute): string {
+  if (toDate(at) === null) return unknownText;
+  return utcDayKey(at) === utcDayKey(now) ? timeOf(at) : `${utcDate(at, now)} ${timeOf(at)}`;
+}
+
+/** `2026-07-23`: which UTC day a row belongs to. */
+export function utcDayKey(at: Moment): string {
+  return toDate(at)?.toISOString().slice(0, 10) ?? "";
+}
+
+const unitTable: readonly [ms: number, name: string][] = [
+  [dayMs, "d"],
+  [hourMs, "h"],
+  [minuteMs, "min"],
+  [1_000, "s"],
+];
+
+/** A duration in its largest units, rounded down: `1 h 52 min`. */
+export function inUnits(ms: number, units: number): string {
+  const first = unitTable.findIndex(([size]) => ms >= size);
+  if (first === -1) return "0 s";
+  let rest = ms;
+  const parts: string[] = [];
+  for (const [size, name] of unitTable.slice(first, first + units)) {
+    const count = Math.floor(rest / size);
+    rest -= count * size;
+    if (count > 0) parts.push(`${count} ${name}`);
+  }
+  return parts.join(" ");
+}
+
+/** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds beside minutes only make a page restless. */
+export const ageWords = (ms: number): string => inUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
