@@ -188,6 +188,18 @@ export const coverage = z.object({
 });
 export type Coverage = z.infer<typeof coverage>;
 
+/** Whether everything could be restored after the loss of this host. */
+export const hostLossAnswer = z.object({
+  tone: z.enum(["good", "warn", "idle"]),
+  title: z.string(),
+  detail: z.string(),
+  /** The best fix for an existing destination. */
+  help: z.object({ act: z.enum(["edit", "older", "retry"]), destinationId: z.string() }).nullable(),
+});
+export type HostLoss = z.infer<typeof hostLossAnswer>;
+export const answeredCoverage = coverage.extend({ answer: hostLossAnswer });
+export type AnsweredCoverage = z.infer<typeof answeredCoverage>;
+
 export const copy = z.object({
   id: z.string(),
   destinationId: z.string(),

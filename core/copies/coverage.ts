@@ -1,7 +1,8 @@
 import { type Reach, touches } from "#core/access/contract.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Coverage } from "./contract.ts";
+import type { AnsweredCoverage, Coverage } from "./contract.ts";
 import type { Gap, GapRow, PlaceRow, StoredTime } from "./coverage-store.ts";
+import { hostLoss } from "./host-loss.ts";
 import type { CoverageState, LostWith } from "./names.ts";
 import type { Places } from "./places.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -37,7 +38,7 @@ export function createCoverage(deps: {
   const { store, places, lostWith, clock } = deps;
 
   /** @param isInFull include the destinations' own words. */
-  return async (reach: Reach, isInFull: boolean): Promise<Coverage> => {
+  return async (reach: Reach, isInFull: boolean): Promise<AnsweredCoverage> => {
     const now = new Date(clock.nowMs());
     const all = await store.destinations();
     const destinations = await Promise.all(
@@ -90,7 +91,7 @@ export function createCoverage(deps: {
     const isSeen = ({ id, clusterId, datacenter }: DestinationRecord): boolean =>
       clusterId === null || inUse.has(id) || touches(reach, { clusterId, datacenter });
 
-    return {
+    const found: Coverage = {
       destinations: destinations
         .filter(({ record }) => isSeen(record))
         .map(({ record, lostWith }) => ({
@@ -113,5 +114,6 @@ export function createCoverage(deps: {
           text: faultText({ text, said }, isInFull),
         })),
     };
+    return { ...found, answer: hostLoss(found, clock.nowMs()) };
   };
 }

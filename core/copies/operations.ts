@@ -5,13 +5,13 @@ import { startedBy } from "#core/jobs/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { effect } from "#core/retention/contract.ts";
 import {
+  answeredCoverage,
   broughtBack,
   chooseDatabaseInput,
   confirmKitInput,
   copyListInput,
   copyPage,
   copyRef,
-  coverage,
   destinationList,
   destinationRef,
   keepPreviewInput,
@@ -51,7 +51,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
     }),
     "copies.coverage": operation({
       api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
-      output: coverage,
+      output: answeredCoverage,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "copy.coverage",

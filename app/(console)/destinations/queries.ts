@@ -1,8 +1,8 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import type {
+  AnsweredCoverage,
   CopyListInput,
   CopyPage,
-  Coverage,
   DestinationList,
   KeepPreviewInput,
 } from "#core/copies/contract.ts";
@@ -10,7 +10,7 @@ import type { Effect } from "#core/retention/contract.ts";
 
 export const destinationsQuery = apiQuery<DestinationList>("copies", "/destinations");
 
-export const coverageQuery = apiQuery<Coverage>("copies", "/copies/coverage");
+export const coverageQuery = apiQuery<AnsweredCoverage>("copies", "/copies/coverage");
 
 export const copiesQuery = (input: CopyListInput) => apiListQuery<CopyPage>("copies", "/copies", { input });
 

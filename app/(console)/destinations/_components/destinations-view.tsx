@@ -48,7 +48,7 @@ export function DestinationsView() {
       >
         {(found) => (
           <>
-            <LossAnswer coverage={found} dialog={dialog} mayManage={mayManage} />
+            <LossAnswer answer={found.answer} dialog={dialog} mayManage={mayManage} />
             <LossPanel coverage={found} />
           </>
         )}

@@ -3,19 +3,18 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
-import { useNow } from "#app/_ui/time.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
-import type { Coverage } from "#core/copies/contract.ts";
-import { type Help, hostLoss } from "../_lib/host-loss.ts";
+import type { HostLoss } from "#core/copies/contract.ts";
 import { retryCopies } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { Asked } from "./destination-dialogs.tsx";
 
-type Props = { coverage: Coverage; dialog: Dialog<Asked>; mayManage: boolean };
+type Help = NonNullable<HostLoss["help"]>;
+type Props = { answer: HostLoss; dialog: Dialog<Asked>; mayManage: boolean };
 
 /** Says in a sentence what would be lost with this host, and offers the best fix. */
-export function LossAnswer({ coverage, dialog, mayManage }: Props) {
-  const { tone, title, detail, help } = hostLoss(coverage, useNow(60_000));
+export function LossAnswer({ answer, dialog, mayManage }: Props) {
+  const { tone, title, detail, help } = answer;
   const action = help !== null && mayManage ? <HelpButton help={help} dialog={dialog} /> : undefined;
   return (
     <AnswerPanel tone={tone} title={title} action={action}>

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { Coverage } from "#core/copies/contract.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
-import { datacenterName } from "../_lib/host-loss.ts";
+import { datacenterName } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 
 type Datacenter = Coverage["datacenters"][number];

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Coverage } from "#core/copies/contract.ts";
+import type { Coverage } from "./contract.ts";
 import { hostLoss } from "./host-loss.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");

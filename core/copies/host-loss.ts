@@ -1,30 +1,25 @@
-import { placeName } from "#app/_client/place-name.ts";
-import type { AnswerTone } from "#app/_ui/answer-panel.tsx";
-import { formatCount } from "#app/_ui/format.ts";
-import { utcShort } from "#app/_ui/format-time.ts";
-import type { Coverage } from "#core/copies/contract.ts";
+import { namesAmong } from "#core/clusters/names.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
+import type { Coverage, HostLoss } from "./contract.ts";
 
 type Datacenter = Coverage["datacenters"][number];
-/** The best fix for an existing destination. The page always offers to add one. */
-export type Help = { act: "edit" | "older" | "retry"; destinationId: string };
-type Answer = { tone: AnswerTone; title: string; detail: string; help: Help | null };
 
 const namedMost = 3;
 
-export const datacenterName = ({
-  datacenter,
-  ...place
-}: Pick<Datacenter, "clusterId" | "clusterName" | "datacenter">): string =>
-  datacenter === null ? "Uploaded archives" : placeName({ ...place, datacenter });
-
-const listed = (names: readonly string[]): string =>
-  names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
-const namesOf = (some: readonly Datacenter[]): string =>
-  some.length > namedMost ? formatCount(some.length, "datacenter") : listed(some.map(datacenterName));
+function namesIn(all: readonly Datacenter[]) {
+  const nameOf = namesAmong(all);
+  const datacenterName = ({ datacenter, ...place }: Datacenter): string =>
+    datacenter === null ? "Uploaded archives" : nameOf({ ...place, datacenter });
+  const namesOf = (some: readonly Datacenter[]): string =>
+    some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
+  return { datacenterName, namesOf };
+}
 
 /** Whether everything could be restored after the loss of this host, and the best fix if not. */
-export function hostLoss(coverage: Coverage, now: number): Answer {
+export function hostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
+  const { datacenterName, namesOf } = namesIn(datacenters);
   const away = destinations.filter(({ lostWith }) => lostWith === null);
   const lost = datacenters.filter(({ latestAwayAt }) => latestAwayAt === null);
   const safe = datacenters.filter(({ latestAwayAt }) => latestAwayAt !== null);
@@ -34,7 +29,7 @@ export function hostLoss(coverage: Coverage, now: number): Answer {
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
     const snapshots = lost.reduce((sum, one) => sum + one.snapshots, 0);
-    const have = snapshots === 1 ? "The only snapshot has" : `${formatCount(snapshots, "snapshot")} have`;
+    const have = snapshots === 1 ? "The only snapshot has" : `${countOf(snapshots, "snapshot")} have`;
     const rest = safe.length === 0 ? "" : ` ${namesOf(safe)} can be restored without it.`;
     return {
       tone: "warn",
@@ -51,17 +46,17 @@ export function hostLoss(coverage: Coverage, now: number): Answer {
     return {
       tone: "warn",
       title: `The latest snapshots of ${namesOf(late)} are only on this host`,
-      detail: `Without it, you could restore ${listed(points)}${more}.`,
+      detail: `Without it, you could restore ${allOf(points)}${more}.`,
       help: null,
     };
   }
   const sealed = away.filter(({ isSealed }) => isSealed).map(({ name }) => name);
   const kits =
-    sealed.length === 0 ? "" : ` Keep the recovery kit of ${listed(sealed)} outside this host, too.`;
+    sealed.length === 0 ? "" : ` Keep the recovery kit of ${allOf(sealed)} outside this host, too.`;
   return {
     tone: "good",
     title: `${namesOf(safe)} can be restored without this host`,
-    detail: `The latest copies are in ${listed(away.map(({ name }) => name))}.${kits}`,
+    detail: `The latest copies are in ${allOf(away.map(({ name }) => name))}.${kits}`,
     help: null,
   };
 }
@@ -74,7 +69,7 @@ function isLate({ latestAt, latestAwayAt, copies }: Datacenter, away: Coverage["
   );
 }
 
-function helpFor({ copies }: Datacenter, { destinations, troubles }: Coverage): Help | null {
+function helpFor({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
   const away = destinations.filter(({ lostWith }) => lostWith === null);
   const its = copies.find(({ destinationId }) => away.some(({ id }) => id === destinationId));
   if (its === undefined) {
