@@ -110,6 +110,8 @@ const healthSchema = z.object({
         Version: z.string(),
         Leader: z.boolean(),
         Healthy: z.boolean(),
+        /** As Go writes durations. */
+        LastContact: z.string().optional().catch(undefined),
         LastIndex: z.number().optional(),
         Voter: z.boolean().optional(),
       }),
@@ -134,11 +136,22 @@ const tokenSelfSchema = z.object({
   Policies: z.array(z.object({ ID: z.string(), Name: z.string() })).nullish(),
   ExpirationTime: z.string().nullish(),
 });
-/** `/v1/acl/token/self`: null when ACLs are off. */
-export async function readTokenSelf(client: ConsulClient, token?: string, datacenter?: string) {
+/**
+ * `/v1/acl/token/self`: null when ACLs are off.
+ * @param staleAt the address to ask without its leader, only with `datacenter`
+ */
+export async function readTokenSelf(
+  client: ConsulClient,
+  token?: string,
+  datacenter?: string,
+  staleAt?: string,
+) {
   try {
     const path = `/v1/acl/token/self${datacenter === undefined ? "" : `?${dcQuery(datacenter)}`}`;
-    const self = parseAs(tokenSelfSchema, await client.getJson(path, { token }), path);
+    const json = await (staleAt === undefined
+      ? client.getJson(path, { token })
+      : client.getJson(`${path}&stale`, { token, address: staleAt }));
+    const self = parseAs(tokenSelfSchema, json, path);
     return {
       accessorId: self.AccessorID,
       policies: self.Policies ?? [],

@@ -120,7 +120,7 @@ async function keepSnapshot(
       progress.answered(answer.firstByteMs);
       // Saved immediately, because a restart after a crash needs the headers to finish a complete archive.
       answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "streaming" });
-      around = askAround(deps, client, input);
+      around = askAround(deps, client, input, answer.address);
     },
   });
   progress.enter("storing");
@@ -152,11 +152,13 @@ function answerColumns(answer: SnapshotAnswer) {
 }
 
 /** Reads the leader, its version and the token's AccessorID while the archive is being transferred. All can stay unknown. */
-async function askAround({ clusters }: TakeDeps, client: ConsulClient, input: TakeInput) {
+async function askAround({ clusters }: TakeDeps, client: ConsulClient, input: TakeInput, address: string) {
+  // A restore onto new servers needs the AccessorID, also of a snapshot that was taken without a leader.
+  const staleAt = input.mode === "stale" ? address : undefined;
   // A token that was entered for one snapshot must never become the cluster's.
   const readSavedToken = async () =>
     !input.token && (await clusters.get(input.clusterId)).hasToken
-      ? readTokenSelf(client, undefined, input.datacenter)
+      ? readTokenSelf(client, undefined, input.datacenter, staleAt)
       : null;
   const limit = <T>(work: Promise<T>): Promise<T | null> =>
     Promise.race([
