@@ -47,6 +47,7 @@ it("the metrics match the database, and need a token", async () => {
   expect(figureOf(text, "snapkeep_snapshot_size_bytes")).toBe(lastGood?.archiveBytes);
   expect(figureOf(text, "snapkeep_schedule_expected_interval_seconds")).toBe(6 * 3_600);
   expect(figureOf(text, "snapkeep_recoverable")).toBe(1);
+  expect(text).toMatch(/^snapkeep_verdict\{cluster="[^"]+",datacenter="dc1",verdict="gap"\} 1$/m);
   expect(text).toMatch(/^snapkeep_http_responses_total\{class="4xx"\} [1-9]/m);
   expect(text).toContain("# TYPE snapkeep_http_responses_total counter");
   const diskBytes = Number(/^snapkeep_store_disk_bytes (\S+)$/m.exec(text)?.[1]);

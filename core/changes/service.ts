@@ -60,7 +60,7 @@ export function createChangeService(deps: {
 }
 
 /** `24h` ago, or a time. */
-function sinceOf(text: string, nowMs: number): Date {
+export function sinceOf(text: string, nowMs: number): Date {
   const span = /^(\d+)([mhdw])$/.exec(text);
   if (span === null) return new Date(text);
   return new Date(nowMs - Number(span[1]) * unitMs[span[2] as keyof typeof unitMs]);

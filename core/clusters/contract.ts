@@ -140,6 +140,10 @@ export const datacenterHealth = z.object({
   problem: z.string().nullable(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
+  /** Only with a leader, and if the token has operator:read. */
+  servers: z.array(z.object({ name: z.string(), isLeader: z.boolean(), isHealthy: z.boolean() })).optional(),
+  /** The longest time since a healthy server has heard from the leader. Only with `servers`. */
+  lastContactMs: z.number().optional(),
   consulVersion: z.string().nullable(),
   raftIndex: z.number().nullable(),
   checkedAt: z.string().nullable(),

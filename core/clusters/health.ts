@@ -40,7 +40,7 @@ export type HealthDeps = {
   removals: () => Promise<readonly (Datacenter & { removal: RemovalFacts })[]>;
   /** Whether an open page waits for changes. */
   isWatched: () => boolean;
-  /** A visible change. The raft index doesn't count, because it changes all the time. */
+  /** A visible change. The raft index and the last contact don't count, because they change all the time. */
   onNews: () => void;
   clock: Clock;
   log: Logger;
@@ -115,7 +115,7 @@ export function createHealthMonitor(deps: HealthDeps) {
   }
 
   async function remember(): Promise<void> {
-    const all = [...known.values()].map(({ stateBefore, serverIds: _, ...one }) => ({
+    const all = [...known.values()].map(({ stateBefore, serverIds: _, lastContactMs: __, ...one }) => ({
       ...one,
       state: stateBefore,
     }));
@@ -125,7 +125,9 @@ export function createHealthMonitor(deps: HealthDeps) {
   }
 
   function tellNews(): void {
-    const shown = [...known.values()].map(({ raftIndex: _, checkedAt: __, ...rest }) => rest);
+    const shown = [...known.values()].map(
+      ({ raftIndex: _, checkedAt: __, lastContactMs: ___, ...rest }) => rest,
+    );
     const now = JSON.stringify([shown, [...unreached.values()]]);
     if (now === told) return;
     told = now;

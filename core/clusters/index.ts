@@ -2,5 +2,6 @@ export { createHealthMonitor, type HealthMonitor } from "./health.ts";
 export { createClusterOperations } from "./operations.ts";
 export { hasNewAddress, hasOtherAddresses } from "./other-addresses.ts";
 export { createSeenDatacenters } from "./seen.ts";
+export { askServers } from "./server-answers.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { createClusterStore } from "./store.ts";

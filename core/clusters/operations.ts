@@ -12,7 +12,6 @@ import {
   clusterRef,
   clusterView,
   connectionReport,
-  datacenterList,
   datacenterRef,
   serverAnswers,
   testConnectionInput,
@@ -28,7 +27,7 @@ const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "clusterOf" | "datacenters" | "refresh" | "remove">;
+  health: Pick<HealthMonitor, "clusterOf" | "refresh" | "remove">;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
@@ -66,22 +65,6 @@ export function createClusterOperations(deps: {
           touches(context.reach, { clusterId: id, datacenter: null }),
         ),
       }),
-    }),
-    "clusters.datacenters": operation({
-      api: ["GET /datacenters", "List datacenters and their health"],
-      output: datacenterList,
-      permission: "cluster.read",
-      audit: "none",
-      auditAction: "cluster.datacenters",
-      target: () => all,
-      run: async (context) => {
-        const { datacenters, unreached, checkedAt } = await health.datacenters();
-        return {
-          datacenters: datacenters.filter((one) => touches(context.reach, one)),
-          unreached: unreached.filter((one) => touches(context.reach, { ...one, datacenter: null })),
-          checkedAt,
-        };
-      },
     }),
     "clusters.servers": operation({
       api: [

@@ -1,4 +1,4 @@
-import { type ConsulClient, readAutopilot, readLeader } from "#core/consul/index.ts";
+import { type ConsulClient, parseGoDuration, readAutopilot, readLeader } from "#core/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "./contract.ts";
 
@@ -24,6 +24,8 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
     const health = await readAutopilot(client, datacenter);
     const index = Math.max(0, ...health.Servers.map((server) => server.LastIndex ?? 0));
     const [first] = health.Servers;
+    const healthy = health.Servers.filter((server) => server.Healthy);
+    const contacts = healthy.map(({ LastContact = "" }) => parseGoDuration(LastContact) ?? 0);
     // A newly elected leader has no data about the servers yet.
     const facts = {
       leader,
@@ -32,7 +34,13 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
         : {
             serverIds: health.Servers.map((server) => server.ID),
             serversTotal: health.Servers.length,
-            serversHealthy: health.Servers.filter((server) => server.Healthy).length,
+            serversHealthy: healthy.length,
+            servers: health.Servers.map(({ Name, Leader, Healthy }) => ({
+              name: Name,
+              isLeader: Leader,
+              isHealthy: Healthy,
+            })).sort((a, b) => a.name.localeCompare(b.name)),
+            lastContactMs: Math.round(Math.max(0, ...contacts)),
             consulVersion: oldestOf(health.Servers.map((server) => server.Version)),
           }),
       ...(index === 0 ? {} : { raftIndex: index }),

@@ -1,9 +1,12 @@
 import { z } from "zod";
 import { datacenterHealth, serverAnswer, unreachedCluster } from "#core/clusters/contract.ts";
+import { alertList } from "#core/notifications/contract.ts";
+import { fact } from "#core/protection/contract.ts";
 import { snapshotRow } from "#core/snapshots/contract.ts";
 import { tones } from "./names.ts";
-import { datacenterAction, fact, verdict } from "./verdict-contract.ts";
+import { datacenterAction, verdict } from "./verdict-contract.ts";
 
+export type { Fact } from "#core/protection/contract.ts";
 export * from "./names.ts";
 export * from "./timeline-contract.ts";
 export * from "./verdict-contract.ts";
@@ -72,3 +75,15 @@ export const datacenterPage = datacenterRow.extend({
   pickedId: z.string().nullable(),
 });
 export type DatacenterPage = z.infer<typeof datacenterPage>;
+
+/** Whether all datacenters are backed up on schedule. */
+export const schedulesAnswer = z.object({
+  tone: z.enum(["good", "warn", "bad", "idle"]),
+  title: z.string(),
+  detail: z.string(),
+  /** The alert whose action helps. */
+  alarm: alertList.shape.alarms.element.nullable(),
+  /** The datacenter named in the title, if it has no schedule. */
+  without: z.object({ clusterId: z.string(), datacenter: z.string() }).nullable(),
+});
+export type SchedulesAnswer = z.infer<typeof schedulesAnswer>;

@@ -14,13 +14,14 @@ export const datacenterAction = z.discriminatedUnion("kind", [
   /** The input for the plan of a partial restore. */
   z.object({ kind: z.literal("restorePart"), label, snapshotId: z.string(), selections: z.array(selection) }),
   z.object({ kind: z.literal("restoreAll"), label, snapshotId: z.string() }),
-  z.object({ kind: z.literal("drill"), label, snapshotId: z.string() }),
-  /** Marks what is missing as intended: the losses, and the removal if there is one. */
+  /** `id`, of a loss or a removal, and `count` are the input for marking it. `what`: "30 keys". */
   z.object({
     kind: z.literal("intended"),
     label,
-    lossIds: z.array(z.string()),
-    removalId: z.string().nullable(),
+    id: z.string(),
+    count: z.number().nullable(),
+    what: z.string(),
+    isRemoval: z.boolean(),
   }),
 ]);
 export type DatacenterAction = z.infer<typeof datacenterAction>;
@@ -28,7 +29,7 @@ export type DatacenterAction = z.infer<typeof datacenterAction>;
 export const verdict = z.object({
   kind: z.enum(verdictKinds),
   tone: z.enum(tones),
-  /** True for the first five kinds, and for a red loss. */
+  /** True for the first five kinds, and for a critical loss or alert. */
   isInTrouble: z.boolean(),
   /** For lists: "No leader", "Lost 30 keys and 1 ACL policy". */
   label: z.string(),
@@ -40,14 +41,3 @@ export const verdict = z.object({
   actions: z.array(datacenterAction),
 });
 export type DatacenterVerdict = z.infer<typeof verdict>;
-
-/** One of the five facts about protection. */
-export const fact = z.object({
-  name: z.enum(["schedule", "copy", "retention", "drill", "notified"]),
-  state: z.enum(["ok", "gap", "not_needed"]),
-  title: z.string(),
-  detail: z.string(),
-  /** Closes the gap. */
-  action: datacenterAction.nullable(),
-});
-export type Fact = z.infer<typeof fact>;

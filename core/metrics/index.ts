@@ -17,6 +17,7 @@ export type DatacenterMetrics = {
   provenDurationSeconds: number | null;
   objectiveSeconds: number;
   isRecoverable: boolean;
+  verdict: string;
 };
 
 export type SnapkeepMetrics = {
@@ -110,6 +111,14 @@ export async function renderMetrics(
       if (value !== null) gauge.set({ cluster, datacenter }, Number(value));
     }
   }
+  const verdicts = new Gauge({
+    name: "snapkeep_verdict",
+    help: "1 for the verdict of each datacenter, by its name in the API",
+    labelNames: [...place, "verdict"],
+    registers,
+  });
+  for (const { cluster, datacenter, verdict } of datacenters)
+    verdicts.set({ cluster, datacenter, verdict }, 1);
   const single = (name: string, help: string, value: number | null) => {
     if (value !== null) new Gauge({ name, help, registers }).set(value);
   };

@@ -3,7 +3,6 @@ import { savedRef, waitingRef } from "#core/approvals/contract.ts";
 import { operation } from "#core/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import {
-  alertList,
   channelList,
   channelRef,
   deliveryListInput,
@@ -13,7 +12,6 @@ import {
 } from "./contract.ts";
 import type { NotificationService } from "./service.ts";
 
-const all = { kind: "alert", id: null, label: "alerts" };
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
 const own = { kind: "channel", id: null, label: "channels", places: [everywhere] };
 const auditFields = [
@@ -33,15 +31,6 @@ export function createNotificationOperations({ notifications }: { notifications:
     return { ...own, id, label: name };
   };
   return {
-    "alerts.list": operation({
-      api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
-      output: alertList,
-      permission: "snapshot.read",
-      audit: "none",
-      auditAction: "alert.list",
-      target: () => all,
-      run: ({ caller }) => notifications.list(caller.kind === "system" ? null : caller),
-    }),
     "alerts.channels": operation({
       api: ["GET /alerts/channels", "List notification channels, without addresses and secrets"],
       output: channelList,

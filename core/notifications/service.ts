@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { evaluate, reachOf, touches } from "#core/access/contract.ts";
+import { evaluate, touches } from "#core/access/contract.ts";
 import type { ChannelConfig } from "#core/channels/contract.ts";
 import { type Message, send } from "#core/channels/index.ts";
 import { worstFirst } from "#core/channels/names.ts";
@@ -12,7 +12,7 @@ import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Rights } from "#core/kernel/operation.ts";
-import { everywhere, type Permission } from "#core/kernel/permission.ts";
+import { everywhere } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
@@ -29,6 +29,7 @@ import type {
 import { configContext, type Deliveries, knownChannelConfig } from "./deliveries.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
+import { isSeenBy, reachFor } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
 import type { ChannelRecord, NotificationStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -120,15 +121,9 @@ export function createNotificationService(deps: {
       const told = isManager ? await readSentNotifications(store, records) : () => [];
       const open = records.map((alarm) => toAlarm(alarm, told(alarm))).sort(worstFirst);
       const alarms = [...open, ...(await store.endedAlarms()).map((alarm) => toAlarm(alarm))];
-      const reach = (permission: Permission) => (viewer === null ? null : reachOf(viewer, permission));
-      const isSeen = (alarm: AlarmView): boolean => {
-        const { seenWith = "snapshot.read", isShared } = kindOf(alarm.condition);
-        const its = reach(seenWith);
-        return isShared ? its?.length !== 0 : touches(its, alarm);
-      };
       return {
         datacenters: datacenters
-          .filter((place) => touches(reach("snapshot.read"), place))
+          .filter((place) => touches(reachFor(viewer, "snapshot.read"), place))
           .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
             const lastGoodAt = lastGood?.takenAt ?? null;
             const now = { state: health.state, objectiveMinutes, removal };
@@ -143,9 +138,15 @@ export function createNotificationService(deps: {
               objectiveSeconds: objectiveMinutes * 60,
             };
           }),
-        alarms: alarms.filter(isSeen),
+        alarms: alarms.filter(isSeenBy(viewer)),
       };
     },
+    /** The open alerts, worst first, without their notifications. */
+    open: async (viewer: Rights | null): Promise<AlarmView[]> =>
+      (await store.openAlarms())
+        .map((alarm) => toAlarm(alarm))
+        .filter(isSeenBy(viewer))
+        .sort(worstFirst),
 
     async conditions(): Promise<ChannelList["conditions"]> {
       const latest = await store.latestAlarms();

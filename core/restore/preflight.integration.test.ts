@@ -383,7 +383,7 @@ describe("three servers without ACLs", () => {
     expect(blocked.lines[0]).toMatchObject({
       name: "target",
       result: "block",
-      todo: "Restore quorum so that a leader is elected, then run the checks again.",
+      todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
     });
     expect(blocked.target).toMatchObject({ state: "no_leader" });
   });

@@ -16,7 +16,12 @@ beforeAll(async () => {
 afterAll(() => snapkeep?.remove());
 
 /** These write nothing, but contact every server of a datacenter or start a program. */
-const startWork: readonly OperationName[] = ["clusters.servers", "clusters.agent", "drills.ability"];
+const startWork: readonly OperationName[] = [
+  "clusters.servers",
+  "clusters.agent",
+  "datacenters.check",
+  "drills.ability",
+];
 const isQuiet = (name: OperationName): boolean =>
   operationTable[name][0] === "none" && !startWork.includes(name);
 

@@ -17,7 +17,8 @@ export type Topic =
   | "retention"
   | "schedules"
   | "snapshots"
-  | "tokens";
+  | "tokens"
+  | "verdicts";
 
 /** A snapshot's row shows its last drill, its last restore and its cluster's objective, too. */
 const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
@@ -64,6 +65,20 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Verification: [],
 };
 
+/** Verdicts, facts and timelines depend on these topics. */
+const behindVerdicts: readonly Topic[] = [
+  "alerts",
+  "clusters",
+  "copies",
+  "datacenters",
+  "drills",
+  "recoveries",
+  "restores",
+  "retention",
+  "schedules",
+  "snapshots",
+];
+
 type Follower = { onChange: (topics: readonly Topic[]) => void; end: () => void };
 
 /** Tells open pages which data has changed, so that they needn't poll. Sends only topics, never data. */
@@ -71,8 +86,11 @@ export function createChanges() {
   const followers = new Set<Follower>();
   const toldAt = new Map<Topic, number>();
   let own: Follower["onChange"] = () => undefined;
-  const tell = (topics: readonly Topic[]) => {
-    if (topics.length === 0) return;
+  const tell = (changed: readonly Topic[]) => {
+    if (changed.length === 0) return;
+    const topics: readonly Topic[] = changed.some((topic) => behindVerdicts.includes(topic))
+      ? [...changed, "verdicts"]
+      : changed;
     for (const topic of topics) toldAt.set(topic, performance.now());
     own(topics);
     for (const follower of followers) follower.onChange(topics);

@@ -16,7 +16,7 @@ export type Endpoint = Pick<NonNullable<Api[2]>, "bytes"> & {
  * endpoint to another section: generated clients name their classes after these tags.
  */
 const sections: Record<string, readonly string[]> = {
-  clusters: ["clusters", "protection"],
+  clusters: ["clusters", "datacenters", "protection"],
   snapshots: ["snapshots", "audit.custody", "changes", "removals"],
   schedules: ["schedules", "approvals", "retention"],
   copies: ["copies"],

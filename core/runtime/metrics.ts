@@ -25,7 +25,11 @@ export function createMetrics(services: Services) {
     return gap;
   }
 
-  async function figuresOf(one: DatacenterStatus, planned: Planned): Promise<DatacenterMetrics> {
+  async function figuresOf(
+    one: DatacenterStatus,
+    planned: Planned,
+    verdict: string,
+  ): Promise<DatacenterMetrics> {
     const { lastGood, lastAttempt, lastProven, objectiveMinutes, removal, health } = one;
     const { kind } = conditionOf(
       { state: health.state, objectiveMinutes, removal },
@@ -48,6 +52,7 @@ export function createMetrics(services: Services) {
       provenDurationSeconds: lastProven?.ms == null ? null : lastProven.ms / 1_000,
       objectiveSeconds: objectiveMinutes * 60,
       isRecoverable: kind === "recoverable",
+      verdict,
     };
   }
 
@@ -65,13 +70,14 @@ export function createMetrics(services: Services) {
     const reach = caller === null ? null : reachOf(caller, "snapshot.read");
     if (reach?.length === 0)
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
-    const [{ datacenters }, list, places, { alarms }, summary, jobs] = await Promise.all([
+    const [{ datacenters }, list, places, { alarms }, summary, jobs, verdictOf] = await Promise.all([
       facts.recent(),
       schedules.list(reach),
       schedules.places(),
       services.notifications.list(caller),
       snapshots.summary(reach),
       runningJobs(),
+      services.datacenters.kinds(caller),
     ]);
     const shown = datacenters.filter((place) => touches(reach, place));
     const isSame = (a: Datacenter, b: Datacenter) =>
@@ -79,7 +85,7 @@ export function createMetrics(services: Services) {
     const rows = shown.map((one) => {
       const schedule = places.find((place) => isSame(place, one))?.schedule ?? null;
       const nextAt = list.places.find((place) => isSame(place, one))?.nextAt ?? null;
-      return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt });
+      return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt }, verdictOf(one));
     });
     const open = alarms.filter(({ endedAt }) => endedAt === null);
     const count = (severity: string) => open.filter((alarm) => alarm.severity === severity).length;

@@ -11,6 +11,7 @@ import { createClusterOperations } from "#core/clusters/index.ts";
 import { createComparisonOperations } from "#core/comparisons/index.ts";
 import { createContentsOperations } from "#core/contents/index.ts";
 import { createCopyOperations } from "#core/copies/index.ts";
+import { createDatacenterOperations } from "#core/datacenters/index.ts";
 import { createDrillOperations } from "#core/drills/index.ts";
 import { createEvidenceOperations } from "#core/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
@@ -56,6 +57,7 @@ export function createOperations(deps: OperationDeps) {
     ...createTokenOperations(deps.tokens),
     ...createClusterOperations(deps),
     ...createProtectionOperations({ ...deps, onMarked: () => deps.changes.tell(["datacenters"]) }),
+    ...createDatacenterOperations(deps),
     ...createSnapshotOperations({ ...deps, proxyFault: deps.proxy.fault }),
     ...createApprovalOperations(deps),
     ...createCopyOperations(deps),

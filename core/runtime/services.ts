@@ -22,6 +22,7 @@ import {
   createPlaces,
   homeOf,
 } from "#core/copies/index.ts";
+import { createDatacenterService, createDatacenterStore } from "#core/datacenters/index.ts";
 import { createDrillService, createDrillStore } from "#core/drills/index.ts";
 import {
   createDeliveries,
@@ -263,6 +264,11 @@ export function createServices(base: Base, options: RuntimeOptions) {
     heartbeats,
     facts: facts.recent,
   });
+  const datacenters = createDatacenterService({
+    ...{ ...shared, losses, summaries, notifications, protection },
+    store: createDatacenterStore(db),
+    goodAmong: stores.changes.goodAmong,
+  });
 
   return {
     ...shared,
@@ -295,6 +301,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     deliveries,
     heartbeats,
     notifications,
+    datacenters,
     link,
     removalCheckMs,
     tickets: access.tickets,

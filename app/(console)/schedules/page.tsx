@@ -1,13 +1,12 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { textParam } from "#app/_client/url-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
-import { approvalsQuery, outlookQuery, recentQuery } from "./queries.ts";
+import { answerQuery, approvalsQuery, outlookQuery, recentQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
@@ -16,7 +15,7 @@ const queries = [
   recentQuery,
   outlookQuery(false),
   drillSchedulesQuery,
-  alertsQuery,
+  answerQuery,
   approvalsQuery,
 ];
 

@@ -2,6 +2,7 @@ import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { type Timetable, timetableQuery } from "#app/_client/timetable-query.ts";
 import type { ApprovalList } from "#core/approvals/contract.ts";
+import type { SchedulesAnswer } from "#core/datacenters/contract.ts";
 import type { Outlook, PreviewInput, RetentionList, RetentionPreview } from "#core/retention/contract.ts";
 import type { RecentRuns, RunListInput, ScheduleRunPage } from "#core/schedules/contract.ts";
 import { type RetentionDraft, rulesAt, type Target, toDraft } from "./_lib/retention-draft.ts";
@@ -50,3 +51,5 @@ export function formQueries(target: Target | null, table: Timetable, retentions:
 }
 
 export const approvalsQuery = apiQuery<ApprovalList>("approvals", "/approvals");
+
+export const answerQuery = apiQuery<SchedulesAnswer>("verdicts", "/schedules/verdict", { every: 15_000 });

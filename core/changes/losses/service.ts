@@ -28,7 +28,8 @@ export function createLosses(deps: LiveDeps & ReportDeps) {
     watch: checks.watch,
 
     /** The summaries from which `createRoutine` learns. */
-    history: (place: Datacenter, since: Date): Promise<Summary[]> => historyOf(store, place, since),
+    history: (place: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
+      historyOf(store, place, since, until),
 
     /** Whether a key existed at the last check. null: there are no live names. */
     hasKey(place: Datacenter, key: Uint8Array): boolean | null {

@@ -42,8 +42,8 @@ export function countedAs(kind: LossKind): string | null {
 const toHeld = ({ id, takenAt }: Taken) => ({ snapshotId: id, takenAt: takenAt.toISOString() });
 
 /** Accidents and restores say nothing about what is routine. */
-export const historyOf = async (store: LossStore, place: Datacenter, since: Date) =>
-  (await store.summaries(place, since)).filter(({ removalId }) => removalId === null);
+export const historyOf = async (store: LossStore, place: Datacenter, since: Date, until?: Date) =>
+  (await store.summaries(place, since, until)).filter(({ removalId }) => removalId === null);
 
 /** Finds the snapshots to compare with the present: that of a removal first, then the others, newest first. */
 export function createSources({ store, restoredIn }: SourceDeps) {

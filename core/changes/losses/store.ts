@@ -59,9 +59,10 @@ export function createLossStore({ prisma, transaction }: Database) {
       }),
 
     /** The summaries of Snapkeep's own snapshots, newest first. */
-    async summaries(place: Datacenter, since: Date) {
+    async summaries(place: Datacenter, since: Date, until?: Date) {
+      const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
       const rows = await prisma.snapshotChange.findMany({
-        where: { ...at(place), isTaken: true, takenAt: { gte: since }, beforeAt: { not: null } },
+        where: { ...at(place), isTaken: true, takenAt, beforeAt: { not: null } },
         orderBy: newestFirst,
         select: {
           ...{ ...idAndTime, beforeId: true, beforeAt: true, removalId: true },

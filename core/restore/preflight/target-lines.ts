@@ -13,7 +13,7 @@ export function healthLines(now: DatacenterHealth): LookedLine[] {
       return [
         block("target", "The target has no leader", {
           detail: `${problem ?? "No cluster leader"}. Consul can't restore without a leader.`,
-          todo: "Restore quorum so that a leader is elected, then run the checks again.",
+          todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
         }),
       ];
     case "unreachable":

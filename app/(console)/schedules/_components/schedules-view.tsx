@@ -52,7 +52,7 @@ export function SchedulesView() {
             </Panel>
           ) : (
             <>
-              <Answer list={list} />
+              <Answer />
               <PlacesPanel list={list} />
             </>
           )

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import type { ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
-import { answerOf } from "./answer.ts";
+import { answerOf } from "./schedules-answer.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 

@@ -1,19 +1,11 @@
-import { placeName } from "#app/_client/place-name.ts";
-import type { AnswerTone } from "#app/_ui/answer-panel.tsx";
-import { utcShort } from "#app/_ui/format-time.ts";
+import { type NameOf, namesAmong } from "#core/clusters/names.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import { allOf, someOf } from "#core/kernel/words.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import type { ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
 import type { RunState } from "#core/schedules/names.ts";
-
-export type Answer = {
-  tone: AnswerTone;
-  title: string;
-  detail: string;
-  /** Whose action helps. */
-  alarm: AlarmView | null;
-  /** The datacenter named in the title, if it has no schedule. */
-  without: ScheduledPlace | null;
-};
+import type { SchedulesAnswer } from "./contract.ts";
+import { sentences, withoutStop } from "./phrase.ts";
 
 const namesMax = 3;
 
@@ -22,7 +14,9 @@ export function answerOf(
   { places, schedules }: ScheduleList,
   alarms: readonly AlarmView[],
   now: number,
-): Answer {
+): SchedulesAnswer {
+  const nameOf = namesAmong(places);
+  const { names, onTime, next } = wordsOf(places, nameOf, now);
   const open = alarms.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const about = (place: ScheduledPlace): AlarmView | null =>
     open.find((one) => one.clusterId === place.clusterId && one.datacenter === place.datacenter) ?? null;
@@ -36,14 +30,10 @@ export function answerOf(
     const why = first.lastRun?.text ?? "";
     const title =
       failed.length === 1
-        ? `The last run of ${placeName(first)} failed`
+        ? `The last run of ${nameOf(first)} failed`
         : `The last runs of ${failed.length} datacenters failed`;
     const at = utcShort(first.lastRun?.dueAt, now);
-    const detail = [
-      `${why === "" ? "It failed" : withoutStop(why)} at ${at}.`,
-      onTime(places),
-      next(places, now),
-    ];
+    const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
     return { ...nothing, tone: "bad", title, detail: joined(detail), alarm: about(first) };
   }
   const [worst] = open.filter(({ severity, clusterId }) => severity === "critical" || clusterId !== null);
@@ -53,7 +43,7 @@ export function answerOf(
       ...nothing,
       tone,
       title: withoutStop(worst.title),
-      detail: joined([worst.detail, next(places, now)]),
+      detail: joined([worst.detail, next]),
       alarm: worst,
     };
   }
@@ -61,21 +51,21 @@ export function answerOf(
   if (unplanned !== undefined) {
     const title =
       others.length === 0
-        ? `${placeName(unplanned)} has no schedule`
+        ? `${nameOf(unplanned)} has no schedule`
         : `${others.length + 1} datacenters have no schedule`;
-    const detail = joined(["Snapshots are only taken manually there.", next(places, now)]);
+    const detail = joined(["Snapshots are only taken manually there.", next]);
     return { ...nothing, tone: "warn", title, detail, without: unplanned };
   }
   const off = places.filter((place) => schedules.some((one) => one.id === place.scheduleId && !one.enabled));
   if (off.length > 0) {
     const title = `Snapshots of ${names(off)} are paused`;
-    const detail = joined(["The schedule is disabled.", next(places, now)]);
+    const detail = joined(["The schedule is disabled.", next]);
     return { ...nothing, tone: "warn", title, detail };
   }
   const poor = is("stale", "missed", "skipped");
   if (poor.length > 0) {
     const title = `The last run of ${names(poor)} left no good snapshot`;
-    return { ...nothing, tone: "warn", title, detail: joined([onTime(places), next(places, now)]) };
+    return { ...nothing, tone: "warn", title, detail: joined([onTime, next]) };
   }
   const waiting = places.filter(({ lastRun }) => lastRun === null);
   if (places.length === 0 || waiting.length > 0) {
@@ -83,36 +73,29 @@ export function answerOf(
       places.length === 0
         ? "No datacenters yet"
         : `${names(waiting)} ${waiting.length === 1 ? "waits" : "wait"} for the first run`;
-    return { ...nothing, tone: "idle", title, detail: next(places, now) };
+    return { ...nothing, tone: "idle", title, detail: next };
   }
   const title =
     places.length === 1
       ? `${names(places)} is backed up on schedule`
       : `${places.length === 2 ? "Both" : `All ${places.length}`} datacenters are backed up on schedule`;
-  return { ...nothing, tone: "good", title, detail: next(places, now) };
+  return { ...nothing, tone: "good", title, detail: next };
 }
 
-const withoutStop = (text: string): string => text.replace(/\.$/, "");
-const joined = (sentences: readonly string[]): string => sentences.filter((one) => one !== "").join(" ");
+const joined = (all: readonly string[]): string => sentences(...all);
 
-/** `dc1, dc2 and 4 more` */
-function names(places: readonly ScheduledPlace[]): string {
-  const all = places.map(placeName);
-  if (all.length > namesMax) return `${all.slice(0, namesMax).join(", ")} and ${all.length - namesMax} more`;
-  return all.length < 2 ? all.join("") : `${all.slice(0, -1).join(", ")} and ${all.at(-1)}`;
-}
-
-function onTime(places: readonly ScheduledPlace[]): string {
+function wordsOf(places: readonly ScheduledPlace[], nameOf: NameOf, now: number) {
+  const names = (some: readonly ScheduledPlace[]): string =>
+    (some.length > namesMax ? someOf : allOf)(some.map(nameOf));
   const fine = places.filter(({ lastRun }) => lastRun?.state === "verified");
-  return fine.length === 0 ? "" : `${names(fine)} ran on time.`;
-}
-
-/** `Next: eu-west at 03:22, dc1 at 03:32.` */
-function next(places: readonly ScheduledPlace[], now: number): string {
   const coming = places
     .filter(({ nextAt }) => nextAt !== null)
-    .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""));
-  if (coming.length === 0) return "";
-  const words = coming.slice(0, 2).map((place) => `${placeName(place)} at ${utcShort(place.nextAt, now)}`);
-  return `Next: ${words.join(", ")}.`;
+    .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""))
+    .slice(0, 2)
+    .map((place) => `${nameOf(place)} at ${utcShort(place.nextAt, now)}`);
+  return {
+    names,
+    onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,
+    next: coming.length === 0 ? "" : `Next: ${coming.join(", ")}.`,
+  };
 }

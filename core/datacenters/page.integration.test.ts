@@ -1,0 +1,174 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
+import { clusterId, personWith } from "#testing/runtime.ts";
+import type { DatacenterAction, TimelineInput } from "./contract.ts";
+import { textOf } from "./phrase.ts";
+
+// One story in its order.
+
+let room: RecoveryRoom;
+const place = { clusterId, datacenter: "dc1" };
+const snapkeep = () => room.snapkeep();
+const remove = (prefix: string) => callConsul(room.target, "DELETE", `/v1/kv/${prefix}?recurse`);
+const pick = (snapshotId: string, key?: string) =>
+  snapkeep().execute("datacenters.pick", { ...place, snapshotId, key });
+const timeline = (more: Partial<TimelineInput> = {}) =>
+  snapkeep().execute("datacenters.timeline", { ...place, ...more });
+const titles = async (more?: Partial<TimelineInput>) =>
+  (await timeline(more)).rows.map(({ title }) => textOf(title));
+
+async function look() {
+  await snapkeep().runtime.summarize();
+  await snapkeep().runtime.checkLive();
+  await snapkeep().runtime.watch();
+  return snapkeep().execute("datacenters.get", place);
+}
+
+async function restore(action: DatacenterAction | undefined): Promise<void> {
+  if (action?.kind !== "restorePart") throw new Error(`Not a partial restore: ${JSON.stringify(action)}`);
+  const { snapshotId, selections } = action;
+  const { plan, apply } = recoveryWords(snapkeep, snapshotId);
+  expect(await apply((await plan(selections)).id)).toMatchObject({ state: "applied" });
+}
+
+beforeAll(async () => {
+  room = await openRecoveryRoom(async (target) => {
+    for (const [folder, count] of [
+      ["payments/routes/", 30],
+      ["checkout/flags/", 60],
+      ["search/synonyms/", 60],
+    ] as const) {
+      const set = (_: unknown, at: number) => ({
+        KV: { Verb: "set", Key: `${folder}k${at}`, Value: "eA==" },
+      });
+      await callConsul(target, "PUT", "/v1/txn", Array.from({ length: count }, set));
+    }
+  });
+});
+afterAll(() => room?.close());
+
+describe("the page of a datacenter", () => {
+  it("isn't green after the setup, and every list has the same verdict", async () => {
+    const { verdict, facts, now, pickedId } = await look();
+    expect(verdict).toMatchObject({
+      kind: "gap",
+      tone: "warning",
+      headline: expect.stringContaining("but only from this host"),
+    });
+    expect(facts.map(({ state }) => state)).toEqual(Array(5).fill("gap"));
+    expect([now.title, pickedId]).toEqual([expect.stringMatching(/^No losses since/), room.snapshotId]);
+    expect((await snapkeep().execute("clusters.datacenters", {})).datacenters).toMatchObject([
+      { state: "ok", verdict: "gap" },
+    ]);
+    expect((await snapkeep().execute("alerts.list", {})).datacenters).toMatchObject([
+      { condition: "recoverable", verdict: "gap" },
+    ]);
+    expect((await snapkeep().execute("datacenters.list", {})).datacenters).toMatchObject([
+      { verdict: { kind: "gap" }, facts },
+    ]);
+  });
+
+  it("is green once no gap counts", async () => {
+    for (const { name } of (await look()).facts)
+      await snapkeep().execute("protection.markNotNeeded", { clusterId, fact: name });
+    expect((await look()).verdict).toMatchObject({ kind: "protected", tone: "good" });
+  });
+
+  it("has a deleted folder in its headline without a new snapshot, with one count everywhere", async () => {
+    await remove("payments/routes/");
+    const { verdict, now, pickedId } = await look();
+    expect(verdict).toMatchObject({ kind: "loss", tone: "warning", headline: "dc1 lost payments/routes/" });
+    expect([verdict.actions[0]?.label, now.title]).toEqual(["Restore 30 keys…", "30 keys are missing"]);
+    expect((await timeline()).rows[0]).toMatchObject({
+      kind: "loss",
+      detail: "30 keys",
+      action: { kind: "intended", count: 30 },
+    });
+    expect((await pick(pickedId ?? "")).comesBack).toMatchObject([
+      { countText: "30 keys", isPreselected: true },
+    ]);
+    expect((await timeline({ key: "payments/routes/" })).key).toMatchObject({
+      existsNow: false,
+      snapshotId: room.snapshotId,
+    });
+  });
+
+  it("keeps the loss and its snapshot after the next one, in one row", async () => {
+    await writeKey(room.target, "checkout/flags/k1", "overwritten");
+    await snapkeep().take();
+    expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: room.snapshotId });
+    expect(await titles()).toEqual(["Snapshot", "Removed payments/routes/", "Snapshot"]);
+    expect((await pick(room.snapshotId)).reverted).toMatchObject([
+      { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
+    ]);
+  });
+
+  it("restores only the loss with the verdict's action, and is green at once", async () => {
+    await restore((await look()).verdict.actions[0]);
+    expect((await look()).verdict.kind).toBe("protected");
+    expect(await readKey(room.target, "checkout/flags/k1")).toBe("overwritten");
+    expect(await titles()).toEqual([
+      "ada restored 30 records: payments/routes/*",
+      "Snapshot",
+      "30 keys removed from payments/routes/",
+      "Snapshot",
+    ]);
+    expect((await pick(room.snapshotId)).comesBack).toEqual([]);
+  });
+
+  it("has the history of one key, offers its old value, and suggests names for a part of one", async () => {
+    const key = "checkout/flags/k1";
+    expect(await titles({ key })).toEqual([
+      expect.stringMatching(/^Changed between/),
+      "Present in the oldest snapshot",
+    ]);
+    expect((await pick(room.snapshotId, key)).reverted).toMatchObject([
+      { isPreselected: true, selections: [{ keyId: Buffer.from(key).toString("base64url") }] },
+    ]);
+    await remove("search/synonyms/k1");
+    await look();
+    expect((await timeline({ key: "search/" })).key).toMatchObject({
+      existsNow: true,
+      text: expect.stringContaining("11 of 60 keys in search/ are missing now."),
+    });
+    const { comesBack } = await pick(room.snapshotId, "search/");
+    expect(comesBack).toMatchObject([{ countText: "11 keys", isPreselected: true }]);
+    await restore({
+      kind: "restorePart",
+      label: "",
+      snapshotId: room.snapshotId,
+      selections: comesBack[0]?.selections ?? [],
+    });
+    expect((await timeline({ key: "synon" })).key).toMatchObject({
+      existsNow: false,
+      similar: ["search/synonyms/"],
+    });
+  });
+
+  it("is red as soon as an empty snapshot is compared, and picks the last full one", async () => {
+    const full = await snapkeep().take();
+    await remove("");
+    await snapkeep().take();
+    const { verdict, pickedId } = await look();
+    expect(verdict).toMatchObject({ kind: "removal", tone: "bad", headline: "dc1 lost 150 keys" });
+    expect(pickedId).toBe(full.id);
+    await restore(verdict.actions[0]);
+    expect((await look()).verdict.kind).toBe("protected");
+  });
+
+  it("shows a user of another cluster nothing of it", async () => {
+    const other = await snapkeep().execute("clusters.create", {
+      name: "other",
+      addresses: [room.target.httpAddress],
+    });
+    const caller = personWith("administrator", { clusterId: other.id, datacenter: null });
+    const list = await snapkeep().execute("datacenters.list", {}, caller);
+    expect(JSON.stringify(list)).not.toContain(clusterId);
+    const notFound = { code: "not_found" };
+    for (const name of ["datacenters.get", "datacenters.check", "datacenters.timeline"] as const)
+      await expect(snapkeep().execute(name, place, caller)).rejects.toMatchObject(notFound);
+    const own = { clusterId: other.id, datacenter: "dc1", snapshotId: room.snapshotId };
+    await expect(snapkeep().execute("datacenters.pick", own, caller)).rejects.toMatchObject(notFound);
+  });
+});

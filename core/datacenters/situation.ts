@@ -1,0 +1,24 @@
+import type { LiveState, Loss } from "#core/changes/contract.ts";
+import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { AlarmView } from "#core/notifications/contract.ts";
+import type { Fact } from "#core/protection/contract.ts";
+import type { Quorum } from "./quorum.ts";
+
+/** Everything that a verdict depends on. */
+export type Situation = {
+  /** `dc1`, or `staging/dc1`. */
+  name: string;
+  health: DatacenterHealth;
+  lastGood: { id: string; takenAt: string } | null;
+  live: Pick<LiveState, "check" | "losses" | "removal">;
+  /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
+  alerts: readonly AlarmView[];
+  facts: readonly Pick<Fact, "name" | "state" | "title">[];
+  quorum: Quorum | null;
+  nowMs: number;
+};
+
+/** The loss that the verdict is about. */
+export function leadingLoss({ losses, removal }: Situation["live"]): Loss | undefined {
+  return losses.find((one) => (removal === null ? one.leads : one.removalId === removal.id));
+}

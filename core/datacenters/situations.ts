@@ -1,0 +1,114 @@
+import { reachOf, touches } from "#core/access/contract.ts";
+import type { Losses } from "#core/changes/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
+import { namesAmong } from "#core/clusters/names.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { noSuch } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
+import type { NotificationService } from "#core/notifications/index.ts";
+import type { Fact } from "#core/protection/contract.ts";
+import type { ProtectionService } from "#core/protection/index.ts";
+import type { DatacenterRow } from "./contract.ts";
+import { type Quorum, readQuorum } from "./quorum.ts";
+import type { DatacenterStore } from "./store.ts";
+import type { Situation } from "./situation.ts";
+
+export type Situations = ReturnType<typeof createSituations>;
+export type Known = Situation & Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
+
+export type SituationDeps = {
+  store: DatacenterStore;
+  clusters: Pick<ClusterService, "client">;
+  health: Pick<HealthMonitor, "datacenters">;
+  losses: Pick<Losses, "all" | "of">;
+  notifications: Pick<NotificationService, "open">;
+  protection: Pick<ProtectionService, "factsOf">;
+  clock: Clock;
+};
+
+/** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
+const quorumKeptMs = minuteMs;
+/** As in the summary of snapshots: clocks are set by seconds all the time. */
+const slackMs = minuteMs;
+const notChecked: Situation["live"] = {
+  check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
+  losses: [],
+  removal: null,
+};
+
+/** Collects what is stored about datacenters. The number of queries doesn't depend on theirs. */
+export function createSituations(deps: SituationDeps) {
+  const { store, losses, clock } = deps;
+  const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
+  const asking = new Map<string, Promise<void>>();
+  const lastGoodOf = (places: readonly Datacenter[]) =>
+    store.lastGood(places, new Date(clock.nowMs() + slackMs));
+
+  /** @param viewer null: Snapkeep itself, which can see everything */
+  async function read(viewer: Rights | null, only?: Datacenter) {
+    const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
+    const list = await deps.health.datacenters();
+    const seen = list.datacenters.filter((one) => touches(reach, one));
+    const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
+    if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
+    const nowMs = clock.nowMs();
+    const [good, proven, lives, alerts] = await Promise.all([
+      lastGoodOf(wanted),
+      store.lastProven(),
+      only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
+      deps.notifications.open(viewer),
+    ]);
+    const statuses = wanted.map(({ clusterId, datacenter }) => {
+      const key = keyOf({ clusterId, datacenter });
+      return { clusterId, datacenter, lastGood: good.get(key) ?? null, lastProven: proven.get(key) ?? null };
+    });
+    const facts = await deps.protection.factsOf(statuses);
+    const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
+    const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
+    const nameOf = namesAmong(seen);
+    const situations = wanted.map((health, at): Known => {
+      const asked = quorums.get(keyOf(health));
+      const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
+      const places = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
+      return {
+        ...{ name: nameOf(health), health, nowMs },
+        lastGood: good.get(keyOf(health)) ?? null,
+        live: liveOf.get(keyOf(health)) ?? notChecked,
+        alerts: places.flatMap((place) => alertsOf.get(keyOf(place)) ?? []),
+        facts: facts[at] ?? [],
+        quorum: isCurrent ? asked.quorum : null,
+      };
+    });
+    const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
+    return { situations, unreached, alerts };
+  }
+
+  async function ask(place: Datacenter, since: string | null): Promise<void> {
+    const quorum = await readQuorum(
+      await deps.clusters.client(place.clusterId),
+      place.datacenter,
+      clock.nowMs(),
+    );
+    quorums.set(keyOf(place), { quorum, since, atMs: clock.monotonicMs() });
+  }
+
+  return {
+    all: (viewer: Rights | null) => read(viewer),
+    /** @throws AppError `not_found` */
+    of: async (viewer: Rights | null, place: Datacenter) =>
+      (await read(viewer, place)).situations[0] as Known,
+    lastGood: async (place: Datacenter) => (await lastGoodOf([place])).get(keyOf(place)) ?? null,
+    /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
+    async askServers(place: Datacenter): Promise<void> {
+      const key = keyOf(place);
+      const health = (await deps.health.datacenters()).datacenters.find((one) => keyOf(one) === key);
+      if (health?.state !== "no_leader") return;
+      const running = asking.get(key) ?? ask(place, health.since).finally(() => asking.delete(key));
+      asking.set(key, running);
+      await running;
+    },
+  };
+}

@@ -1,0 +1,113 @@
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { hourMs } from "#core/kernel/durations.ts";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { openTestDatabase } from "#testing/test-records.ts";
+import type { Timeline, TimelineInput, TimelineRow } from "./contract.ts";
+import { textOf } from "./phrase.ts";
+
+const nowMs = Date.now();
+const hours = 365 * 24;
+/** The snapshot that shows an accident, by its age in hours. It is the last one that the first request reads. */
+const accident = 999;
+const idOf = (age: number) => `s-year${String(age).padStart(5, "0")}`;
+const timeOf = (age: number) => new Date(nowMs - (age + 0.5) * hourMs);
+const ages = Array.from({ length: hours }, (_, age) => age);
+let snapkeep: TestRuntime;
+let consul: Awaited<ReturnType<typeof startConsulServer>>;
+
+function changeOf(age: number) {
+  const [text, removed] = age === accident ? ["payments/routes/", 30] : ["deploy/locks/", 2];
+  const counts = { added: 0, changed: 0, removed };
+  const places = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
+  return {
+    ...{
+      id: idOf(age),
+      clusterId,
+      datacenter: "dc1",
+      takenAt: timeOf(age),
+      beforeId: idOf(age + 1),
+      beforeAt: timeOf(age + 1),
+    },
+    isTaken: true,
+    kindsJson: JSON.stringify([{ kind: "kv", before: 500, after: 500, churn: 0, ...counts }]),
+    ...{ mostlyInJson: places, removedFromJson: places },
+  };
+}
+
+beforeAll(async () => {
+  consul = await startConsulServer({ dev: true });
+  snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
+  const db = await openTestDatabase(snapkeep.dataFolder);
+  await db.prisma.snapshotChange.createMany({ data: ages.map(changeOf) });
+  await db.prisma.snapshot.createMany({
+    data: ages.map((age) => ({
+      ...{
+        id: idOf(age),
+        takenAt: timeOf(age),
+        startedAt: timeOf(age),
+        clusterId,
+        clusterName: "prod",
+        datacenter: "dc1",
+      },
+      state: age === 2_000 ? ("stale" as const) : ("verified" as const),
+      ...({
+        source: "schedule",
+        mode: "consistent",
+        byName: "schedule",
+        recordChangesJson: '{"added":0,"changed":0,"removed":2}',
+      } as const),
+      ...{ pinned: age === 3_000, correlationId: `x-${age}` },
+    })),
+  });
+  await db.close();
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  await consul?.stop();
+});
+
+const ask = (input: Partial<TimelineInput>) =>
+  snapkeep.execute("datacenters.timeline", { clusterId, datacenter: "dc1", ...input });
+const countIn = (rows: readonly TimelineRow[]): number =>
+  rows.reduce(
+    (sum, { kind, title }) =>
+      sum + (kind === "folded" ? Number.parseInt(textOf(title), 10) : Number(kind === "snapshot")),
+    0,
+  );
+
+it("shows a day of hourly snapshots in a few rows, which unfold", async () => {
+  const { rows, snapshots, nextCursor } = await ask({});
+  expect([snapshots, countIn(rows), nextCursor]).toEqual([24, 24, null]);
+  expect(rows.length).toBeLessThanOrEqual(3);
+  expect(rows[0]).toMatchObject({ snapshotId: idOf(0), snapshot: { isLatest: true, keys: 500 } });
+  const folded = rows.find(({ kind }) => kind === "folded") as TimelineRow;
+  expect((await ask({ cursor: folded.cursor ?? "" })).rows).toHaveLength(countIn([folded]));
+});
+
+it.each([
+  ["from the first day on", { limit: 30 }],
+  ["as one period", { since: "53w", limit: 200 }],
+])(
+  "pages through a year %s, with each snapshot once and only the unusual ones unfolded",
+  async (_, input) => {
+    const rows: TimelineRow[] = [];
+    let cursor: string | null | undefined;
+    while (cursor !== null) {
+      const page: Timeline = await ask({ ...input, cursor });
+      expect(page.rows.length).toBeLessThanOrEqual(input.limit + 2);
+      rows.push(...page.rows);
+      cursor = page.nextCursor ?? page.earlierCursor;
+    }
+    expect(countIn(rows)).toBe(hours);
+    expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
+    expect(rows.map(({ id }) => id)).toEqual(
+      expect.arrayContaining([accident, accident + 1, 2_000, 3_000].map(idOf)),
+    );
+    // The first three removals have no history that makes them routine.
+    expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => textOf(title))).toEqual([
+      "30 keys removed from payments/routes/",
+      ...Array(3).fill("2 keys removed from deploy/locks/"),
+    ]);
+  },
+);
