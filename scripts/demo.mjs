@@ -179,13 +179,12 @@ async function runDemo({ host, port }, folder) {
     api.post("/api/v1/setup", { setupToken, username, password }).then(() => ""),
   );
   await takeFirstSnapshots(api, consul.datacenters);
-  printClosing({ url, password, folder });
   // The user's own cluster isn't changed.
   if (!isOnce && consul.consul !== undefined)
-    void tellStory({ api, consul: consul.consul, dataFolder: folder }).then(
-      () => say("  dc1 now has a past: changes, a drill, and a folder of keys that somebody deleted.\n"),
-      (error) => say(`  The demo's story ended early: ${error.message}\n`),
+    await withStep("Giving dc1 a past", (step) =>
+      tellStory({ api, consul: consul.consul, dataFolder: folder }, (text) => step.detail(text)),
     );
+  printClosing({ url, password, folder });
   return server;
 }
 

@@ -18,6 +18,24 @@ const gateway = {
   "fallback/after-errors": "5",
   "webhooks/url": "https://shop.example.com/hooks/payments",
 };
+/** The folder that users delete in the first step of "Try it". */
+const routes = [
+  "ach",
+  "adyen",
+  "amex",
+  "apple-pay",
+  "bacs",
+  "klarna",
+  "paypal",
+  "sepa",
+  "stripe",
+  "visa",
+].flatMap((name) =>
+  ["eu", "uk", "us"].map((region) => [
+    `payments/routes/${name}-${region}`,
+    `https://${name}.${region}.example.com`,
+  ]),
+);
 /** Typical changes between two snapshots. */
 const days = [
   { "checkout/banner": "Free shipping until Sunday", "checkout/currency": "EUR" },
@@ -26,30 +44,44 @@ const days = [
 ];
 
 /**
- * Creates a history for dc1 of the demo: snapshots with changes, copies in a second folder, a drill, and a deleted
- * folder of keys. All of it really happens while the console is in use.
+ * Creates a history for dc1 of the demo: snapshots with changes, copies in a second folder, a drill, and a folder that
+ * was deleted and restored. All of it really happens.
+ * @param tell gets what is happening now
  */
-export async function tellStory({ api, consul, dataFolder }) {
+export async function tellStory({ api, consul, dataFolder }, tell) {
   const { clusters } = await api.get("/api/v1/clusters");
   const place = { clusterId: clusters[0].id, datacenter: "dc1" };
-  const write = (keys) =>
-    Promise.all(Object.entries(keys).map(([key, value]) => askConsul(consul, "PUT", key, value)));
+  const write = (keys) => Promise.all(keys.map(([key, value]) => askConsul(consul, "PUT", key, value)));
 
+  tell("snapshots with changes");
   const config = { kind: "folder", path: path.join(dataFolder, "second-disk") };
   mkdirSync(config.path, { recursive: true });
   await api.put("/api/v1/destinations", { name: "second disk", config });
-  await write(Object.fromEntries(Object.entries(gateway).map(([key, value]) => [`${folder}${key}`, value])));
+  await write([...routes, ...Object.entries(gateway).map(([key, value]) => [`${folder}${key}`, value])]);
   await take(api, place, "New payment gateway");
   for (const keys of days) {
-    await write(keys);
+    await write(Object.entries(keys));
     await take(api, place, "");
   }
   const last = await take(api, place, "Before the clean-up");
+  tell("a restore drill");
   await prove(api, last);
+  tell("a deleted folder, and its restore");
   await askConsul(consul, "DELETE", `${folder}?recurse`);
   await take(api, place, "After the clean-up");
+  await restoreFolder(api, place, last);
+  await take(api, place, "");
   await api.put("/api/v1/retention", { ...place, last: 20, hourly: 24, daily: 7 });
   await api.put("/api/v1/schedules", { ...place, cron: "* * * * *" });
+}
+
+async function restoreFolder(api, place, { id: snapshotId }) {
+  const selections = [{ prefix: folder, onlyMissing: true }];
+  const { id } = await api.post("/api/v1/recoveries", { ...place, snapshotId, selections });
+  await ended(api, `/api/v1/recoveries/${id}`, ["planning"]);
+  await api.post(`/api/v1/recoveries/${id}/apply`, { reason: "The clean-up removed too much" });
+  const { state, outcomeText } = await ended(api, `/api/v1/recoveries/${id}`, ["planned", "applying"]);
+  if (state !== "applied") throw new Trouble(`Could not restore ${folder}. ${outcomeText ?? ""}`);
 }
 
 async function askConsul({ address, token }, method, key, body) {
