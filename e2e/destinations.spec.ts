@@ -108,9 +108,9 @@ test("a destination for one datacenter is encrypted before its first file, and g
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("Name").fill("share");
     await dialog.getByLabel("Folder").last().fill(folder);
-    await dialog.getByLabel("Datacenter", { exact: true }).click();
+    await dialog.locator("button[aria-haspopup=listbox]").click();
     await page.getByRole("option", { name: /dc1/ }).click();
-    await dialog.getByText("Encrypt copies", { exact: true }).click();
+    await dialog.getByRole("switch", { name: /^Encrypt copies/ }).check();
     await dialog.getByRole("button", { name: "Save" }).click();
     await dialog.getByRole("button", { name: "Create recovery kit" }).click();
     const kit = (await dialog.locator("pre").textContent()) ?? "";
