@@ -13,6 +13,9 @@ export const password = "correct-horse-battery";
 export const address = "10.0.0.1";
 export const everywhere = <Role extends string>(role: Role) => ({ role, clusterId: null, datacenter: null });
 
+/** These tests sign in hundreds of times. Whole runtimes and password-hash.test.ts use the real cost. */
+const scryptCost = { ln: 8, r: 8, p: 1 };
+
 export type TestAccess = Awaited<ReturnType<typeof openAccess>>;
 type Options = Partial<Omit<AccessDeps, "db" | "clock">>;
 
@@ -26,7 +29,15 @@ export async function openAccess(options: Options = {}) {
   const clock = { nowMs: () => Date.now() + time.aheadMs, monotonicMs: () => 0 };
   const box = createSecretBox("a-master-key-of-at-least-32-characters");
   const build = (other: Options = {}): AccessService =>
-    createAccessService({ db, clock, box, baseUrl: "http://127.0.0.1:8680", ...options, ...other });
+    createAccessService({
+      db,
+      clock,
+      box,
+      baseUrl: "http://127.0.0.1:8680",
+      scryptCost,
+      ...options,
+      ...other,
+    });
   const access = build();
 
   return {

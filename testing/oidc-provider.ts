@@ -11,6 +11,8 @@ export type OidcPerson = {
   email_verified?: boolean;
   preferred_username: string;
   groups: string[];
+  /** How the user authenticates at the next sign-in. */
+  login?: { amr?: string[]; acr?: string };
 };
 
 export const oidcClient = { id: "snapkeep", secret: "the-secret-of-the-test-client" };
@@ -106,10 +108,11 @@ function createProvider(
     jwks: { keys: [{ ...privateKey.export({ format: "jwk" }), kid: "test", use: "sig", alg: "RS256" }] },
     cookies: { keys: [randomBytes(24).toString("hex")] },
     claims: {
-      openid: ["sub"],
+      openid: ["sub", "amr"],
       email: ["email", "email_verified"],
       profile: ["preferred_username", "groups"],
     },
+    acrValues: ["silver", "gold"],
     pkce: { required: () => true },
     features: { devInteractions: { enabled: false } },
     interactions: { url: (_ctx, interaction) => `/interaction/${interaction.uid}` },
@@ -148,6 +151,7 @@ async function interact(
   for await (const chunk of req) chunks.push(chunk as Buffer);
   const login = new URLSearchParams(Buffer.concat(chunks).toString("utf8")).get("login") ?? "";
   const accountId = people[login]?.sub;
-  const result = accountId === undefined ? { error: "access_denied" } : { login: { accountId } };
+  const result =
+    accountId === undefined ? { error: "access_denied" } : { login: { accountId, ...people[login]?.login } };
   await provider.interactionFinished(req, res, result, { mergeWithLastSubmission: false });
 }

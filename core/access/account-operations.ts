@@ -6,6 +6,8 @@ import type { Person } from "#core/kernel/operation.ts";
 import {
   accountView,
   changePasswordInput,
+  confirmationView,
+  confirmInput,
   confirmTotpInput,
   endedOthers,
   finishPasskeyInput,
@@ -28,7 +30,7 @@ const own = { permission: null, audit: "change" } as const;
 const look = { permission: null, audit: "none", input: z.object({}) } as const;
 
 export function createAccountOperations(deps: { access: AccessService }) {
-  const { account, secondFactor, passkeys, passwords, store } = deps.access.own;
+  const { account, secondFactor, passkeys, passwords, store, confirmation } = deps.access.own;
   const target = ({ caller }: ActContext) => ({
     kind: "person",
     id: caller.kind === "person" ? caller.userId : null,
@@ -47,6 +49,29 @@ export function createAccountOperations(deps: { access: AccessService }) {
       auditAction: "account.get",
       target,
       run: ({ caller }) => account.get(selfOf(caller)),
+    }),
+    "account.confirmation": operation({
+      ...look,
+      output: confirmationView,
+      signIn: "any",
+      auditAction: "account.confirmation",
+      target,
+      run: ({ caller }) => confirmation.get(selfOf(caller)),
+    }),
+    "account.confirm": operation({
+      permission: null,
+      // Not a `change`: hashing the password would hold the only writer of the database.
+      audit: "act",
+      input: confirmInput,
+      output: nothing,
+      signIn: "any",
+      auditAction: "session.confirm",
+      target,
+      detail: ({ proof }) => proof.with,
+      run: async ({ caller }, { proof }) => {
+        await confirmation.confirm(selfOf(caller), proof);
+        return {};
+      },
     }),
     "account.sessions": operation({
       ...look,
@@ -114,6 +139,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       run: async ({ caller, tx }, { code }) => {
         const { userId, sessionId } = selfOf(caller);
         const codes = await secondFactor.confirm(userId, code, tx);
+        await confirmation.noteEnrollment(selfOf(caller), tx);
         // Sessions that only used the password must end.
         await store.endSessions(userId, sessionId, tx);
         return { recoveryCodes: codes };
@@ -177,7 +203,11 @@ export function createAccountOperations(deps: { access: AccessService }) {
       auditAction: "account.add_passkey",
       target,
       detail: (input) => input.name,
-      run: ({ caller, tx }, { name, response }) => passkeys.finish(selfOf(caller).userId, name, response, tx),
+      run: async ({ caller, tx }, { name, response }) => {
+        const passkey = await passkeys.finish(selfOf(caller).userId, name, response, tx);
+        await confirmation.noteEnrollment(selfOf(caller), tx);
+        return passkey;
+      },
     }),
     "account.renamePasskey": operation({
       ...own,

@@ -38,7 +38,7 @@ export const endedOthers = z.object({ ended: z.number().int() });
 export const sessionView = z.object({
   id: z.string(),
   startedAt: z.iso.datetime(),
-  /** To five minutes: a session's row is written that often. */
+  /** The last activity, to a minute. */
   lastSeenAt: z.iso.datetime(),
   expiresAt: z.iso.datetime(),
   address: z.string().nullable(),

@@ -6,6 +6,8 @@ export type Attempt = {
   /** For the session and the audit log: "password", "password and code", "passkey" or the provider's name. */
   method: string;
   address: string;
+  /** When the user proved their identity, and whether with two-factor authentication. */
+  proof: { provedAt: Date; twoFactor: boolean };
   /** Called before every session starts. @returns the reason for a rejection, or null. */
   admit(userId: string): Promise<AppError | null>;
   /** Why no session started. */

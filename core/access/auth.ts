@@ -9,14 +9,19 @@ import { z } from "zod";
 import type { Database } from "#core/db/index.ts";
 import { currentAttempt } from "./attempt.ts";
 import { passwordCharsMax, passwordCharsMin, usernameSchema } from "./contract.ts";
+import type { PasswordHasher } from "./password-hash.ts";
+import { type Policy, sessionMs } from "./policy.ts";
 
-export const sessionMs = 12 * 3_600_000;
 export const addressHeader = "x-snapkeep-address";
 /** The identity provider redirects users to this path below the base URL. */
 export const providerId = "oidc";
 export const callbackPath = `/api/auth/callback/${providerId}`;
 
 export type Auth = ReturnType<typeof createAuth>;
+
+/** Browsers accept a `__Host-` cookie only over HTTPS and from this host, so other hosts of the domain can't set one. */
+export const cookiePrefixOf = (baseUrl: string): string =>
+  baseUrl.startsWith("https:") ? "__Host-snapkeep" : "snapkeep";
 
 const nobody = { input: false } as const;
 
@@ -48,15 +53,17 @@ const doors = {
 };
 
 /** Sessions record how they started. Accounts don't store the identity provider's tokens, which nothing needs. */
-const databaseHooks = {
+const hooksWith = (policy: Policy) => ({
   session: {
     create: {
-      before: async (session: { userId: string }) => {
+      before: async (session: { userId: string; createdAt: Date }) => {
         const attempt = currentAttempt();
         if (attempt === null) throw new Error("A session begins only through a door of Snapkeep.");
         attempt.refusal = await attempt.admit(session.userId);
         if (attempt.refusal !== null) return false as const;
-        return { data: { ...session, signedInWith: attempt.method, ipAddress: attempt.address } };
+        const expiresAt = await policy.expiryAfterActivity(session.createdAt);
+        const { proof, method, address } = attempt;
+        return { data: { ...session, ...proof, expiresAt, signedInWith: method, ipAddress: address } };
       },
     },
   },
@@ -67,7 +74,7 @@ const databaseHooks = {
       }),
     },
   },
-};
+});
 
 /**
  * better-auth: local passwords (scrypt) by user name, two-factor authentication, sessions, and at most one identity
@@ -79,6 +86,8 @@ export function createAuth(deps: {
   secret: string;
   baseUrl: string;
   provider: GenericOAuthConfig | null;
+  hasher: PasswordHasher;
+  policy: Policy;
 }) {
   return betterAuth({
     database: prismaAdapter(deps.db.prisma, { provider: "sqlite" }),
@@ -93,12 +102,18 @@ export function createAuth(deps: {
       disableSignUp: true,
       minPasswordLength: passwordCharsMin,
       maxPasswordLength: passwordCharsMax,
+      password: { hash: deps.hasher.hash, verify: deps.hasher.verify },
     },
     // A session ends after twelve hours, even if it is in use, like its cookie. This also ends stolen sessions.
     session: {
       expiresIn: sessionMs / 1_000,
       disableSessionRefresh: true,
-      additionalFields: { signedInWith: { type: "string", ...nobody, defaultValue: "password" } },
+      additionalFields: {
+        signedInWith: { type: "string", ...nobody, defaultValue: "password" },
+        provedAt: { type: "date", ...nobody, required: false },
+        confirmedAt: { type: "date", ...nobody, required: false },
+        twoFactor: { type: "boolean", ...nobody, required: false },
+      },
     },
     user: {
       additionalFields: {
@@ -110,12 +125,14 @@ export function createAuth(deps: {
     account: { accountLinking: { enabled: false }, updateAccountOnSignIn: false },
     onAPIError: { errorURL: "/sign-in" },
     advanced: {
-      cookiePrefix: "snapkeep",
-      useSecureCookies: deps.baseUrl.startsWith("https:"),
+      cookiePrefix: cookiePrefixOf(deps.baseUrl),
+      // The library's own switch would put `__Secure-` before the prefix.
+      useSecureCookies: false,
+      defaultCookieAttributes: { secure: deps.baseUrl.startsWith("https:") },
       // Only trust the address that the server determined.
       ipAddress: { ipAddressHeaders: [addressHeader] },
     },
-    databaseHooks,
+    databaseHooks: hooksWith(deps.policy),
     plugins: [
       username({
         usernameValidator: (name) => usernameSchema.safeParse(name).success,

@@ -14,6 +14,7 @@ export * from "./account-shapes.ts";
 export * from "./grant-shapes.ts";
 export * from "./names.ts";
 export * from "./people-shapes.ts";
+export * from "./policy-shapes.ts";
 export * from "./sign-in-shapes.ts";
 
 // All roles can create API tokens, because a token never has more permissions than its creator.

@@ -6,3 +6,17 @@ export type Role = (typeof roles)[number];
 
 export const passwordCharsMin = 12;
 export const passwordCharsMax = 128;
+
+/** Who needs two-factor authentication. `secrets`: users with a role that can download archives or see values. */
+export const twoFactorScopes = ["off", "secrets", "everyone"] as const;
+export type TwoFactorScope = (typeof twoFactorScopes)[number];
+
+/** The range of both times in the sign-in policy. A session ends after twelve hours anyway. */
+export const policyMinutesMin = 5;
+export const policyMinutesMax = 720;
+
+/** The sign-in policy that the setup offers. */
+export const recommendedPolicy = { twoFactor: "secrets", recentMinutes: 15, idleMinutes: 60 } as const;
+
+/** Marks the requests that an open page makes to stay up to date. They don't keep a session from being idle. */
+export const backgroundHeader = "x-snapkeep-background";

@@ -33,6 +33,7 @@ describe("the identity provider's settings", () => {
       defaultRole: null,
       allowedDomains: [],
       trustEmail: false,
+      twoFactorAcr: [],
     });
   });
 

@@ -25,6 +25,8 @@ export type OidcSettings = {
   allowedDomains: string[];
   /** Whether to accept addresses that the provider doesn't mark as verified or unverified. */
   trustEmail: boolean;
+  /** The values of `acr` that mean two-factor authentication at this provider. */
+  twoFactorAcr: string[];
 };
 
 export const defaultProviderName = "single sign-on";
@@ -52,6 +54,7 @@ export function readOidcSettings(env: Env): OidcSettings | null {
       domain.replace(/^@/, "").toLowerCase(),
     ),
     trustEmail: env.SNAPKEEP_OIDC_TRUST_EMAIL,
+    twoFactorAcr: (env.SNAPKEEP_OIDC_TWO_FACTOR_ACR ?? "").split(/[\s,]+/).filter(Boolean),
   };
 }
 

@@ -1,8 +1,8 @@
 import type { Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Auth } from "./auth.ts";
 import { newOneTimePassword, oneTimeLifeMs } from "./one-time-password.ts";
+import type { PasswordHasher } from "./password-hash.ts";
 import { type AccessStore, personKeys } from "./store.ts";
 import type { Throttle } from "./throttle.ts";
 
@@ -11,19 +11,22 @@ export type Passwords = ReturnType<typeof createPasswords>;
 /** An entered password, its form field, and the client's address. */
 type Typed = { userId: string; password: string; address: string; field: string };
 
-/** Local passwords (scrypt hashes of the sign-in library) and one-time passwords. */
-export function createPasswords(deps: { auth: Auth; store: AccessStore; clock: Clock; throttle: Throttle }) {
-  const { auth, store, clock, throttle } = deps;
+/** Local passwords and one-time passwords. */
+export function createPasswords(deps: {
+  hasher: PasswordHasher;
+  store: AccessStore;
+  clock: Clock;
+  throttle: Throttle;
+}) {
+  const { hasher, store, clock, throttle } = deps;
 
   const isRight = async (userId: string, password: string, tx?: Tx): Promise<boolean> => {
-    const { password: scrypt } = await auth.$context;
     const hash = await store.passwordHash(userId, tx);
-    return hash !== null && (await scrypt.verify({ hash, password }));
+    return hash !== null && (await hasher.verify({ hash, password }));
   };
 
   async function set(userId: string, password: string, tx?: Tx): Promise<void> {
-    const { password: scrypt } = await auth.$context;
-    await store.setPasswordHash(userId, await scrypt.hash(password), tx);
+    await store.setPasswordHash(userId, await hasher.hash(password), tx);
   }
 
   async function assertOther(userId: string, password: string, tx?: Tx): Promise<void> {
@@ -36,6 +39,16 @@ export function createPasswords(deps: { auth: Auth; store: AccessStore; clock: C
   }
 
   return {
+    isRight,
+    set,
+
+    /** Replaces a hash of an earlier version. @param password the user's password, which was just verified. */
+    async upgrade(userId: string, password: string): Promise<void> {
+      const hash = await store.passwordHash(userId);
+      if (hash === null || hasher.isCurrent(hash)) return;
+      await store.replacePasswordHash(userId, hash, await hasher.hash(password));
+    },
+
     /**
      * Confirms the password before a signed-in user changes their account, so that an unlocked screen isn't enough.
      * @throws AppError `invalid_input` if it is wrong, `conflict` if the user has no local password.

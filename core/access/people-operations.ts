@@ -9,6 +9,7 @@ import {
   setBreakGlassInput,
   setGrantsInput,
 } from "./contract.ts";
+import { createPolicyOperations } from "./policy-operations.ts";
 import type { AccessService } from "./service.ts";
 
 const places = [everywhere];
@@ -37,6 +38,7 @@ export function createPeopleOperations(deps: { access: AccessService }) {
   const ofOne = { target, seenWith: "access.manage" } as const;
 
   return {
+    ...createPolicyOperations(deps),
     "people.list": operation({
       output: peopleList,
       permission: "access.manage",

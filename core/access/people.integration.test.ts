@@ -21,6 +21,7 @@ const okta: OidcSettings = {
   defaultRole: null,
   allowedDomains: [],
   trustEmail: false,
+  twoFactorAcr: [],
 };
 const last = "conflict: This is the last administrator for all clusters. Add another one first.";
 const lastLocal =

@@ -105,18 +105,17 @@ export function createPeople(deps: {
           userMessage: `A user named ${name} already exists.`,
         });
       }
-      const { internalAdapter, password: scrypt } = await auth.$context;
+      const { internalAdapter } = await auth.$context;
       const user = await internalAdapter.createUser(
         { name, email: `${name}@${mailDomain}`, emailVerified: false, username: name, displayUsername: name },
         { method: "email-password" },
       );
-      const password = person.password === null ? null : await scrypt.hash(person.password);
       await internalAdapter.linkAccount({
         userId: user.id,
         providerId: "credential",
         accountId: user.id,
-        ...(password === null ? {} : { password }),
       });
+      if (person.password !== null) await passwords.set(user.id, person.password, tx);
       await store.setGrants(user.id, toGrantsJson(person.grants), person.from, tx);
       await store.changeUser(user.id, { breakGlass: person.breakGlass }, tx);
       const given = person.password === null ? await passwords.giveOneTime(user.id, tx) : null;

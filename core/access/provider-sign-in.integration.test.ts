@@ -35,6 +35,7 @@ const settings = (more: Partial<OidcSettings> = {}): OidcSettings => ({
   defaultRole: null,
   allowedDomains: ["acme.example"],
   trustEmail: false,
+  twoFactorAcr: [],
   ...more,
 });
 const findCluster = async (name: string) => (name === "prod-us" ? "c-prod" : null);

@@ -1,3 +1,4 @@
+import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database, Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -5,11 +6,12 @@ import type { Person } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { isLocal } from "./administrators.ts";
 import { type Attempt, currentAttempt, withAttempt } from "./attempt.ts";
-import { type Auth, callbackPath, createAuth, providerId } from "./auth.ts";
+import { type Auth, callbackPath, providerId } from "./auth.ts";
 import { nextPath, type ProviderProblem, providerProblemWords } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { type PersonRecord, shownName, toRecord } from "./people.ts";
+import type { Policy } from "./policy.ts";
 import { accountOf, discover, toProviderConfig } from "./provider.ts";
 import {
   type Claims,
@@ -19,6 +21,7 @@ import {
   isAllowedDomain,
   nameFrom,
 } from "./provider-claims.ts";
+import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
 import { forLibrary, toCookieHeader } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
 
@@ -53,7 +56,8 @@ export function createProviderSignIn(deps: {
   store: AccessStore;
   clock: Clock;
   settings: OidcSettings;
-  secret: string;
+  createAuth: (provider: GenericOAuthConfig) => Auth;
+  policy: Policy;
   baseUrl: string;
   findCluster: (nameOrId: string) => Promise<string | null>;
   authenticate: (headers: Headers) => Promise<Person | null>;
@@ -69,9 +73,8 @@ export function createProviderSignIn(deps: {
    */
   async function getAuth(): Promise<Auth> {
     if (auth !== null) return auth;
-    const { db, secret, baseUrl } = deps;
     const provider = toProviderConfig(settings, await discover(settings.issuer), judge);
-    auth ??= createAuth({ db, secret, baseUrl, provider });
+    auth ??= deps.createAuth(provider);
     return auth;
   }
 
@@ -93,6 +96,10 @@ export function createProviderSignIn(deps: {
     const isCut = hasTooManyGroups(claims, settings.groupsClaim);
     if (attempt.granted !== null) {
       if (isCut) attempt.granted.from += `, since ${settings.name} didn't send the groups: too many`;
+      attempt.proof = {
+        provedAt: await provedAtOf(claims, settings.issuer, store, deps.clock.nowMs()),
+        twoFactor: reportsTwoFactor(claims, settings),
+      };
       return true;
     }
     attempt.problem = isCut ? "many-groups" : "groups";
@@ -142,12 +149,25 @@ export function createProviderSignIn(deps: {
   return {
     name: settings.name,
 
-    /** @returns where to send the browser. @throws AppError when the provider does not answer. */
-    async begin(next: string, headers: Headers): Promise<{ url: string; setCookies: string[] }> {
+    /**
+     * @param again the user must authenticate, even with a session at the provider.
+     * @returns where to send the browser. @throws AppError when the provider does not answer.
+     */
+    async begin(
+      next: string,
+      headers: Headers,
+      again = false,
+    ): Promise<{ url: string; setCookies: string[] }> {
+      const additionalParams = demandsOf(await deps.policy.read(), settings, again);
       try {
         await discover(settings.issuer);
         const { response, headers: answer } = await (await getAuth()).api.signInSocial({
-          body: { provider: providerId, callbackURL: nextPath(next), disableRedirect: true },
+          body: {
+            provider: providerId,
+            callbackURL: nextPath(next),
+            disableRedirect: true,
+            additionalParams,
+          },
           headers: forLibrary(headers, "unknown", null),
           returnHeaders: true,
         });
@@ -165,6 +185,7 @@ export function createProviderSignIn(deps: {
       const attempt: ProviderAttempt = {
         method: settings.name,
         address,
+        proof: { provedAt: new Date(0), twoFactor: false },
         granted: null,
         problem: null,
         who: null,

@@ -57,17 +57,34 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     return row === null || row.verified === false ? null : row;
   }
 
+  async function recoveryCodesOf(userId: string, tx?: Tx): Promise<unknown[]> {
+    const row = await enabled(userId, tx);
+    const codes: unknown = row === null ? [] : JSON.parse(await open(row.backupCodes));
+    return Array.isArray(codes) ? codes : [];
+  }
+
   return {
     stepOf,
     takeStep,
     enabled,
 
-    async recoveryCodesLeft(userId: string): Promise<number> {
-      const row = await enabled(userId);
-      if (row === null) return 0;
-      const codes: unknown = JSON.parse(await open(row.backupCodes));
-      return Array.isArray(codes) ? codes.length : 0;
+    /** @returns whether this is an unused code of the user's app. It is used afterwards. */
+    async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+      const row = await enabled(userId, tx);
+      const step = row === null ? null : await stepOf(row.secret, code);
+      return step !== null && takeStep(userId, step, tx);
     },
+
+    /** The same for a recovery code. */
+    async takeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+      const codes = await recoveryCodesOf(userId, tx);
+      const left = codes.filter((hash) => hash !== hashOfRecoveryCode(code));
+      if (left.length === codes.length) return false;
+      await store.confirmTwoFactor(userId, await seal(JSON.stringify(left)), tx);
+      return true;
+    },
+
+    recoveryCodesLeft: async (userId: string): Promise<number> => (await recoveryCodesOf(userId)).length,
 
     /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
     async begin(userId: string, name: string, tx: Tx): Promise<TotpBegun> {

@@ -1,3 +1,4 @@
+import { hashPassword } from "better-auth/crypto";
 import Sqlite from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
@@ -130,9 +131,34 @@ describe("signing in", () => {
     const { setCookies } = await access.signIn({ username: "ada", password }, new Headers(), address);
     expect(setCookies).toHaveLength(1);
     for (const line of setCookies) {
-      expect(line).toMatch(/^__Secure-snapkeep\./);
+      expect(line).toMatch(/^__Host-snapkeep\./);
       expect(line).toContain("; Secure");
+      expect(line).toContain("; Path=/;");
+      expect(line).not.toContain("Domain");
     }
+  });
+
+  it("accepts the former cookie name only for sessions from before the upgrade, until the sign-out", async () => {
+    const access = room.build({ baseUrl: "https://snapkeep.example.com" });
+    const signIn = async () =>
+      browserAfter(await access.signIn({ username: "ada", password }, new Headers(), address)).get("cookie");
+    const former = (await signIn())?.replace("__Host-", "__Secure-") ?? "";
+    expect(await access.authenticate(new Headers({ cookie: former }))).toBeNull();
+    await room.db.prisma.session.updateMany({ data: { provedAt: null, twoFactor: null } });
+    expect(await access.authenticate(new Headers({ cookie: former }))).toMatchObject({ name: "ada" });
+    await access.signOut(new Headers({ cookie: `${former}; ${await signIn()}` }));
+    expect(await room.db.prisma.session.count()).toBe(0);
+  });
+
+  it("replaces the password hash of an earlier version, but only after the right password", async () => {
+    const former = await hashPassword(password);
+    await room.db.prisma.account.updateMany({ data: { password: former } });
+    const stored = async () => (await room.db.prisma.account.findFirst())?.password;
+    expect(await verdict(room.signIn("ada", "wrong-horse-battery"))).toBe(wrongWords);
+    expect(await stored()).toBe(former);
+    expect(await verdict(room.signIn("ada"))).toBe("ok");
+    expect(await stored()).toMatch(/^\$scrypt\$/);
+    expect(await verdict(room.signIn("ada"))).toBe("ok");
   });
 
   it("gives the same error for a wrong password and an unknown user", async () => {
@@ -183,7 +209,7 @@ describe("signing in", () => {
     const hashes = (await room.db.prisma.account.findMany()).map((account) => account.password ?? "");
     expect(new Set(hashes).size).toBe(2);
     for (const hash of hashes) {
-      expect(hash).toMatch(/^[0-9a-f]+:[0-9a-f]{64,}$/);
+      expect(hash).toMatch(/^\$scrypt\$.+\$[0-9a-f]{32}\$[0-9a-f]{128}$/);
       expect(hash).not.toContain(password);
     }
   });
@@ -249,9 +275,12 @@ describe("a session", () => {
     expect(lifeMs).toBeGreaterThan(11.9 * 3_600_000);
     expect(lifeMs).toBeLessThanOrEqual(12 * 3_600_000);
     const hoursAgo = new Date(Date.now() - 11 * 3_600_000);
-    const soon = new Date(Date.now() + 3_600_000);
-    await room.db.prisma.session.updateMany({ data: { updatedAt: hoursAgo, expiresAt: soon } });
-    expect(await room.access.authenticate(cookies)).not.toBeNull();
+    const soon = new Date(hoursAgo.getTime() + 12 * 3_600_000);
+    await room.db.prisma.session.updateMany({
+      data: { createdAt: hoursAgo, updatedAt: hoursAgo, expiresAt: soon },
+    });
+    const caller = await room.access.authenticate(cookies);
+    if (caller !== null) await room.access.noteActivity(caller);
     const [used] = await room.db.prisma.session.findMany();
     expect(used?.expiresAt).toEqual(soon);
     expect(used?.updatedAt.getTime()).toBeGreaterThan(hoursAgo.getTime());

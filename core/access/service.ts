@@ -2,30 +2,30 @@ import { createHash, randomBytes } from "node:crypto";
 import type { Database, Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createAccount } from "./account.ts";
 import type { LocalSignIn } from "./administrators.ts";
 import { createAuth } from "./auth.ts";
-import { type SetupInput, type SignInOffer, strongestRole } from "./contract.ts";
+import { createConfirmation } from "./confirmation.ts";
+import type { SetupInput, SignInOffer } from "./contract.ts";
 import { everywhereAdministrator, parseGrants } from "./grants.ts";
 import { librarySecretOf } from "./key-change.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
+import { createPasswordHasher, type ScryptCost } from "./password-hash.ts";
 import { createPasswords } from "./passwords.ts";
 import { createPeople } from "./people.ts";
+import { createPolicy } from "./policy.ts";
 import { createProviderSignIn, type GroupRoles } from "./provider-sign-in.ts";
-import { forLibrary } from "./request-headers.ts";
 import { createSecondFactor } from "./second-factor.ts";
+import { createSessions } from "./sessions.ts";
 import { createLocalSignIn, type SignedIn } from "./sign-in.ts";
 import { createAccessStore } from "./store.ts";
 import { createThrottle } from "./throttle.ts";
 import { createTicketService } from "./tickets.ts";
 
 const setupKey = "setup.tokenHash";
-/** A session's last use is only saved at this interval, to avoid a write per request. */
-const seenEveryMs = 5 * 60_000;
 
 export type AccessDeps = {
   db: Database;
@@ -35,6 +35,8 @@ export type AccessDeps = {
   /** null: only local accounts. */
   oidc?: OidcSettings | null;
   localSignIn?: LocalSignIn;
+  /** For tests with many sign-ins. Default: OWASP's. */
+  scryptCost?: ScryptCost;
   /** Finds a cluster by name or ID, for groups with a role in one cluster. Called at every sign-in. */
   findCluster?: (nameOrId: string) => Promise<string | null>;
   /** Records that a user's groups at the identity provider gave them other roles. */
@@ -46,43 +48,33 @@ export function createAccessService(deps: AccessDeps) {
   const { db, clock, box, baseUrl, oidc = null, localSignIn: mode = "all" } = deps;
   const store = createAccessStore(db);
   const secret = librarySecretOf(box);
-  const auth = createAuth({ db, secret, baseUrl, provider: null });
+  const policy = createPolicy({ store, clock });
+  const library = { db, secret, baseUrl, policy, hasher: createPasswordHasher(deps.scryptCost) };
+  const auth = createAuth({ ...library, provider: null });
   const provider = oidc?.name ?? null;
   const throttle = createThrottle(clock);
   const label = `Snapkeep ${new URL(baseUrl).host}`.replaceAll(":", " ");
   const secondFactor = createSecondFactor({ auth, store, clock, label });
   const passkeys = createPasskeys({ store, clock, baseUrl });
-  const passwords = createPasswords({ auth, store, clock, throttle });
+  // With its own queue, so that a transaction doesn't wait behind the sign-in attempts of strangers.
+  const passwords = createPasswords({
+    hasher: createPasswordHasher(deps.scryptCost),
+    store,
+    clock,
+    throttle,
+  });
   const people = createPeople({ auth, store, clock, passwords, secondFactor, mode, provider });
 
-  /** @returns the user of the session cookie, or null. Reads the roles from the database each time. */
-  async function authenticate(headers: Headers): Promise<Person | null> {
-    const found = await auth.api.getSession({ headers: forLibrary(headers, "unknown", "session_token") });
-    if (found === null || found.user.disabledAt != null) return null;
-    const { user, session } = found;
-    const now = new Date(clock.nowMs());
-    if (now.getTime() - session.updatedAt.getTime() > seenEveryMs) await store.touchSession(session.id, now);
-    const grants = parseGrants(user.grantsJson);
-    return {
-      kind: "person",
-      userId: user.id,
-      name: user.username ?? user.name,
-      role: strongestRole(grants),
-      grants,
-      sessionId: session.id,
-      signedInWith: session.signedInWith ?? "password",
-    };
-  }
+  const { authenticate, noteActivity, signOut } = createSessions({ auth, store, clock, policy, baseUrl });
+  const proofs = { throttle, passwords, secondFactor, passkeys };
+  const confirmation = createConfirmation({ db, store, clock, policy, provider, ...proofs });
 
   const local = createLocalSignIn({
     db,
     auth,
     store,
     clock,
-    throttle,
-    passwords,
-    secondFactor,
-    passkeys,
+    ...proofs,
     mode,
     provider,
     authenticate,
@@ -96,6 +88,9 @@ export function createAccessService(deps: AccessDeps) {
 
   return {
     authenticate,
+    noteActivity,
+    signOut,
+    policy,
     /** The data of the sign-in page. */
     offer,
     signIn: local.withPassword,
@@ -111,7 +106,8 @@ export function createAccessService(deps: AccessDeps) {
             db,
             store,
             settings: oidc,
-            secret,
+            createAuth: (config) => createAuth({ ...library, provider: config }),
+            policy,
             baseUrl,
             clock,
             findCluster,
@@ -126,6 +122,7 @@ export function createAccessService(deps: AccessDeps) {
       passkeys,
       passwords,
       store,
+      confirmation,
     },
     tickets: createTicketService({ store, box, clock }),
     ...createSetup({
@@ -146,14 +143,6 @@ export function createAccessService(deps: AccessDeps) {
     async grantsOfPerson(userId: string): Promise<readonly Grant[] | null> {
       const user = await store.findUser(userId);
       return user === null || user.disabledAt !== null ? null : parseGrants(user.grantsJson);
-    },
-
-    async signOut(headers: Headers): Promise<string[]> {
-      const result = await auth.api.signOut({
-        headers: forLibrary(headers, "unknown", "session_token"),
-        returnHeaders: true,
-      });
-      return result.headers.getSetCookie();
     },
   };
 }

@@ -45,6 +45,7 @@ export function createLocalSignIn(deps: {
   const newAttempt = (method: string, address: string): Attempt => ({
     method,
     address,
+    proof: { provedAt: new Date(clock.nowMs()), twoFactor: method !== "password" },
     refusal: null,
     admit,
   });
@@ -128,6 +129,7 @@ export function createLocalSignIn(deps: {
       });
       if (user === null || response === null) throw wrongPassword();
       forgive();
+      await passwords.upgrade(user.id, password);
       const setCookies = answer.getSetCookie();
       if (!("twoFactorRedirect" in response)) return complete(setCookies, address, newPassword, wasOneTime);
       const first = newPassword === undefined && (await passwords.mustChange(user.id));

@@ -28,6 +28,7 @@ type UserChange = {
   lastSignInAt?: Date;
   twoFactorEnabled?: boolean;
 };
+type SessionChange = { updatedAt?: Date; expiresAt?: Date; confirmedAt?: Date; twoFactor?: boolean };
 
 /** Settings stored per user. */
 export const personKeys = {
@@ -96,6 +97,12 @@ function signIn(db: Database) {
       (await tx.account.findFirst({ where: { userId, providerId: credential } }))?.password ?? null,
     setPasswordHash: (userId: string, password: string, tx: Tx = db.prisma) =>
       tx.account.updateMany({ where: { userId, providerId: credential }, data: { password } }),
+    /** Only if the password wasn't changed in the meantime. */
+    replacePasswordHash: (userId: string, before: string, password: string) =>
+      db.prisma.account.updateMany({
+        where: { userId, providerId: credential, password: before },
+        data: { password },
+      }),
 
     listSessions: (userId: string, now: Date, tx: Tx = db.prisma) =>
       tx.session.findMany({ where: { userId, expiresAt: { gt: now } }, orderBy: { createdAt: "desc" } }),
@@ -108,8 +115,11 @@ function signIn(db: Database) {
       ).count,
     endSession: async (userId: string, id: string, tx: Tx = db.prisma) =>
       (await tx.session.deleteMany({ where: { userId, id } })).count === 1,
-    touchSession: (id: string, now: Date) =>
-      db.prisma.session.updateMany({ where: { id }, data: { updatedAt: now } }),
+    findSession: (id: string, tx: Tx = db.prisma) => tx.session.findUnique({ where: { id } }),
+    openSessions: (now: Date, tx: Tx) => tx.session.findMany({ where: { expiresAt: { gt: now } } }),
+    /** A session that has expired in the meantime stays expired. */
+    changeSession: (id: string, now: Date, data: SessionChange, tx: Tx = db.prisma) =>
+      tx.session.updateMany({ where: { id, expiresAt: { gt: now } }, data }),
 
     findTwoFactor: (userId: string, tx: Tx = db.prisma) => tx.twoFactor.findFirst({ where: { userId } }),
     /** Replaces any existing one. */

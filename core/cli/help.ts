@@ -179,6 +179,8 @@ snapkeep user create NAME --role ROLE [--cluster NAME [--datacenter DC]] [--brea
 snapkeep user reset NAME                set a one-time password and end all sessions
 snapkeep user reset-second-factor NAME  remove authenticator app and passkeys, e.g. after losing a phone
 snapkeep user revoke-sessions NAME
+snapkeep user policy [--two-factor off|secrets|everyone] [--recent MINUTES|off] [--idle MINUTES|off]
+                                        show or change the sign-in policy
 
   snapkeep user create break-glass --role administrator --break-glass
   snapkeep user reset ada

@@ -42,6 +42,7 @@ const rulesActions = [
   "person.disable",
   "person.enable",
   "person.remove",
+  "sign_in_policy.set",
   "channel.set",
   "channel.remove",
   "audit.archive",

@@ -214,6 +214,7 @@ const schema = z.object({
   SNAPKEEP_OIDC_ROLES: text,
   SNAPKEEP_OIDC_DEFAULT_ROLE: text,
   SNAPKEEP_OIDC_ALLOWED_DOMAINS: text,
+  SNAPKEEP_OIDC_TWO_FACTOR_ACR: text,
   /**
    * The administrator confirms that the provider's email addresses are verified, although the provider
    * doesn't say so.

@@ -1,3 +1,4 @@
+import { refusalOfSession } from "#core/access/index.ts";
 import type { AuditService } from "#core/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -57,7 +58,7 @@ export function createCallerOf(deps: {
     );
   }
 
-  /** @throws AppError `unauthenticated` for an invalid token */
+  /** @throws AppError `unauthenticated` for an invalid token, and for a session without required two-factor authentication */
   return async function callerOf(
     headers: Headers,
     address: string,
@@ -67,6 +68,9 @@ export function createCallerOf(deps: {
     const bearer = bearerIn(authorization);
     if (bearer?.own !== true) {
       const person = await sessions.authenticate(headers);
+      // Streams and metrics aren't operations, so the check in `execute` wouldn't reach them.
+      const refusal = person === null ? null : refusalOfSession(person);
+      if (refusal !== null) throw refusal;
       if (person !== null) return person;
     }
     if (bearer === null) {

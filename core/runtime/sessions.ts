@@ -72,6 +72,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
 
   return {
     authenticate: access.authenticate,
+    noteActivity: access.noteActivity,
     setupNeeded: access.setupNeeded,
     /** The ways to sign in, for the sign-in page. */
     offer: access.offer,
@@ -112,9 +113,13 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     },
 
     /** @returns the identity provider's page to send the browser to. */
-    async beginProvider(next: string, headers: Headers): Promise<{ url: string; setCookies: string[] }> {
+    async beginProvider(
+      next: string,
+      headers: Headers,
+      again = false,
+    ): Promise<{ url: string; setCookies: string[] }> {
       if (access.provider === null) throw noSuch("identity provider");
-      return access.provider.begin(next, headers);
+      return access.provider.begin(next, headers, again);
     },
 
     /** @returns the next path, which contains the problem if there was one */

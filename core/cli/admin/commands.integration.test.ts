@@ -75,6 +75,19 @@ describe("snapkeep token", () => {
 describe("snapkeep user", () => {
   const own = noteSecret("a pass phrase of one's own");
 
+  it("shows and changes the sign-in policy, which the running server applies at once", async () => {
+    const made = await run("user", "create", "day-shift", "--role", "restorer");
+    const { cookie } = await signIn("day-shift", noteSecret(made.out.trim()), own);
+    const status = async () => (await get("/api/v1/snapshots", { Cookie: cookie })).status;
+    expect((await run("user", "policy", "--two-factor", "secrets", "--idle", "30")).out).toBe(
+      "Two-factor authentication: secrets\nRecent sign-in: off\nIdle timeout: 30 min\n",
+    );
+    expect(await status()).toBe(401);
+    expect(await run("user", "policy", "--idle", "1")).toMatchObject({ code: 2, out: "" });
+    await run("user", "policy", "--two-factor", "off", "--idle", "off");
+    expect(await status()).toBe(200);
+  });
+
   it("makes an account with a password for one sign-in, resets it, and ends its sessions", async () => {
     const made = await run("user", "create", "night-shift", "--role", "administrator", "--break-glass");
     const password = noteSecret(made.out.trim());

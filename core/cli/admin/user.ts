@@ -3,9 +3,10 @@ import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
 import { grantFlags, readGrant } from "./grant-flags.ts";
+import { runPolicy } from "./user-policy.ts";
 import { withRecords } from "./with-records.ts";
 
-/** snapkeep user list|create|reset|reset-second-factor|revoke-sessions */
+/** snapkeep user list|create|reset|reset-second-factor|revoke-sessions|policy */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [act, ...rest] = args;
   switch (act) {
@@ -28,8 +29,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
         const { ended } = await local.execute("people.endSessions", { id });
         return `${ended} ${ended === 1 ? "session" : "sessions"} of ${name} ended.`;
       });
+    case "policy":
+      return runPolicy(rest, io);
     default:
-      throw new UsageError("Use user list, create, reset, reset-second-factor or revoke-sessions.");
+      throw new UsageError("Use user list, create, reset, reset-second-factor, revoke-sessions or policy.");
   }
 }
 

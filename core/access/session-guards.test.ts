@@ -1,0 +1,62 @@
+import { expect, it } from "vitest";
+import type { Person } from "#core/kernel/operation.ts";
+import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
+import { lackOf, needsTwoFactor } from "./policy.ts";
+import { reportsTwoFactor } from "./provider-proof.ts";
+import { refusalOfSession } from "./session-needs.ts";
+
+const inOneDatacenter = (role: string) => [{ role, clusterId: "c-1", datacenter: "dc1" }];
+const fine = {
+  grants: inOneDatacenter("restorer"),
+  isUnenrolled: false,
+  usedTwoFactor: true,
+  sinceProofMs: 0,
+};
+const off: SignInPolicy = { twoFactor: "off", recentMinutes: null, idleMinutes: null };
+
+it("the roles that reach secrets need two-factor authentication, also for one datacenter", () => {
+  const needing = roles.filter((role) => needsTwoFactor(recommendedPolicy, inOneDatacenter(role)));
+  expect(needing).toEqual(["backup", "restorer", "administrator"]);
+  expect(needsTwoFactor({ ...off, twoFactor: "everyone" }, [])).toBe(true);
+});
+
+it.each([
+  ["everything is there", {}, null],
+  ["the last app or passkey was removed", { isUnenrolled: true }, "enrollment"],
+  ["a user with a passkey signed in with the password", { usedTwoFactor: false }, "two-factor"],
+  ["the sign-in is exactly as old as allowed", { sinceProofMs: 15 * 60_000 }, null],
+  ["the sign-in is older", { sinceProofMs: 15 * 60_000 + 1 }, "recent"],
+  ["the clock was set back by a day", { sinceProofMs: -86_400_000 }, "recent"],
+])("what a session lacks if %s", (_, change, lack) => {
+  expect(lackOf(recommendedPolicy, { ...fine, ...change })).toBe(lack);
+  expect(lackOf(off, { ...fine, ...change })).toBeNull();
+});
+
+it.each([
+  ["enrollment", ["unauthenticated", "unauthenticated", "runs", "runs"]],
+  ["two-factor", ["unauthenticated", "unauthenticated", "unauthenticated", "runs"]],
+  ["recent", ["runs", "confirmation_required", "confirmation_required", "runs"]],
+] as const)(
+  "a session that lacks %s: ordinary, sensitive, enrolling and confirming operations",
+  (lacks, wanted) => {
+    const names = { userId: "u", name: "ada", role: "none", sessionId: "s", signedInWith: "password" };
+    const caller: Person = { kind: "person", ...names, grants: [], lacks };
+    const needs = [undefined, "recent", "enrolling", "any"] as const;
+    expect(needs.map((need) => refusalOfSession(caller, need)?.code ?? "runs")).toEqual(wanted);
+  },
+);
+
+it.each([
+  [{ amr: ["pwd", "mfa"] }, true],
+  [{ amr: "MFA" }, true],
+  [{ amr: ["pwd", "otp"] }, true],
+  [{ amr: ["hwk", "pin"] }, true],
+  [{ acr: "gold" }, true],
+  [{}, false],
+  [{ amr: ["pwd"], acr: "silver" }, false],
+  [{ amr: ["otp"] }, false],
+  [{ amr: ["pwd", "kba"] }, false],
+  [{ amr: null, acr: ["gold"] }, false],
+])("the claims %j report two-factor authentication: %s", (claims, isReported) => {
+  expect(reportsTwoFactor(claims, { twoFactorAcr: ["gold"] })).toBe(isReported);
+});

@@ -1,0 +1,91 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Person } from "#core/kernel/operation.ts";
+import { isLocal } from "./administrators.ts";
+import { type Auth, cookiePrefixOf } from "./auth.ts";
+import { strongestRole } from "./contract.ts";
+import { parseGrants } from "./grants.ts";
+import { shownName } from "./people.ts";
+import { lackOf, type Policy } from "./policy.ts";
+import { forLibrary } from "./request-headers.ts";
+import type { AccessStore, UserRow } from "./store.ts";
+
+/** Activity is only saved at this interval, to avoid a write per request. */
+const activityEveryMs = 30_000;
+/** The cookie's name under HTTPS in earlier versions. Other hosts of the domain can set it. */
+const formerCookie = "__Secure-snapkeep.session_token";
+
+const hasTwoFactor = (user: UserRow): boolean => user.twoFactorEnabled || user._count.passkeys > 0;
+
+/** Finds the user of a session cookie, extends sessions that are in use, and ends them. */
+export function createSessions(deps: {
+  auth: Auth;
+  store: AccessStore;
+  clock: Clock;
+  policy: Policy;
+  baseUrl: string;
+}) {
+  const { auth, store, clock, policy } = deps;
+  const cookie = `${cookiePrefixOf(deps.baseUrl)}.session_token`;
+
+  /** The session cookies of a request, each under the name that the library expects. The current one is first. */
+  function cookiesIn(headers: Headers): { only: Headers; isFormer: boolean }[] {
+    const pairs = forLibrary(headers, "unknown", "session_token").get("cookie")?.split("; ") ?? [];
+    return (deps.baseUrl.startsWith("https:") ? [cookie, formerCookie] : [cookie]).flatMap((name) => {
+      const value = pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length);
+      if (value === undefined) return [];
+      return { only: new Headers({ cookie: `${cookie}${value}` }), isFormer: name === formerCookie };
+    });
+  }
+
+  return {
+    /**
+     * Reads the roles and the policy from the database each time. It doesn't count as activity.
+     * @returns the user of the session cookie, or null.
+     */
+    async authenticate(headers: Headers): Promise<Person | null> {
+      const [sent] = cookiesIn(headers);
+      const found = sent === undefined ? null : await auth.api.getSession({ headers: sent.only });
+      const user = found === null ? null : await store.findUser(found.user.id);
+      if (found === null || user === null || user.disabledAt !== null) return null;
+      const { session } = found;
+      // The former name only works for sessions from before the upgrade.
+      if (sent?.isFormer === true && session.provedAt != null) return null;
+      const grants = parseGrants(user.grantsJson);
+      const lacks = lackOf(await policy.read(), {
+        grants,
+        isUnenrolled: isLocal(user) && !hasTwoFactor(user),
+        usedTwoFactor: session.twoFactor === true,
+        sinceProofMs: clock.nowMs() - ((session.confirmedAt ?? session.provedAt)?.getTime() ?? 0),
+      });
+      return {
+        kind: "person",
+        userId: user.id,
+        name: shownName(user),
+        role: strongestRole(grants),
+        grants,
+        sessionId: session.id,
+        signedInWith: session.signedInWith ?? "password",
+        ...(lacks === null ? {} : { lacks }),
+      };
+    },
+
+    /** The user did something, so the idle time starts again. */
+    async noteActivity({ sessionId }: Person): Promise<void> {
+      const session = await store.findSession(sessionId);
+      const now = new Date(clock.nowMs());
+      if (session === null || Math.abs(now.getTime() - session.updatedAt.getTime()) < activityEveryMs) return;
+      const expiresAt = await policy.expiryAfterActivity(session.createdAt);
+      // With a full disk, users must still be able to read.
+      await store.changeSession(sessionId, now, { updatedAt: now, expiresAt }).catch(() => undefined);
+    },
+
+    /** Ends the sessions of both cookie names, or the browser would fall back to the older one. */
+    async signOut(headers: Headers): Promise<string[]> {
+      const sent = cookiesIn(headers).map(({ only }) => only);
+      let setCookies: string[] = [];
+      for (const only of sent.length === 0 ? [new Headers()] : sent)
+        setCookies = (await auth.api.signOut({ headers: only, returnHeaders: true })).headers.getSetCookie();
+      return setCookies;
+    },
+  };
+}

@@ -1,0 +1,35 @@
+import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/access/names.ts";
+import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { withRecords } from "./with-records.ts";
+
+/** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
+export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, {
+    "two-factor": { type: "string" },
+    recent: { type: "string" },
+    idle: { type: "string" },
+  });
+  names(positionals, 0, 0, "only flags");
+  return withRecords(async (local) => {
+    const before = await local.execute("people.signInPolicy", {});
+    const policy = {
+      twoFactor: oneOf("two-factor", values["two-factor"], twoFactorScopes, before.twoFactor),
+      recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
+      idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
+    };
+    if (Object.keys(values).length > 0) await local.execute("people.setSignInPolicy", policy);
+    await io.out.write(
+      `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}\n`,
+    );
+    return exitCodes.fine;
+  });
+}
+
+function parseMinutes(flag: string, value: string | undefined, otherwise: number | null): number | null {
+  if (value === "off") return null;
+  return wholeNumber(flag, value, [policyMinutesMin, policyMinutesMax]) ?? otherwise;
+}
+
+const minutesText = (minutes: number | null): string => (minutes === null ? "off" : `${minutes} min`);
