@@ -7,10 +7,11 @@ import { createQueryClient } from "./_client/query-client.ts";
 import { cssVariablesResolver, theme } from "./_ui/theme.ts";
 import { TimeProvider } from "./_ui/time.tsx";
 import { ToastHost } from "./_ui/toast-host.tsx";
+import { ConfirmHost } from "./sign-in/confirm/confirm-host.tsx";
 
 type Props = { nonce: string | undefined; nowMs: number; children: ReactNode };
 
-/** Styles, data, time and toasts for the console and the setup. */
+/** Styles, data, time, toasts and the dialog for a recent sign-in, for the console and the setup. */
 export function Providers({ nonce: ofResponse, nowMs, children }: Props) {
   const [queryClient] = useState(createQueryClient);
   const nonce = nonceOfDocument() ?? ofResponse;
@@ -25,6 +26,7 @@ export function Providers({ nonce: ofResponse, nowMs, children }: Props) {
     >
       <QueryClientProvider client={queryClient}>
         <TimeProvider nowMs={nowMs}>
+          <ConfirmHost />
           {children}
           <ToastHost />
         </TimeProvider>

@@ -1,8 +1,9 @@
-import type { Browser, CDPSession, Page } from "@playwright/test";
+import type { Browser, Page } from "@playwright/test";
 import { Secret, TOTP } from "otpauth";
 import { noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
+import { addAuthenticator } from "./support/authenticator.ts";
 import { test as base, expect, watchConsole } from "./support/fixtures.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -115,23 +116,6 @@ for (const next of ["//evil.example", "/\\evil.example", "https://evil.example",
     expect(new URL(tab.url()).pathname).toBe("/");
     await close();
   });
-}
-
-/** Adds a virtual security key to the browser, which confirms every request. */
-async function addAuthenticator(tab: Page): Promise<CDPSession> {
-  const devtools = await tab.context().newCDPSession(tab);
-  await devtools.send("WebAuthn.enable");
-  await devtools.send("WebAuthn.addVirtualAuthenticator", {
-    options: {
-      protocol: "ctap2",
-      transport: "internal",
-      hasResidentKey: true,
-      hasUserVerification: true,
-      isUserVerified: true,
-      automaticPresenceSimulation: true,
-    },
-  });
-  return devtools;
 }
 
 test("a passkey is added with the password, and signs in without name, password or code", async ({

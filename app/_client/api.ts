@@ -1,3 +1,4 @@
+import { backgroundHeader } from "#core/access/names.ts";
 import type { PublicError } from "#core/kernel/errors.ts";
 import { endSession, sessionEnded } from "./session-end.ts";
 
@@ -58,11 +59,11 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
 
 /** Proxies limit addresses to 8 KB, but a key can have a longer name. Longer queries are sent as a body. */
 function toRequest(path: string): { url: string } & RequestInit {
-  const accept = { accept: "application/json" };
-  if (path.length <= addressCharsMax) return { url: path, headers: accept };
+  const headers = { accept: "application/json", [backgroundHeader]: "1" };
+  if (path.length <= addressCharsMax) return { url: path, headers };
   const [url = path, query = ""] = path.split("?", 2);
   const body = JSON.stringify(Object.fromEntries(new URLSearchParams(query)));
-  return { url, method: "POST", headers: { ...accept, "content-type": "application/json" }, body };
+  return { url, method: "POST", headers: { ...headers, "content-type": "application/json" }, body };
 }
 const addressCharsMax = 4_000;
 

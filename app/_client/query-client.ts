@@ -1,14 +1,28 @@
-import { QueryClient } from "@tanstack/react-query";
+import { type MutationOptions, QueryClient } from "@tanstack/react-query";
 import { ApiError, getJson } from "./api.ts";
 import type { ApiQueryKey } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
+import { withConfirmation } from "./confirmation.ts";
 import { withQuery } from "./with-query.ts";
 
 const freshMs = 2_000;
 
+/** Every action of every page is a mutation, so none can forget to ask for a recent sign-in. */
+class ConfirmingClient extends QueryClient {
+  // biome-ignore lint/suspicious/noExplicitAny: the signature of the library.
+  override defaultMutationOptions<T extends MutationOptions<any, any, any, any>>(options?: T): T {
+    const defaulted = super.defaultMutationOptions(options);
+    const { mutationFn } = defaulted;
+    // The library passes its own result through here again.
+    if (mutationFn === undefined || defaulted === options) return defaulted;
+    const confirming: typeof mutationFn = (...input) => withConfirmation(() => mutationFn(...input));
+    return { ...defaulted, mutationFn: confirming };
+  }
+}
+
 /** Shows old data while new data loads, and doesn't retry rejected requests. */
 export function createQueryClient(): QueryClient {
-  return new QueryClient({
+  return new ConfirmingClient({
     defaultOptions: {
       queries: {
         queryFn: ({ queryKey, pageParam, signal }) => {

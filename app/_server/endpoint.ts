@@ -4,6 +4,7 @@ import { problemOf } from "#core/kernel/problem.ts";
 import { requestCaller } from "./caller.ts";
 import { answer, json, problemResponse, readBody } from "./route.ts";
 import { getRuntime } from "./runtime.ts";
+import { noteActivity } from "./session.ts";
 
 const apiPath = "/api/v1";
 
@@ -16,6 +17,7 @@ export function serveEndpoint(request: Request): Promise<Response> {
     // Before looking for the endpoint, so that unauthenticated callers can't find out which exist.
     const caller = await requestCaller(context.address, context.requestId);
     if (caller === null) throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
+    await noteActivity(caller);
     const runtime = getRuntime();
     const { pathname, searchParams } = new URL(request.url);
     const path = pathname.slice(apiPath.length);

@@ -4,9 +4,9 @@ import { parseSetCookieHeader } from "better-auth/cookies";
 import { cookies, headers } from "next/headers";
 import { redirect } from "next/navigation";
 import { cache } from "react";
-import { nextPath, type Viewer } from "#core/access/contract.ts";
+import { backgroundHeader, nextPath, type Viewer } from "#core/access/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { RequestContext } from "#core/kernel/operation.ts";
+import type { Person, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { requestUrl } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
@@ -23,23 +23,35 @@ export const currentCaller = cache(readCaller);
 export const isSameCaller = async (): Promise<boolean> =>
   isDeepStrictEqual(await readCaller(), await currentCaller());
 
-/** The user as shown on pages, or null. */
-export async function currentViewer(): Promise<Viewer | null> {
-  const caller = await currentCaller();
-  return caller === null ? null : toViewer(caller);
-}
-
+/** The user as shown on pages. */
 export function toViewer({ userId, name, role, grants }: Viewer): Viewer {
   return { userId, name, role, grants };
 }
 
-/** For every page of the console: opens the sign-in page or the setup if there is no session. */
+export const lacksTwoFactor = ({ lacks }: Person): boolean =>
+  lacks === "enrollment" || lacks === "two-factor";
+
+/** A page of the sign-in that leads on to `next`. */
+export const withNext = (path: string, next: string): string =>
+  next === "/" ? path : `${path}?next=${encodeURIComponent(next)}`;
+
+/** For every page of the console: opens the setup or the missing step of the sign-in. */
 export async function requireViewer(): Promise<Viewer> {
-  const viewer = await currentViewer();
-  if (viewer !== null) return viewer;
-  if (await getRuntime().sessions.setupNeeded()) redirect("/setup");
-  const next = await askedFor();
-  redirect(next === "/" ? "/sign-in" : `/sign-in?next=${encodeURIComponent(next)}`);
+  const caller = await currentCaller();
+  if (caller === null) {
+    if (await getRuntime().sessions.setupNeeded()) redirect("/setup");
+    redirect(withNext("/sign-in", await askedFor()));
+  }
+  if (lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", await askedFor()));
+  // Only a whole page counts, because Next also loads parts of pages without a user.
+  if ((await headers()).get("accept")?.includes("text/html") === true) await noteActivity(caller);
+  return toViewer(caller);
+}
+
+/** Counts this request as activity of its session, unless a page made it to stay up to date. */
+export async function noteActivity(caller: TicketOwner): Promise<void> {
+  if (caller.kind === "person" && !(await headers()).has(backgroundHeader))
+    await getRuntime().sessions.noteActivity(caller);
 }
 
 /** The requested page, to return to after the sign-in. */
@@ -69,7 +81,7 @@ export async function passCookies(setCookies: string[]): Promise<void> {
 /** @throws AppError `unauthenticated`. */
 export async function requireCaller() {
   const caller = await currentCaller();
-  if (caller !== null) return caller;
+  if (caller !== null && !lacksTwoFactor(caller)) return caller;
   throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
 }
 

@@ -6,9 +6,13 @@ import { asResult } from "#app/_server/action.ts";
 import { requestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { passCookies, toViewer } from "#app/_server/session.ts";
-import type { SetupInput, Viewer } from "#core/access/contract.ts";
+import { recommendedPolicy, type SetupInput, type Viewer } from "#core/access/contract.ts";
 
-export async function createFirstAdmin(input: SetupInput): Promise<ActionResult<Viewer>> {
+/** @param withPolicy also turns on the recommended sign-in policy. */
+export async function createFirstAdmin(
+  input: SetupInput,
+  withPolicy: boolean,
+): Promise<ActionResult<Viewer>> {
   const context = await requestContext("action");
   return asResult(context.requestId, async () => {
     const { caller, setCookies } = await getRuntime().sessions.createFirstAdmin(
@@ -17,6 +21,8 @@ export async function createFirstAdmin(input: SetupInput): Promise<ActionResult<
       context,
     );
     await passCookies(setCookies);
+    if (withPolicy === true)
+      await getRuntime().execute("people.setSignInPolicy", caller, recommendedPolicy, context);
     return toViewer(caller);
   });
 }

@@ -1,7 +1,8 @@
 import type { Metadata } from "next";
+import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
-import { currentViewer } from "#app/_server/session.ts";
+import { currentCaller, lacksTwoFactor, toViewer, withNext } from "#app/_server/session.ts";
 import { AuthFrame, Brand } from "#app/_ui/auth-frame.tsx";
 import { TlsState } from "#app/_ui/tls-state.tsx";
 import { FirstRun } from "./_components/first-run.tsx";
@@ -9,7 +10,9 @@ import { FirstRun } from "./_components/first-run.tsx";
 export const metadata: Metadata = { title: "Setup" };
 
 export default async function SetupPage() {
-  const viewer = await currentViewer();
+  const caller = await currentCaller();
+  if (caller !== null && lacksTwoFactor(caller)) redirect(withNext("/sign-in/two-factor", "/setup"));
+  const viewer = caller === null ? null : toViewer(caller);
   return (
     <AuthFrame compact foot={<TlsState />}>
       <Prefetch queries={viewer === null ? [] : [clustersQuery]}>

@@ -47,13 +47,22 @@ export async function passkey(input: PasskeySignInInput): Promise<ActionResult<S
 }
 
 /** @returns the address of the identity provider's page */
-export async function beginProvider(next: string): Promise<ActionResult<string>> {
+async function leadToProvider(next: string, again: boolean): Promise<ActionResult<string>> {
   const context = await requestContext("action");
   return asResult(context.requestId, async () => {
-    const begun = await getRuntime().sessions.beginProvider(next, new Headers(await headers()));
+    const begun = await getRuntime().sessions.beginProvider(next, new Headers(await headers()), again);
     await passCookies(begun.setCookies);
     return begun.url;
   });
+}
+
+export async function beginProvider(next: string): Promise<ActionResult<string>> {
+  return leadToProvider(next, false);
+}
+
+/** The same in a second tab, for a user who must authenticate again. */
+export async function beginProviderAgain(): Promise<ActionResult<string>> {
+  return leadToProvider("/sign-in/confirmed", true);
 }
 
 export async function signOut(): Promise<ActionResult<null>> {

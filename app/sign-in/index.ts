@@ -1,1 +1,1 @@
-export { signOut } from "./actions.ts";
+export { leave } from "./leave.ts";

@@ -1,5 +1,7 @@
 import type { Metadata } from "next";
+import { redirect } from "next/navigation";
 import { getRuntime } from "#app/_server/runtime.ts";
+import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts";
 import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { TlsState } from "#app/_ui/tls-state.tsx";
@@ -13,6 +15,9 @@ type Props = { searchParams: Promise<{ next?: Query; problem?: Query }> };
 
 export default async function SignInPage({ searchParams }: Props) {
   const { next, problem } = await searchParams;
+  const caller = await currentCaller();
+  if (caller !== null && lacksTwoFactor(caller) && problem === undefined)
+    redirect(withNext("/sign-in/two-factor", nextPath(next)));
   const { offer } = getRuntime().sessions;
   const known = providerProblems.find((name) => name === problem);
   const words =

@@ -9,9 +9,9 @@ import { useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { StateIcon } from "#app/_ui/state-text.tsx";
 import { Ago, useNow } from "#app/_ui/time.tsx";
+import { leave } from "#app/sign-in/index.ts";
 import { areas, settings } from "./areas.ts";
 import { sideState, summaryOf } from "./datacenter-state.ts";
-import { leave } from "./leave.ts";
 import css from "./more-sheet.module.css";
 import { ThemeChoice } from "./theme-choice.tsx";
 

@@ -1,5 +1,6 @@
 "use client";
 import { useEffect } from "react";
+import { watchActivity } from "#app/_client/activity.ts";
 import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
 import { hideToast, toast } from "#app/_ui/toast.ts";
 
@@ -9,13 +10,14 @@ const id = "session-end";
 export function SessionEnd(): null {
   const isEnded = sessionEnded.useValue((value) => value);
   useEffect(watchTyping, []);
+  useEffect(watchActivity, []);
   useEffect(() => {
     if (!isEnded) return;
     toast({
       tone: "warn",
       id,
       autoClose: false,
-      title: "You have been signed out. Your input on this page is kept.",
+      title: "You need to sign in again. Your input on this page is kept.",
       message: (
         <a className="link" href="/sign-in" target="_blank" rel="noreferrer">
           Sign in in a new tab, then continue here

@@ -13,7 +13,7 @@ import { useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/link.tsx";
 import popup from "#app/_ui/popup.module.css";
 import { Popup } from "#app/_ui/popup.tsx";
-import { leave } from "./leave.ts";
+import { leave } from "#app/sign-in/index.ts";
 import { schemes } from "./schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import css from "./user-menu.module.css";

@@ -12,5 +12,7 @@ export const removePerson = action("people.remove");
 export const resetPassword = action("people.resetPassword");
 export const resetSecondFactor = action("people.resetSecondFactor");
 export const endSessions = action("people.endSessions");
+export const getSignInPolicy = action("people.signInPolicy");
+export const setSignInPolicy = action("people.setSignInPolicy");
 export const createToken = action("tokens.create");
 export const revokeToken = action("tokens.revoke");

@@ -10,7 +10,7 @@ import { RolesMatrix } from "./_components/roles-matrix.tsx";
 import { SignInFacts } from "./_components/sign-in-facts.tsx";
 import { TokensView } from "./_components/tokens-view.tsx";
 import { givableBy } from "./_lib/givable.ts";
-import { peopleQuery, tokensQuery } from "./queries.ts";
+import { peopleQuery, policyQuery, tokensQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Access" };
 
@@ -36,7 +36,11 @@ export default async function AccessPage({ searchParams }: Props) {
       return <RolesMatrix grants={viewer.grants} />;
     case "sign-in": {
       const { baseUrl, sessions } = getRuntime();
-      return <SignInFacts offer={sessions.offer} callbackUrl={new URL(callbackPath, baseUrl).href} />;
+      return (
+        <Prefetch queries={[policyQuery]}>
+          <SignInFacts offer={sessions.offer} callbackUrl={new URL(callbackPath, baseUrl).href} />
+        </Prefetch>
+      );
     }
     default:
       return tab satisfies never;

@@ -1,5 +1,5 @@
 "use client";
-import { Button, PasswordInput, TextInput } from "@mantine/core";
+import { Button, PasswordInput, Switch, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
@@ -8,6 +8,7 @@ import { fieldErrors, formError } from "#app/_client/field-errors.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import type { SetupInput } from "#core/access/contract.ts";
+import { recommendedPolicy } from "#core/access/names.ts";
 import { createFirstAdmin } from "../actions.ts";
 import { sessionQuery } from "../queries.ts";
 import { StepActions, StepBody } from "./step.tsx";
@@ -18,8 +19,11 @@ const fields = ["setupToken", "username", "password"] as const;
 export function AdminStep() {
   const queries = useQueryClient();
   const create = useMutation({
-    mutationFn: (input: SetupInput) => unwrapped(createFirstAdmin(input)),
-    onSuccess: () => queries.invalidateQueries({ queryKey: sessionQuery.queryKey }),
+    mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>
+      unwrapped(createFirstAdmin(input, withPolicy)),
+    // With the policy, loading the page again leads through the setup of two-factor authentication.
+    onSuccess: (_, { withPolicy }) =>
+      withPolicy ? window.location.reload() : queries.invalidateQueries({ queryKey: sessionQuery.queryKey }),
   });
   const errors = fieldErrors(create.error, fields);
   const error = formError(create.error, fields);
@@ -27,7 +31,12 @@ export function AdminStep() {
     event.preventDefault();
     const data = new FormData(event.currentTarget);
     const text = (name: string) => String(data.get(name) ?? "");
-    create.mutate({ setupToken: text("setupToken"), username: text("username"), password: text("password") });
+    create.mutate({
+      setupToken: text("setupToken"),
+      username: text("username"),
+      password: text("password"),
+      withPolicy: data.has("withPolicy"),
+    });
   };
   return (
     <form method="post" onSubmit={submit} noValidate>
@@ -60,6 +69,11 @@ export function AdminStep() {
           error={errors.password}
           description="At least 12 characters."
           visibilityToggleButtonProps={{ "aria-label": "Show password", tabIndex: 0 }}
+        />
+        <Switch
+          name="withPolicy"
+          label={<b className="med">Require two-factor authentication</b>}
+          description={`Recommended. It applies to roles that reach secrets, and you set it up next. Sensitive actions ask again after ${recommendedPolicy.recentMinutes} min, and idle sessions expire after ${recommendedPolicy.idleMinutes} min. You can change this later under Access.`}
         />
         {error !== null && (
           <ErrorNote title="Could not create the account." error={error}>

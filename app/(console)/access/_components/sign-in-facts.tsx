@@ -6,34 +6,38 @@ import type { SignInOffer } from "#core/access/contract.ts";
 import { passwordCharsMin } from "#core/access/names.ts";
 import css from "./access.module.css";
 import { AccessFrame } from "./access-frame.tsx";
+import { PolicyPanel } from "./policy-panel.tsx";
 
-/** The sign-in settings. Read-only, because they come from environment variables that no session can change. */
+/** The sign-in policy, and the settings that are read-only, because they come from environment variables that no session can change. */
 export function SignInFacts({ offer, callbackUrl }: { offer: SignInOffer; callbackUrl: string }) {
   return (
-    <AccessFrame tab="sign-in" sub="set through environment variables, read at startup">
+    <AccessFrame tab="sign-in">
       <div className={css.columns}>
-        <Panel>
-          <PanelHeader title="Current settings" />
-          <PanelBody>
-            <Facts
-              facts={[
-                { label: "Identity provider", value: offer.provider ?? <span className="t3">none</span> },
-                { label: "Local accounts", value: localWords(offer) },
-                { label: "Passkeys", value: <PasskeyState offer={offer} /> },
-                {
-                  label: "Passwords",
-                  value: `at least ${passwordCharsMin} characters, stored as scrypt hashes`,
-                },
-                { label: "Sign-in attempts", value: "rate-limited per account and IP address" },
-              ]}
-            />
-            {offer.passkeys.reason !== null && (
-              <Note className={css.below ?? ""} title="Passkeys are disabled.">
-                {offer.passkeys.reason}
-              </Note>
-            )}
-          </PanelBody>
-        </Panel>
+        <div className="stack" style={{ gap: 16 }}>
+          <PolicyPanel provider={offer.provider} />
+          <Panel>
+            <PanelHeader title="Current settings" sub="from environment variables" />
+            <PanelBody>
+              <Facts
+                facts={[
+                  { label: "Identity provider", value: offer.provider ?? <span className="t3">none</span> },
+                  { label: "Local accounts", value: localWords(offer) },
+                  { label: "Passkeys", value: <PasskeyState offer={offer} /> },
+                  {
+                    label: "Passwords",
+                    value: `at least ${passwordCharsMin} characters, stored as scrypt hashes`,
+                  },
+                  { label: "Sign-in attempts", value: "rate-limited per account and IP address" },
+                ]}
+              />
+              {offer.passkeys.reason !== null && (
+                <Note className={css.below ?? ""} title="Passkeys are disabled.">
+                  {offer.passkeys.reason}
+                </Note>
+              )}
+            </PanelBody>
+          </Panel>
+        </div>
         <Panel>
           <PanelHeader title="Set up an identity provider" sub="OpenID Connect: Okta, Entra ID, Keycloak …" />
           <PanelBody className="stack">
@@ -78,6 +82,10 @@ const variables: readonly (readonly [name: string, meaning: string])[] = [
   ["SNAPKEEP_OIDC_DEFAULT_ROLE", "Role for users in none of these groups. If unset, they can't sign in."],
   ["SNAPKEEP_OIDC_ALLOWED_DOMAINS", "Allows only verified email addresses in these domains."],
   ["SNAPKEEP_OIDC_TRUST_EMAIL", "true: treat email addresses as verified when the provider doesn't say."],
+  [
+    "SNAPKEEP_OIDC_TWO_FACTOR_ACR",
+    "Values of acr that mean two-factor authentication, if amr doesn't say so.",
+  ],
   ["SNAPKEEP_LOCAL_SIGN_IN", "all, or break-glass to allow only break-glass accounts to sign in locally."],
   ["SNAPKEEP_BASE_URL", "Public URL of Snapkeep. Passkeys and the identity provider are tied to it."],
 ];

@@ -70,6 +70,7 @@ const acts: Readonly<Record<string, Verb>> = {
   "retention.remove": ["remove the retention rules of", "removed the retention rules of"],
   "retention.set": ["save the retention rules of", "saved the retention rules of"],
   "secret.reveal": ["reveal a secret in", "revealed a secret in"],
+  "session.confirm": ["confirm their identity as", "confirmed their identity as"],
   "session.end": ["end a session of", "ended a session of"],
   // The target of a sign-in is its method: "password", "Okta".
   "session.password_accepted": ["enter a valid", "entered a valid"],
@@ -77,6 +78,8 @@ const acts: Readonly<Record<string, Verb>> = {
   "session.sign_in": ["sign in with", "signed in with"],
   "session.sign_out": ["sign out as", "signed out as"],
   "setup.first_admin": ["create the first administrator,", "created the first administrator,"],
+  "sign_in_policy.get": ["read the", "read the"],
+  "sign_in_policy.set": ["change the", "changed the"],
   "snapshot.cancel": ["cancel the snapshot", "cancelled the snapshot"],
   "snapshot.check": ["recheck", "rechecked"],
   "snapshot.compare": ["compare", "compared"],

@@ -1,4 +1,5 @@
 import { unwrapped } from "#app/_client/action-result.ts";
+import { reportActivity } from "#app/_client/activity.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { beginUpload } from "../actions.ts";
 import { sendFile, type TransferResult } from "./transfer.ts";
@@ -65,7 +66,11 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
     url,
     file,
     signal,
-    onProgress: ({ sentBytes, bytesPerSecond }) => patchUpload(key, { sentBytes, bytesPerSecond }),
+    onProgress: ({ sentBytes, bytesPerSecond }) => {
+      // The end of an idle session would leave the page, and with it the upload.
+      reportActivity();
+      patchUpload(key, { sentBytes, bytesPerSecond });
+    },
     onSent: () => patchUpload(key, { phase: "checking", sentBytes: file.size }),
   });
 }

@@ -1,8 +1,10 @@
 import { answer, json } from "#app/_server/route.ts";
-import { requireCaller } from "#app/_server/session.ts";
+import { noteActivity, requireCaller } from "#app/_server/session.ts";
 
 export const GET = () =>
   answer(async (context) => {
-    const { userId, name, role } = await requireCaller();
+    const caller = await requireCaller();
+    await noteActivity(caller);
+    const { userId, name, role } = caller;
     return json({ userId, name, role }, 200, context);
   });

@@ -1,4 +1,4 @@
-import { signOut } from "#app/sign-in/index.ts";
+import { signOut } from "./actions.ts";
 
 /** Signs out and loads a new page, so that no data of the session stays in memory. */
 export async function leave(): Promise<void> {

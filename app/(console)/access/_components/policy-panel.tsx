@@ -1,0 +1,61 @@
+"use client";
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { lazy } from "react";
+import { useCan } from "#app/_client/use-viewer.ts";
+import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { Facts } from "#app/_ui/facts.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { useDialog } from "#app/_ui/use-dialog.ts";
+import type { SignInPolicy } from "#core/access/contract.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
+import { policyQuery } from "../queries.ts";
+
+const PolicyDialog = lazy(() =>
+  import("./policy-dialog.tsx").then((module) => ({ default: module.PolicyDialog })),
+);
+
+/** What Snapkeep asks of sessions. Only for those who can change it. */
+export function PolicyPanel({ provider }: { provider: string | null }) {
+  const { allowed } = useCan("access.manage", everywhere);
+  const { data: policy, error } = useQuery({ ...policyQuery, enabled: allowed });
+  const dialog = useDialog<SignInPolicy>();
+  if (!allowed) return null;
+  const change = policy !== undefined && (
+    <Button size="xs" onClick={() => dialog.open(policy)}>
+      Change policy…
+    </Button>
+  );
+  return (
+    <Panel>
+      <PanelHeader title="Sign-in policy" actions={change} />
+      <PanelBody>
+        {policy !== undefined && <Facts facts={factsOf(policy)} />}
+        {policy === undefined && error === null && <SkeletonList rows={3} />}
+        {policy === undefined && error !== null && (
+          <ErrorNote title="Could not load the sign-in policy." error={error} />
+        )}
+      </PanelBody>
+      <DialogSlot dialog={dialog}>
+        {(common, saved) => <PolicyDialog saved={saved} provider={provider} {...common} />}
+      </DialogSlot>
+    </Panel>
+  );
+}
+
+function factsOf({ twoFactor, recentMinutes, idleMinutes }: SignInPolicy) {
+  return [
+    { label: "Two-factor authentication", value: scopeWords[twoFactor] },
+    {
+      label: "Sensitive actions",
+      value: recentMinutes === null ? "Never ask again" : `Ask again after ${minutesWords(recentMinutes)}`,
+    },
+    {
+      label: "Idle sessions",
+      value: idleMinutes === null ? "Don't expire early" : `Expire after ${minutesWords(idleMinutes)}`,
+    },
+  ];
+}

@@ -1,0 +1,10 @@
+import type { TwoFactorScope } from "#core/access/names.ts";
+
+export const scopeWords: Record<TwoFactorScope, string> = {
+  off: "Optional",
+  secrets: "Required for roles that reach secrets",
+  everyone: "Required for everyone",
+};
+
+export const minutesWords = (minutes: number): string =>
+  minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;

@@ -1,0 +1,45 @@
+"use client";
+import { Button, Modal } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { unwrapped } from "#app/_client/action-result.ts";
+import { endConfirmation } from "#app/_client/confirmation.ts";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { ModalFooter } from "#app/_ui/modal-footer.tsx";
+import { getConfirmation } from "./actions.ts";
+import { ConfirmWays } from "./confirm-ways.tsx";
+
+const cancel = () => endConfirmation(false);
+
+export function ConfirmDialog() {
+  // Read once for each opening, so that it stays the user who began the action.
+  const { data, error } = useQuery({
+    queryKey: ["confirmation"],
+    queryFn: () => unwrapped(getConfirmation({})),
+    staleTime: "static",
+    gcTime: 0,
+  });
+  // The dialog gives the focus to a field only if it has one from the start.
+  if (data === undefined && error === null) return null;
+  return (
+    <Modal
+      opened
+      onClose={cancel}
+      title="Confirm your identity"
+      size={420}
+      zIndex={350}
+      closeOnClickOutside={false}
+    >
+      <div className="stack" style={{ gap: 16 }}>
+        <p className="t2">This action requires a recent sign-in. It continues when you have confirmed.</p>
+        {data === undefined ? (
+          <ErrorNote title="Could not load your sign-in methods." error={error} />
+        ) : (
+          <ConfirmWays ways={data} onConfirmed={() => endConfirmation(true)} />
+        )}
+      </div>
+      <ModalFooter hint="Your input is kept.">
+        <Button onClick={cancel}>Cancel</Button>
+      </ModalFooter>
+    </Modal>
+  );
+}

@@ -1,0 +1,26 @@
+"use client";
+import { lazy, Suspense, useEffect } from "react";
+import { endConfirmation, waitingActions } from "#app/_client/confirmation.ts";
+import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+
+const ConfirmDialog = lazy(() =>
+  import("./confirm-dialog.tsx").then((module) => ({ default: module.ConfirmDialog })),
+);
+
+/** Every open dialog closes on Esc, and the one below this one has the user's input. */
+function closeOnlyThis(event: KeyboardEvent): void {
+  if (event.key !== "Escape" || waitingActions.get().length === 0) return;
+  event.stopImmediatePropagation();
+  endConfirmation(false);
+}
+
+/** Shows the dialog for a recent sign-in above any page. Must come before other dialogs, to get their keys first. */
+export function ConfirmHost() {
+  const isOpen = waitingActions.useValue((waiting) => waiting.length > 0);
+  useReturnFocus(isOpen);
+  useEffect(() => {
+    window.addEventListener("keydown", closeOnlyThis, true);
+    return () => window.removeEventListener("keydown", closeOnlyThis, true);
+  }, []);
+  return <Suspense>{isOpen && <ConfirmDialog />}</Suspense>;
+}

@@ -1,0 +1,70 @@
+"use client";
+import { Button } from "@mantine/core";
+import { IconDeviceMobile, IconFingerprint } from "@tabler/icons-react";
+import { useCallback } from "react";
+import { useHydrated } from "#app/_client/use-hydrated.ts";
+import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/use-dialog.ts";
+import { AddPasskeyDialog, SetUpAppDialog } from "#app/(console)/account/index.ts";
+import type { ConfirmationView } from "#core/access/contract.ts";
+import { ConfirmWays } from "../confirm/confirm-ways.tsx";
+import { leave } from "../leave.ts";
+
+type Props = { ways: ConfirmationView; hasPasskeys: boolean; next: string };
+
+/** Sets up two-factor authentication, or asks for it if the user has it already. */
+export function TwoFactorStep({ ways, hasPasskeys, next }: Props) {
+  // If the session still lacks something, the next page leads back here.
+  const goOn = useCallback(() => window.location.assign(next), [next]);
+  return (
+    <fieldset disabled={!useHydrated()} style={{ display: "contents" }}>
+      <h1 className="med" style={{ fontSize: 16 }}>
+        Two-factor authentication is required
+      </h1>
+      <p className="t2">{todoOf(ways)}</p>
+      {ways.lacks === "enrollment" ? (
+        <Enroll name={ways.name} hasPasskeys={hasPasskeys} onClose={goOn} />
+      ) : (
+        <ConfirmWays ways={ways} onConfirmed={goOn} />
+      )}
+      <Button variant="subtle" size="xs" onClick={() => void leave()}>
+        Sign out
+      </Button>
+    </fieldset>
+  );
+}
+
+function todoOf({ lacks, provider }: ConfirmationView): string {
+  if (lacks === "enrollment") return "Set it up to continue. This takes about a minute.";
+  if (provider === null) return "This session didn't use it yet.";
+  return `${provider} didn't report it for this session. Sign in there with two-factor authentication.`;
+}
+
+function Enroll({ name, hasPasskeys, onClose }: { name: string; hasPasskeys: boolean; onClose: () => void }) {
+  const dialog = useDialog<"app" | "passkey">();
+  return (
+    <>
+      <Button
+        variant="primary"
+        leftSection={<IconDeviceMobile aria-hidden />}
+        onClick={() => dialog.open("app")}
+      >
+        Set up authenticator app…
+      </Button>
+      {hasPasskeys && (
+        <Button leftSection={<IconFingerprint aria-hidden />} onClick={() => dialog.open("passkey")}>
+          Add passkey…
+        </Button>
+      )}
+      <DialogSlot dialog={dialog}>
+        {({ opened }, what) =>
+          what === "app" ? (
+            <SetUpAppDialog name={name} opened={opened} onClose={onClose} />
+          ) : (
+            <AddPasskeyDialog opened={opened} onClose={onClose} />
+          )
+        }
+      </DialogSlot>
+    </>
+  );
+}
