@@ -6,6 +6,10 @@ const onlyIf = (isTrue: boolean, line: string): string[] => (isTrue ? [line] : [
 const section = (title: string, lines: string[]): string[] =>
   lines.length === 0 ? [] : ["", title, ...lines.map((line) => `  - ${line}`)];
 
+/** Prisma wraps the words of the database in lines about the statement. */
+export const shortReason = (message: string): string =>
+  /Message: `(.*)`/.exec(message)?.[1] ?? message.trim().split("\n").at(-1) ?? "";
+
 /** What `snapkeep key rotate` has done, and what is left to do. */
 export const rotationLines = (done: Rotation): string[] => [
   ...resultLines(done),
@@ -24,7 +28,7 @@ function resultLines({ counts, compactFault, keyFile, database }: Rotation): str
     ...onlyIf(lost > 0, `Skipped ${countOf(lost, "secret")} of a lost key.`),
     ...onlyIf(
       compactFault !== null,
-      `Could not compact the database (${compactFault}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
+      `Could not compact the database (${shortReason(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,
     ),
     keyFile === null
       ? "On every host, set SNAPKEEP_SECRET to the value of SNAPKEEP_NEW_SECRET, and remove SNAPKEEP_NEW_SECRET."

@@ -6,7 +6,7 @@ import { readEnvOf } from "../archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
-import { rotationLines } from "./key-text.ts";
+import { rotationLines, shortReason } from "./key-text.ts";
 import { migrationsFolder } from "./with-records.ts";
 
 /** snapkeep key rotate */
@@ -27,7 +27,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);
-    const why = (error instanceof Error ? error.message : String(error)).trim();
+    const why = shortReason(error instanceof Error ? error.message : String(error));
     throw new UsageError(`The rotation was interrupted: ${why}. Fix that, then run this command again.`);
   }
 }

@@ -99,6 +99,6 @@ async function compact(db: Database): Promise<string | null> {
     await db.prisma.$queryRawUnsafe("PRAGMA wal_checkpoint(TRUNCATE)");
     return null;
   } catch (error) {
-    return (error instanceof Error ? error.message : String(error)).trim();
+    return error instanceof Error ? error.message : String(error);
   }
 }
