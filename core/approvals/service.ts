@@ -2,6 +2,7 @@ import { evaluate, type PersonView, type Reach, touches } from "#core/access/con
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { ActContext } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, personOf, type RequestContext } from "#core/kernel/operation.ts";
@@ -32,7 +33,7 @@ export type Asked = {
 } & Effect;
 /** Older requests are probably no longer wanted. */
 const keptMs = 7 * 24 * 3_600_000;
-const inputContext = (id: string): string => `approval:${id}:input`;
+const inputContext = encryptedColumns.Approval.sealedInput;
 export const changedSinceRequest = (): AppError =>
   conflict("The settings have changed since this was requested. Decline it and make the change again.");
 type Where = Pick<Asked, "operation" | "clusterId" | "datacenter">;

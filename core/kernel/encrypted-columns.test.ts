@@ -30,6 +30,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
   });
   expect(Object.fromEntries(calls)).toEqual({
     // In `encryptedColumns`.
+    "core/approvals/service.ts": 1,
     "core/clusters/credentials.ts": 1,
     "core/copies/places.ts": 2,
     "core/notifications/service.ts": 2,

@@ -1,5 +1,5 @@
 // A file and a transaction can't change together. So the new key waits in a second file until the database has it, and
-// whoever opens the database next moves it into place.
+// the next process that opens the database moves it into place.
 import {
   closeSync,
   existsSync,
