@@ -25,6 +25,8 @@ let protection: ProtectionService;
 beforeAll(async () => {
   room = await openApprovalRoom();
   await room.reset();
+  await room.addSnapshot("s-1", { takenAt: at(-hourMs) });
+  await room.addSnapshot("s-2");
   const { db } = room;
   protection = createProtectionService({
     ...{ store: createProtectionStore(db), copies: createCopyStore(db), places, archivesFolder: room.folder },

@@ -5,20 +5,19 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { factsOf, type State } from "./facts.ts";
 import type { FactName } from "./names.ts";
-import { protectionOf, type Settings } from "./protection.ts";
+import { type Protection, protectionOf, type Settings } from "./protection.ts";
 import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;
 type Status = Datacenter & Pick<State, "lastGood" | "lastProven">;
 
-const keyOf = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }): string =>
-  `${clusterId}/${datacenter}`;
+const keyOf = ({ clusterId, datacenter }: Datacenter): string => `${clusterId}/${datacenter}`;
 
 /** The five facts of datacenters, and the gaps that are not needed. */
 export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<Settings>;
-  copies: Pick<CopyStore, "destinations" | "latest">;
+  copies: Pick<CopyStore, "destinations">;
   places: Pick<Places, "knownConfigOf">;
   archivesFolder: string;
   clock: Clock;
@@ -26,18 +25,26 @@ export function createProtectionService(deps: {
   const { store, copies, places, clock } = deps;
   const lostWith = createLostWith(deps.archivesFolder);
 
-  /** Copies in a destination on hold don't count. */
-  async function readCopies(now: Date) {
+  /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
+  async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
     const all = await copies.destinations();
     const lost = await Promise.all(all.map((one) => lostWith(one.kind, places.knownConfigOf(one))));
     const away = all.filter((_, at) => lost[at] === null);
     const names = new Map(away.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
-    const latest = new Map<string, State["latestAway"]>();
-    for (const row of names.size === 0 ? [] : await copies.latest(now)) {
-      const [destinationName, takenAt] = [names.get(row.destinationId), new Date(row.latestAt)];
-      if (destinationName !== undefined && takenAt > (latest.get(keyOf(row))?.takenAt ?? 0))
-        latest.set(keyOf(row), { takenAt, destinationName });
-    }
+    const copied = wanted.filter(({ protection }) =>
+      protection?.destinations.some(({ id }) => names.has(id)),
+    );
+    const found = await store.latestCopies(
+      copied.map(({ status }) => status),
+      [...names.keys()],
+      now,
+    );
+    const latest = new Map(
+      found.map((row) => [
+        keyOf(row),
+        { takenAt: row.takenAt, destinationName: names.get(row.destinationId) ?? "" },
+      ]),
+    );
     return { awayIds: new Set(away.map(({ id }) => id)), latest };
   }
 
@@ -55,7 +62,7 @@ export function createProtectionService(deps: {
       );
       const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [keyOf(run), run]));
       const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
-      const { awayIds, latest } = await readCopies(now);
+      const { awayIds, latest } = await readCopies(all, now);
       const marks = await store.marks();
       return all.map(({ status, protection }) => {
         const its = {

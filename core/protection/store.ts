@@ -5,6 +5,7 @@ import type { RunState } from "#core/schedules/names.ts";
 import { notNeeded } from "./contract.ts";
 import { factNames } from "./names.ts";
 
+const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
 /** The gaps that are not needed, by cluster ID. */
@@ -36,6 +37,28 @@ export function createProtectionStore({ prisma, words }: Database) {
         upTo,
       );
       return rows.map((row) => ({ ...row, dueAt: new Date(row.dueAt) }));
+    },
+
+    /**
+     * The latest good copy of each datacenter in these destinations. It goes back from the latest snapshot, because
+     * grouping all copies takes too long for every page.
+     */
+    async latestCopies(places: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
+      type Row = Datacenter & { destinationId: string; takenAt: string | Date };
+      const rows = await prisma.$queryRawUnsafe<Row[]>(
+        `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${words.elements("?", "p")}
+        JOIN "Copy" AS "o" ON "o"."id" = (
+          SELECT "c"."id" FROM "Snapshot" AS "s" ${words.indexedBy(byDatacenter)}
+          CROSS JOIN "Copy" AS "c" ${words.indexedBy("Copy_snapshotId_idx")}
+          WHERE "s"."clusterId" = "p"."value" ->> 'clusterId' AND "s"."datacenter" = "p"."value" ->> 'datacenter'
+            AND "s"."takenAt" <= ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isStale"
+            AND "c"."leftAt" IS NULL AND ${words.unindexed('"c"."destinationId"')} IN (${words.texts("?")})
+          ORDER BY "s"."takenAt" DESC LIMIT 1)`,
+        JSON.stringify(places.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
+        upTo,
+        JSON.stringify(destinationIds),
+      );
+      return rows.map((row) => ({ ...row, takenAt: new Date(row.takenAt) }));
     },
 
     /** The latest attempt of each channel. A message that waits after an attempt has failed so far. */
