@@ -125,7 +125,7 @@ const others: Record<string, readonly string[]> = {
     "copies.confirmDestination",
     "copies.accept",
   ],
-  "It has a request of its own.": ["removals.confirm"],
+  "They have requests of their own.": ["removals.confirm", "losses.markIntended"],
   "It replaces a token that Consul rejects.": ["restores.usePreviousToken"],
 };
 
