@@ -63,7 +63,7 @@ export type Settings = {
   channels: readonly ChannelSettings[];
 };
 
-/** How a datacenter is protected: how often, how long, where, how locked, and who is told. Entries can be disabled. */
+/** How a datacenter is protected: how often, how long, where, how locked, and who is notified. Entries can be disabled. */
 export type Protection = {
   cluster: ClusterSettings;
   schedule: ScheduleSettings | null;
