@@ -122,7 +122,7 @@ test("a destination for one datacenter is encrypted before its first file, and g
     expect(await saved()).toMatchObject({ enabled: true, isSealed: true, datacenter: "dc1", backup: null });
 
     await page.getByRole("button", { name: "Decide whether share gets the database" }).click();
-    await expect(dialog).toContainText("all users with their password hashes");
+    await expect(dialog).toContainText("all users with their hashed passwords");
     await dialog.getByLabel("Back it up to share").check();
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect.poll(async () => (await saved())?.backup?.lastAt).toBeTruthy();

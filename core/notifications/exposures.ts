@@ -6,7 +6,7 @@ type Use = Awaited<ReturnType<Known["ask"]["databaseUses"]>>[number];
 
 const decide = link("Decide…", "/destinations");
 const contents =
-  "The database has the addresses and encrypted tokens of all clusters, password hashes and the audit log.";
+  "The database has the addresses and encrypted tokens of all clusters, hashed passwords and the audit log.";
 
 function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
   if (use === "inherited")

@@ -42,7 +42,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
       <p>This destination isn't for all clusters, but the database is. A backup contains:</p>
       <ul className={css.contents}>
         <li>the addresses of all clusters, and the names of their keys and records that changed</li>
-        <li>all users with their password hashes, and the audit log</li>
+        <li>all users with their hashed passwords, and the audit log</li>
         <li>
           all Consul tokens and the keys of all destinations and channels, encrypted with the instance key
         </li>
