@@ -11,8 +11,6 @@ export function createApprovalStore({ prisma }: Database) {
     find: (id: string) => prisma.approval.findUnique({ where: { id } }),
     create: (data: ApprovalRecord, tx: Tx) => tx.approval.create({ data }),
     removeBefore: (time: Date, tx: Tx) => tx.approval.deleteMany({ where: { at: { lt: time } } }),
-    removeWithState: (start: string) =>
-      prisma.approval.deleteMany({ where: { state: { startsWith: start } } }),
     remove: (id: string) => prisma.approval.deleteMany({ where: { id } }),
   };
 }

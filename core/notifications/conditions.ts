@@ -410,7 +410,7 @@ export const conditions = {
       const said = {
         severity: "warning",
         title: "A part of the settings file has no effect.",
-        detail: doubt ?? "",
+        detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
         action: link("Schedules", "/schedules"),
       } as const;
       return doubt === null ? [] : [{ said }];

@@ -4,23 +4,14 @@ import type { ClusterService } from "#core/clusters/index.ts";
 import { type ActContext, withSavepoint } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict } from "#core/kernel/errors.ts";
-import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { Settings } from "./protection.ts";
-import { earlierStates, fromFile, rowsOf, stateOf } from "./request-state.ts";
+import { earlierStates, stateOf } from "./request-state.ts";
 import { type Weakening, weakenings } from "./weakenings.ts";
 
 type AnyOperation = Operation<z.ZodType, z.ZodType, ActContext>;
 type Declared = Pick<AnyOperation, "audit" | "name" | "permission">;
-
-/** The settings file or an import, which makes several changes on the Snapkeep host. */
-type Batch = {
-  isFile: boolean;
-  /** The clusters that required approval before it. Otherwise, a file would wait for the approvals that it turns on. */
-  clusterIds: readonly string[];
-  onWaiting(text: string): void;
-};
 
 /** Settings need a permission to manage them. Other operations, above all restores, never wait for the comparison. */
 const canChangeSettings = ({ audit, permission }: Declared): boolean =>
@@ -34,10 +25,9 @@ export function createApprovalGuard(deps: {
   readSettings: () => Promise<Settings>;
   clusters: Pick<ClusterService, "list">;
   approvals: Pick<ApprovalService, "request" | "waits">;
-  managed: Managed;
   clock: Clock;
 }) {
-  const { readSettings, approvals, managed, clock } = deps;
+  const { readSettings, approvals, clock } = deps;
   const requiringApproval = async (): Promise<string[]> =>
     (await deps.clusters.list()).filter((one) => one.restoreApproval === "second-person").map(({ id }) => id);
 
@@ -52,27 +42,21 @@ export function createApprovalGuard(deps: {
 
   /** @throws AppError `conflict`, which ends the transaction, unless the change does what was approved. */
   async function runApproved(operation: AnyOperation, context: ActContext, input: object, approved: string) {
-    const isFile = approved.startsWith(fromFile);
-    const run = () => operation.run(context, input);
-    const { output, before, after, state } = await effectOf(isFile ? () => managed.unlocked(run) : run);
-    const valid = [state, `${fromFile}${state}`, ...earlierStates(operation.name, input, before)];
-    if (!valid.includes(approved)) throw changedSinceRequest();
-    const known = new Set(rowsOf(before).map(({ id }) => id));
-    const added = rowsOf(after).filter(({ id }) => !known.has(id));
-    if (isFile) context.afterCommit(() => managed.add(added.map(({ id }) => id)));
+    const { output, before, state } = await effectOf(() => operation.run(context, input));
+    if (![state, ...earlierStates(operation.name, input, before)].includes(approved))
+      throw changedSinceRequest();
     return output;
   }
 
-  async function runOrHold(operation: AnyOperation, context: ActContext, input: object, batch: Batch | null) {
-    const guarded = (await requiringApproval()).filter((id) => batch?.clusterIds.includes(id) ?? true);
+  async function runOrHold(operation: AnyOperation, context: ActContext, input: object) {
+    const guarded = await requiringApproval();
     if (guarded.length === 0) return operation.run(context, input);
     const later: (() => unknown)[] = [];
     const trying = { ...context, afterCommit: (work: () => unknown) => void later.push(work) };
     return withSavepoint(context.tx, async (rollBack) => {
       const { output, after, found, state } = await effectOf(() => operation.run(trying, input));
       const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
-      const asked =
-        weaker.length === 0 ? null : { ...requestFor(weaker, after, batch), operation: operation.name };
+      const asked = weaker.length === 0 ? null : { ...requestFor(weaker, after), operation: operation.name };
       if (asked === null || !(await approvals.waits(asked, context.caller))) {
         for (const work of later) context.afterCommit(work);
         return output;
@@ -81,35 +65,30 @@ export function createApprovalGuard(deps: {
       context.subject.changes = null;
       if (operation.whileWaiting === undefined)
         throw conflict(`This would ${asked.text}, which needs approval. Change that setting first.`);
-      const id = await approvals.request(context, {
-        ...asked,
-        input,
-        state: batch?.isFile ? fromFile + state : state,
-      });
-      batch?.onWaiting(asked.text);
+      const id = await approvals.request(context, { ...asked, input, state });
       return operation.whileWaiting(id, input);
     });
   }
 
-  function guard(operation: AnyOperation, batch: Batch | null): AnyOperation["run"] {
+  function guard(operation: AnyOperation): AnyOperation["run"] {
     return (context, parsed) => {
       const input = parsed as object;
       const { cause } = context.request;
       // An operation without `whileWaiting` has requests of its own, which approve no change of settings.
       if (cause?.kind === "approval" && operation.whileWaiting !== undefined)
         return runApproved(operation, context, input, cause.state);
-      if (context.caller.kind === "system" && batch === null) return operation.run(context, input);
-      return runOrHold(operation, context, input, batch);
+      // The settings file and commands belong to whoever owns the host, who could also edit the database.
+      if (context.caller.kind === "system") return operation.run(context, input);
+      return runOrHold(operation, context, input);
     };
   }
 
   return {
-    requiringApproval,
     /** The same operations, but their changes wait for approval if they weaken the protection of a datacenter. */
-    around<All extends Record<string, Declared>>(operations: All, batch: Batch | null = null): All {
+    around<All extends Record<string, Declared>>(operations: All): All {
       const entries = Object.entries(operations).map(([name, one]) => [
         name,
-        canChangeSettings(one) ? { ...one, run: guard(one as AnyOperation, batch) } : one,
+        canChangeSettings(one) ? { ...one, run: guard(one as AnyOperation) } : one,
       ]);
       return Object.fromEntries(entries) as All;
     },
@@ -117,7 +96,7 @@ export function createApprovalGuard(deps: {
 }
 
 /** A request belongs to one cluster, and its text has everything that is weakened. */
-function requestFor(weaker: readonly Weakening[], after: Settings, batch: Batch | null) {
+function requestFor(weaker: readonly Weakening[], after: Settings) {
   const [clusterId = "", ...others] = new Set(weaker.map((one) => one.clusterId));
   const [datacenter = "", ...more] = new Set(weaker.map((one) => one.datacenter));
   const endsApprovals = !after.clusters.some(
@@ -129,7 +108,6 @@ function requestFor(weaker: readonly Weakening[], after: Settings, batch: Batch 
     // Users of one cluster see no names of others.
     alsoIn: others.length === 0 ? null : countOf(others.length, "more cluster"),
     text: [...new Set(weaker.map(({ text }) => text))].join(" and "),
-    // A new installation has no users yet, and its settings file must still apply.
-    unlessAlone: batch !== null || (endsApprovals && others.length === 0),
+    unlessAlone: endsApprovals && others.length === 0,
   };
 }

@@ -5,7 +5,6 @@ import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { user } from "#testing/approval-room.ts";
-import { runInProcess } from "#testing/command-in-process.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -14,7 +13,6 @@ import {
   startRuntime,
   systemCaller,
   type TestRuntime,
-  testEnv,
   testRequest,
 } from "#testing/runtime.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
@@ -198,71 +196,9 @@ describe("on the Snapkeep host", () => {
     });
   }
 
-  it("the settings file waits only with its weaker entries, and asks again at each start", async () => {
-    await start("0 0 1 * *", 7);
-    expect(await labs()).toEqual(["0 0 1 * *", 7, 0]);
-    await start("0 0 1,15 * *", 3);
-    expect(await labs()).toEqual(["0 0 1,15 * *", 7, 1]);
-    await start("0 0 1,15 * *", 3);
-    expect(await waiting()).toMatchObject([{ byName: "settings file" }]);
-    await run("approvals.agree", { id: (await waiting())[0]?.id }, bob);
-    expect(await labs()).toEqual(["0 0 1,15 * *", 3, 0]);
-    const clusterId = (await snapkeep.execute("clusters.list", {})).clusters.find(
-      ({ name }) => name === "lab",
-    )?.id;
-    expect(await refusal(run("retention.save", { clusterId, daily: 9 }))).toMatch(/This is managed in/);
-  });
-
-  it("a destination that locks by waiting rules doesn't keep Snapkeep from starting", async () => {
-    const config = {
-      kind: "s3",
-      bucket: "later",
-      endpoint: url,
-      accessKeyId: "A",
-      secretAccessKey: "B",
-      lockBy: "rules",
-    };
-    await run("clusters.create", { ...lab(), name: "new" });
-    const cluster = "new";
-    writeFileSync(
-      file,
-      JSON.stringify({
-        retention: [{ cluster, daily: 7 }],
-        destinations: [{ name: "later", cluster, config }],
-      }),
-    );
-    await snapkeep.stop();
-    snapkeep = await startRuntime({
-      consulAddress: "",
-      dataFolder: snapkeep.dataFolder,
-      env: { SNAPKEEP_SETTINGS: file },
-    });
-    await snapkeep.runtime.watch();
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    expect(alarms.find(({ condition }) => condition === "settings")?.detail).toContain(
-      "the destination later needs",
-    );
-    await run("approvals.decline", { id: (await waiting())[0]?.id });
-  });
-
-  it("an import waits, too, and says so", async () => {
-    const agent = path.join(folder, "agent.json");
-    const snapshot = { interval: "1h", retain: 2 };
-    writeFileSync(agent, JSON.stringify({ snapshot_agent: { http_addr: url, token: "t", snapshot } }));
-    const env = testEnv({ consulAddress: "" }, snapkeep.dataFolder);
-    const done = await runInProcess(
-      snapkeep.dataFolder,
-      ["import", agent, "--cluster", "prod", "--reduce-backups"],
-      env,
-    );
-    expect(done).toMatchObject({
-      code: 1,
-      out: expect.stringMatching(/must approve .*keep fewer snapshots/),
-    });
-    const { retentions } = await snapkeep.execute("retention.list", {});
-    expect(retentions).toContainEqual(expect.objectContaining({ clusterId: ids.cluster, daily: 7 }));
-    expect((await waiting()).map(({ byName }) => byName)).toContainEqual(
-      expect.stringMatching(/^command line/),
-    );
+  it("the settings file needs no approval", async () => {
+    await start("0 0 1,15 * *", 7);
+    await start("0 0 1 * *", 3);
+    expect(await labs()).toEqual(["0 0 1 * *", 3, 0]);
   });
 });

@@ -1,6 +1,5 @@
 export { createApprovalGuard } from "./approval-guard.ts";
 export { createProtectionOperations } from "./operations.ts";
-export { fromFile } from "./request-state.ts";
 export { createProtectionService, type ProtectionService } from "./service.ts";
 export { createSettingsReader } from "./settings.ts";
 export { createProtectionStore } from "./store.ts";

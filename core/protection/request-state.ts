@@ -2,10 +2,7 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Settings, Stored } from "./protection.ts";
 
-/** Begins the state of a request that comes from the settings file. */
-export const fromFile = "file ";
-
-export const rowsOf = (settings: Settings): Stored[] => Object.values(settings).flat();
+const rowsOf = (settings: Settings): Stored[] => Object.values(settings).flat();
 
 /** Another row or another version is another text. Never empty: only requests of old versions have an empty state. */
 export const versionsOf = (rows: readonly Stored[]): string =>

@@ -82,18 +82,12 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
-  const forFile = guard.around(unguarded, {
-    isFile: true,
-    clusterIds: await guard.requiringApproval(),
-    onWaiting: (change) => log.warn({ change }, "a change in the settings file is waiting for approval"),
-  });
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     ...base,
-    requests: stores.approvals,
     together: (work) =>
       allOrNone(executing, (run) =>
         work((name, input) =>
-          run(forFile[name], { kind: "system", name: "settings file" }, input, systemRequest()),
+          run(operations[name], { kind: "system", name: "settings file" }, input, systemRequest()),
         ),
       ),
   });

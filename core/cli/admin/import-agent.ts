@@ -19,16 +19,16 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
     // A new cluster has no backups that its first rules could reduce.
     const isAllowed = (reductions: readonly string[]) =>
       mayReduce || known === undefined || reductions.length === 0;
-    const { changes, reductions, waiting } = await local.applySettings(
+    const { changes, reductions } = await local.applySettings(
       settings,
-      (found) => !isDry && isAllowed([...found.reductions, ...found.waiting]),
+      (found) => !isDry && isAllowed(found.reductions),
     );
     for (const { setting, before, after } of changes) {
       const text = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
       await say({ key: setting, verdict: "replaced", text, before, after }, `${setting}: ${text}`);
     }
-    if (!isAllowed([...reductions, ...waiting])) {
-      const effect = `The import would ${[...reductions, ...waiting].join("; ")}.`;
+    if (!isAllowed(reductions)) {
+      const effect = `The import would ${reductions.join("; ")}.`;
       await complain(io, visible(`Nothing was changed. ${effect} To do that, add --reduce-backups.`));
       return exitCodes.found;
     }
@@ -36,16 +36,11 @@ export async function importAgent(file: string, options: Options, io: CommandIo)
       const text = `Snapkeep ${isDry ? "would" : "will"} ${reduction}.`;
       await say({ key: "backups", verdict: "reduced", text }, `backups: reduced. ${text}`);
     }
-    for (const change of waiting) {
-      const text = `Someone ${isDry ? "would have to" : "must"} approve this on the Schedules page: ${change}.`;
-      await say({ key: "approval", verdict: "waiting", text }, `approval: waiting. ${text}`);
-    }
     const { addresses = [] } = settings.clusters[0] ?? {};
     const cron = settings.schedules[0]?.cron;
     const what = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
-    if (format === "text" && waiting.length === 0)
-      await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(what)}.\n`);
-    if (leftOut.length === 0) return waiting.length === 0 ? exitCodes.fine : exitCodes.found;
+    if (format === "text") await io.out.write(`${isDry ? "Would set" : "Set"}: ${visible(what)}.\n`);
+    if (leftOut.length === 0) return exitCodes.fine;
     await complain(
       io,
       `Not taken over: ${visible(leftOut.join(", "))}. Set that up before you stop the agent.`,

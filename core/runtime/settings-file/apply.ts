@@ -1,11 +1,9 @@
 import { createHash } from "node:crypto";
 import type { z } from "zod";
-import type { ApprovalStore } from "#core/approvals/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
-import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { fromFile } from "#core/protection/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";
@@ -27,8 +25,7 @@ const noted = "settings-file";
 /**
  * Applies the settings file and blocks changes to these settings. Unchanged entries aren't saved again, because saving
  * a schedule or retention restarts its period. Settings removed from the file stay and can be changed on the pages, so
- * that a deleted line doesn't end backups. An entry that waits for approval doesn't count as applied, so each start
- * requests it again.
+ * that a deleted line doesn't end backups.
  */
 export async function applySettingsFile(
   file: string | null,
@@ -36,7 +33,6 @@ export async function applySettingsFile(
     db: Database;
     managed: Managed;
     box: Keyring;
-    requests: Pick<ApprovalStore, "removeWithState">;
     /** Runs all of the changes or none. */
     together: (work: (execute: Execute) => Promise<void>) => Promise<void>;
   },
@@ -45,7 +41,6 @@ export async function applySettingsFile(
   const before = await readSetting(db.prisma, noted);
   if (file === null) {
     if (before === null) return;
-    await deps.requests.removeWithState(fromFile);
     await writeSetting(db.prisma, noted, "");
     await writeLastApplied(db.prisma, null);
     return;
@@ -53,11 +48,9 @@ export async function applySettingsFile(
   const { settings, written, text, doubts } = readSettings(file);
   const { sign, renewed } = createMarks(box);
   const markOf = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
-  const marksOf = (without: ReadonlySet<Entry> = new Set()) =>
-    Object.entries(settings).flatMap(([kind, entries]) =>
-      entries.filter((entry) => !without.has(entry)).map((entry) => markOf(kind, entry)),
-    );
-  const marks = marksOf();
+  const marks = Object.entries(settings).flatMap(([kind, entries]) =>
+    entries.map((entry) => markOf(kind, entry)),
+  );
   const textMark = sign(written);
   const applied = await readLastApplied(db.prisma);
   const hasRun =
@@ -77,12 +70,11 @@ export async function applySettingsFile(
     channels: settings.channels.filter(isNew("channels")),
   };
   await deps.together(async (execute) => {
-    await deps.requests.removeWithState(fromFile);
-    const { waiting, postponed } = await applySettings(changed, { clusters, execute });
+    await applySettings(changed, { clusters, execute });
     const ids = await idsOf(settings, { clusters, execute });
-    managed.hold(file, ids, doubts, postponed);
+    managed.hold(file, ids, doubts);
     await writeLastApplied(db.prisma, { file, textMark, ids, hasDoubts: doubts.length > 0 });
-    await writeSetting(db.prisma, noted, JSON.stringify(marksOf(waiting)));
+    await writeSetting(db.prisma, noted, JSON.stringify(marks));
   });
 }
 
@@ -115,51 +107,34 @@ function knownMarks(before: string | null, text: string, marks: string[]): Reado
   return new Set(before === createHash("sha256").update(text).digest("hex") ? marks : []);
 }
 
-/**
- * Creates missing settings and updates different ones.
- * @returns the entries that aren't saved until an approval, and words for those of them that have no request.
- */
-export async function applySettings(settings: Settings, { clusters, execute }: ApplyDeps) {
-  const waiting = new Set<Entry>();
-  const postponed: string[] = [];
-  const note = (entry: Entry, saved: unknown) =>
-    (saved as { waiting?: boolean }).waiting && waiting.add(entry);
+/** Creates missing settings and updates different ones. */
+export async function applySettings(settings: Settings, { clusters, execute }: ApplyDeps): Promise<void> {
   const known = new Map((await clusters.list()).map((cluster) => [cluster.name, cluster]));
   for (const wanted of settings.clusters) {
     const before = known.get(wanted.name);
     if (before === undefined) await execute("clusters.create", wanted);
-    else note(wanted, await execute("clusters.update", { ...wanted, id: before.id }));
+    else await execute("clusters.update", { ...wanted, id: before.id });
   }
   const idOf = await namesToIds(clusters);
-  for (const entry of settings.schedules)
-    note(entry, await execute("schedules.save", { ...entry, clusterId: idOf(entry.cluster) }));
-  for (const entry of settings.retention)
-    note(entry, await execute("retention.save", { ...entry, clusterId: idOf(entry.cluster) }));
-  const whereOf = (
-    { name, cluster }: { name: string; cluster?: string | undefined },
-    ids: Map<string, string>,
-  ) => {
-    const id = ids.get(name);
-    return { clusterId: cluster === undefined ? null : idOf(cluster), ...(id === undefined ? {} : { id }) };
-  };
-  const destinations =
-    settings.destinations.length === 0 ? new Map() : await idsByName("destinations", execute);
-  for (const entry of settings.destinations) {
+  for (const { cluster, ...rest } of settings.schedules)
+    await execute("schedules.save", { ...rest, clusterId: idOf(cluster) });
+  for (const { cluster, ...rest } of settings.retention)
+    await execute("retention.save", { ...rest, clusterId: idOf(cluster) });
+  const destinations = settings.destinations.length === 0 ? null : await idsByName("destinations", execute);
+  for (const { cluster, ...rest } of settings.destinations) {
+    const id = destinations?.get(rest.name);
+    const clusterId = cluster === undefined ? null : idOf(cluster);
     // The file is complete, so rules removed from it are removed here, too.
-    const whole = { ...entry, ...whereOf(entry, destinations), rules: entry.rules ?? null };
-    const saved = await execute("copies.saveDestination", whole).catch((error: unknown) => {
-      // Its locks follow retention rules that may still be waiting. That must not keep Snapkeep from starting.
-      const waitsForRules = settings.retention.some((rules) => waiting.has(rules));
-      if (!waitsForRules || toAppError(error).field !== "lockBy") throw error;
-      postponed.push(`the destination ${entry.name}`);
-      return { waiting: true };
-    });
-    note(entry, saved);
+    const whole = { ...rest, clusterId, rules: rest.rules ?? null };
+    await execute("copies.saveDestination", { ...whole, ...(id === undefined ? {} : { id }) });
   }
-  const channels = settings.channels.length === 0 ? new Map() : await idsByName("channels", execute);
-  for (const entry of settings.channels)
-    note(entry, await execute("alerts.saveChannel", { ...entry, ...whereOf(entry, channels) }));
-  return { waiting, postponed };
+  if (settings.channels.length === 0) return;
+  const channels = await idsByName("channels", execute);
+  for (const { cluster, ...rest } of settings.channels) {
+    const id = channels.get(rest.name);
+    const clusterId = cluster === undefined ? null : idOf(cluster);
+    await execute("alerts.saveChannel", { ...rest, clusterId, ...(id === undefined ? {} : { id }) });
+  }
 }
 
 async function namesToIds(clusters: Pick<ClusterService, "list">): Promise<(name: string) => string> {

@@ -1,7 +1,6 @@
-import { createApprovalService, createApprovalStore } from "#core/approvals/index.ts";
 import { createPlaces } from "#core/copies/index.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
-import { createApprovalGuard, createSettingsReader, weakenings } from "#core/protection/index.ts";
+import { createSettingsReader, weakenings } from "#core/protection/index.ts";
 import { allOrNone } from "../all-or-none.ts";
 import { createLocalPlans } from "../local-plans.ts";
 import { named } from "../named.ts";
@@ -12,8 +11,8 @@ import { readLastApplied } from "./last-applied.ts";
 
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };
-/** As parts of a sentence: how the changes that are made reduce backups, and the changes that wait for approval. */
-type TakeOver = { changes: SettingChange[]; reductions: string[]; waiting: string[] };
+/** `reductions`: how the changes reduce backups, as parts of a sentence. */
+type TakeOver = { changes: SettingChange[]; reductions: string[] };
 
 type Deps = {
   executing: Parameters<typeof allOrNone>[0];
@@ -34,27 +33,14 @@ export function createTakeOver({ executing, planning, caller, requestHere }: Dep
   const plans = named(createLocalPlans(planning)) as Operations;
   const places = createPlaces({ ...records, box, deletion });
   const readSettings = createSettingsReader({ db, box, clusters, places });
-  const approvals = createApprovalService({
-    ...{ box, clock, clusters, store: createApprovalStore(db) },
-    people: () => records.access.people.list(null),
-    permissionOf: (name) => plans[name as keyof Operations].permission ?? "cluster.manage",
-    perform: () => Promise.reject(new Error("Only the server makes approved changes.")),
-  });
-  const guard = createApprovalGuard({ readSettings, clusters, approvals, managed, clock });
   /** @param isWanted decides whether the changes stay. */
   return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
     // The server applies only changed entries of its file, so it would never revert such a change.
     const applied = await readLastApplied(planning.db.prisma);
     if (applied !== null) managed.hold(applied.file, applied.ids);
     const changes: SettingChange[] = [];
-    const waiting: string[] = [];
     let reductions: string[] = [];
-    const found = () => ({ changes, reductions, waiting });
-    const planned = guard.around(plans, {
-      isFile: false,
-      clusterIds: await guard.requiringApproval(),
-      onWaiting: (text) => waiting.push(text),
-    });
+    const found = () => ({ changes, reductions });
     const { audit } = executing;
     const write: typeof audit.write = (subject, outcome, ...rest) => {
       if (outcome === "ok") changes.push(...replacedBy(subject));
@@ -64,7 +50,7 @@ export function createTakeOver({ executing, planning, caller, requestHere }: Dep
       const before = await readSettings();
       await applySettings(settings, {
         clusters,
-        execute: (name, input) => run(planned[name], caller, input, requestHere()),
+        execute: (name, input) => run(plans[name], caller, input, requestHere()),
       });
       // `lossesIn` has its own words for the cluster.
       const weaker = weakenings(before, await readSettings(), new Date(clock.nowMs()));
