@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { systemClock } from "#core/kernel/clock.ts";
+import { hourMs } from "#core/kernel/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
 import { clusterId, personWith } from "#testing/runtime.ts";
@@ -8,6 +10,7 @@ import { textOf } from "./phrase.ts";
 // One story in its order.
 
 let room: RecoveryRoom;
+let aheadMs = 0;
 const place = { clusterId, datacenter: "dc1" };
 const snapkeep = () => room.snapkeep();
 const remove = (prefix: string) => callConsul(room.target, "DELETE", `/v1/kv/${prefix}?recurse`);
@@ -33,18 +36,21 @@ async function restore(action: DatacenterAction | undefined): Promise<void> {
 }
 
 beforeAll(async () => {
-  room = await openRecoveryRoom(async (target) => {
-    for (const [folder, count] of [
-      ["payments/routes/", 30],
-      ["checkout/flags/", 60],
-      ["search/synonyms/", 60],
-    ] as const) {
-      const set = (_: unknown, at: number) => ({
-        KV: { Verb: "set", Key: `${folder}k${at}`, Value: "eA==" },
-      });
-      await callConsul(target, "PUT", "/v1/txn", Array.from({ length: count }, set));
-    }
-  });
+  room = await openRecoveryRoom(
+    async (target) => {
+      for (const [folder, count] of [
+        ["payments/routes/", 30],
+        ["checkout/flags/", 60],
+        ["search/synonyms/", 60],
+      ] as const) {
+        const set = (_: unknown, at: number) => ({
+          KV: { Verb: "set", Key: `${folder}k${at}`, Value: "eA==" },
+        });
+        await callConsul(target, "PUT", "/v1/txn", Array.from({ length: count }, set));
+      }
+    },
+    { clock: { ...systemClock, nowMs: () => Date.now() + aheadMs } },
+  );
 });
 afterAll(() => room?.close());
 
@@ -147,7 +153,10 @@ describe("the page of a datacenter", () => {
   });
 
   it("is red as soon as an empty snapshot is compared, and picks the last full one", async () => {
+    // Only records that were there for three hours count for a removal.
+    aheadMs = 4 * hourMs;
     const full = await snapkeep().take();
+    await look();
     await remove("");
     await snapkeep().take();
     const { verdict, pickedId } = await look();

@@ -7,12 +7,13 @@ import type { Timeline, TimelineInput, TimelineRow } from "./contract.ts";
 import { textOf } from "./phrase.ts";
 
 const nowMs = Date.now();
-const hours = 365 * 24;
-/** The snapshot that shows an accident, by its age in hours. It is the last one that the first request reads. */
+/** One every four hours. */
+const count = 365 * 6;
+/** The snapshot that shows an accident, by its position. It is the last one that the first request reads. */
 const accident = 999;
 const idOf = (age: number) => `s-year${String(age).padStart(5, "0")}`;
-const timeOf = (age: number) => new Date(nowMs - (age + 0.5) * hourMs);
-const ages = Array.from({ length: hours }, (_, age) => age);
+const timeOf = (age: number) => new Date(nowMs - (age + 0.5) * 4 * hourMs);
+const ages = Array.from({ length: count }, (_, age) => age);
 let snapkeep: TestRuntime;
 let consul: Awaited<ReturnType<typeof startConsulServer>>;
 
@@ -50,14 +51,14 @@ beforeAll(async () => {
         clusterName: "prod",
         datacenter: "dc1",
       },
-      state: age === 2_000 ? ("stale" as const) : ("verified" as const),
+      state: age === 1_500 ? ("stale" as const) : ("verified" as const),
       ...({
         source: "schedule",
         mode: "consistent",
         byName: "schedule",
-        recordChangesJson: '{"added":0,"changed":0,"removed":2}',
+        recordChangesJson: '{"added":0,"changed":0,"removed":2,"isFirst":false}',
       } as const),
-      ...{ pinned: age === 3_000, correlationId: `x-${age}` },
+      ...{ pinned: age === 2_000, correlationId: `x-${age}` },
     })),
   });
   await db.close();
@@ -76,9 +77,9 @@ const countIn = (rows: readonly TimelineRow[]): number =>
     0,
   );
 
-it("shows a day of hourly snapshots in a few rows, which unfold", async () => {
+it("shows a day of snapshots in a few rows, which unfold", async () => {
   const { rows, snapshots, nextCursor } = await ask({});
-  expect([snapshots, countIn(rows), nextCursor]).toEqual([24, 24, null]);
+  expect([snapshots, countIn(rows), nextCursor]).toEqual([6, 6, null]);
   expect(rows.length).toBeLessThanOrEqual(3);
   expect(rows[0]).toMatchObject({ snapshotId: idOf(0), snapshot: { isLatest: true, keys: 500 } });
   const folded = rows.find(({ kind }) => kind === "folded") as TimelineRow;
@@ -99,10 +100,10 @@ it.each([
       rows.push(...page.rows);
       cursor = page.nextCursor ?? page.earlierCursor;
     }
-    expect(countIn(rows)).toBe(hours);
+    expect(countIn(rows)).toBe(count);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
     expect(rows.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([accident, accident + 1, 2_000, 3_000].map(idOf)),
+      expect.arrayContaining([accident, accident + 1, 1_500, 2_000].map(idOf)),
     );
     // The first three removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => textOf(title))).toEqual([
