@@ -22,12 +22,16 @@ export const datacenterRow = z.object({
 });
 export type DatacenterRow = z.infer<typeof datacenterRow>;
 
+/** `limit`: only the worst ones. The summary and the counts are still of all. */
+export const verdictListInput = z.object({ limit: z.coerce.number().int().min(1).optional() });
 export const verdictList = z.object({
   /** For all datacenters together. */
   summary: verdict.pick({ tone: true, headline: true, sentence: true }),
   /** Worst first. */
   datacenters: z.array(datacenterRow),
   unreached: z.array(unreachedCluster),
+  /** How many of the datacenters are in trouble. */
+  inTrouble: z.number(),
   openAlerts: z.number(),
 });
 export type VerdictList = z.infer<typeof verdictList>;

@@ -19,6 +19,7 @@ import {
   timelineInput,
   verdictKinds,
   verdictList,
+  verdictListInput,
 } from "./contract.ts";
 import { answerOf } from "./schedules-answer.ts";
 import type { DatacenterService } from "./service.ts";
@@ -102,9 +103,10 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
   return {
     "datacenters.list": operation({
       api: ["GET /verdicts", "List the verdict and the protection of each datacenter, worst first"],
+      input: verdictListInput,
       output: verdictList,
       ...{ ...reading, target, auditAction: "datacenter.read" },
-      run: ({ caller }) => datacenters.list(viewerOf(caller)),
+      run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
     }),
     "clusters.datacenters": operation({
       api: ["GET /datacenters", "List datacenters and their health"],

@@ -45,7 +45,7 @@ export function createDatacenterService(deps: Deps) {
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
 
   return {
-    async list(viewer: Rights | null): Promise<VerdictList> {
+    async list(viewer: Rights | null, limit?: number): Promise<VerdictList> {
       const { situations: all, unreached, alerts } = await situations.all(viewer);
       const datacenters = all.map(rowOf).sort((a, b) => worstFirst(a.verdict, b.verdict));
       const summary = summaryOf(
@@ -53,7 +53,8 @@ export function createDatacenterService(deps: Deps) {
         unreached,
       );
       const openAlerts = alerts.filter(({ severity }) => severity !== "notice").length;
-      return { summary, datacenters, unreached, openAlerts };
+      const inTrouble = datacenters.filter(({ verdict }) => verdict.isInTrouble).length;
+      return { summary, datacenters: datacenters.slice(0, limit), unreached, inTrouble, openAlerts };
     },
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(place: Datacenter) => VerdictKind> {
