@@ -59,7 +59,7 @@ function isAlone({ marker, numbers, home, nowMs }: Situation): boolean {
   return isClaim(marker) ? nowMs - marker.atMs >= claimMs : marker.home === home;
 }
 
-/** Whether another instance may have changed what this database doesn't know. A short rehearsal doesn't count. */
+/** Whether another instance may have changed what this database doesn't know. A short test doesn't count. */
 export function isOutdated(situation: Situation): boolean {
   const { written, hasYielded } = situation;
   const rival = rivalOf(situation);

@@ -166,7 +166,7 @@ export function createOwnership(deps: {
     /** Whether copies there, or local archives that have a copy there, can be deleted. */
     mayDelete: ({ id }: DestinationRecord): boolean => written.get(id)?.isClaim === false,
     /** Whether the original of this database may still be running. Its backups must stay the latest ones. */
-    mayBeRehearsal({ id }: DestinationRecord): boolean {
+    mayHaveOriginal({ id }: DestinationRecord): boolean {
       const own = written.get(id);
       return own === undefined || (own.isClaim && own.isCopy);
     },

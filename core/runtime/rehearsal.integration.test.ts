@@ -3,7 +3,6 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { migrationsFolder } from "#core/cli/admin/with-records.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -11,6 +10,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { copyDataFolder } from "#testing/copy-room.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { recoveryWords } from "#testing/recovery-room.ts";
@@ -165,7 +165,7 @@ describe("a rehearsal with production's settings", () => {
     const local = await openLocal({
       env: readEnv({ ...env, SNAPKEEP_DATA: rehearsal.dataFolder }),
       log: createLogger("silent"),
-      migrationsFolder: migrationsFolder(),
+      migrationsFolder,
     });
     const client = await local.clusters.client(clusterId);
     const txn = (...verbs: string[]) => JSON.stringify(verbs.map((Verb) => ({ KV: { Verb, Key: "k" } })));

@@ -15,7 +15,7 @@ import { isComplete, isFull, type WritingDeps, type Written, writePart } from ".
 
 export type InDestinationDeps = WritingDeps & {
   places: Pick<ReturnType<typeof createPlaces>, "kitOf" | "isSealed">;
-  ownership: Pick<ReturnType<typeof createOwnership>, "mayBeRehearsal" | "mayDelete" | "whyHeld">;
+  ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
   log: Logger;
 };
@@ -83,7 +83,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     /** @returns whether the location could be used. */
     async backUp(visit: Visit): Promise<boolean> {
       const { destination, place } = visit;
-      if ((await isHeld(visit)) || ownership.mayBeRehearsal(destination)) return false;
+      if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
       const { isSealed, files, wanted } = await wantedIn(visit);
       const listed = await backupsIn(place);
       const before = seriesFor(visit, listed, isSealed);
