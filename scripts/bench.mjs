@@ -1,7 +1,7 @@
 // npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
 // --runs N           rounds per figure (5)
 // --only a,b         of take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
-// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years
+// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years, live
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 import { statfsSync } from "node:fs";
@@ -24,6 +24,7 @@ import {
   measureVerify,
 } from "./bench/figures.mjs";
 import { measureHistory } from "./bench/history-figures.mjs";
+import { measureLive } from "./bench/live-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryRows } from "./bench/memory.mjs";
 import { measurePages } from "./bench/page-figures.mjs";
 import { measureRecover } from "./bench/recover-figures.mjs";
@@ -63,6 +64,7 @@ const names = [
   "crowd",
   "pages",
   "years",
+  "live",
 ];
 
 /**
@@ -79,6 +81,7 @@ const sizes = {
     snapshots: 100_000,
     schedules: 1_000,
     copied: 1_000,
+    liveKeys: [10_000, 100_000, 1_000_000],
     diskBytes: 24e9,
   },
   quick: {
@@ -90,6 +93,7 @@ const sizes = {
     snapshots: 10_000,
     schedules: 100,
     copied: 100,
+    liveKeys: [10_000, 100_000],
     diskBytes: 4e9,
   },
 };
@@ -215,6 +219,10 @@ async function measureAll({ runs, size, wanted }, room, consulBinary) {
     await add("A thousand schedules", () => measureSchedules(options));
   }
   if (wanted("years")) await add("Made-up years", measureYears);
+  if (wanted("live"))
+    await add("The live check", () =>
+      measureLive({ runs, sizes: size.liveKeys, environment: room.environment() }),
+    );
   if (wanted("copies")) {
     const options = { runs, megabytes: size.copied, environment: room.environment() };
     await add("Copies in a bucket", () => measureCopies(options));

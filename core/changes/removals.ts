@@ -247,7 +247,9 @@ export function createRemovals(deps: RemovalDeps) {
     },
 
     /** The removals that raise an alert. */
-    async open(): Promise<(Datacenter & { removal: RemovalFacts })[]> {
+    async open(
+      lostIn: (row: RemovalRecord) => Promise<Lost[]>,
+    ): Promise<(Datacenter & { removal: RemovalFacts })[]> {
       const all = (await standing()).filter(({ state }) => state === "open");
       return Promise.all(
         all.map(async (row) => {
@@ -258,7 +260,7 @@ export function createRemovals(deps: RemovalDeps) {
           return {
             clusterId,
             datacenter,
-            removal: { id, lost: lostWords(toLost(row)), ...times, lastFull },
+            removal: { id, lost: lostWords(await lostIn(row)), ...times, lastFull },
           };
         }),
       );

@@ -218,10 +218,11 @@ ${exitCodesText}
 
 const changesHelp = `snapkeep changes [--since 24h] [--datacenter NAME] [--exit-code] [--format text|json]
 
-Lists what changed from each snapshot to the next, the latest at the top. Below are removed keys that are still missing.
+Lists what changed from each snapshot to the next, the latest at the top. Below are the losses that the server last
+saw, also those since the latest snapshot, and all removed keys that this snapshot lacks.
 
   --since SPAN    30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)
-  --exit-code     exit with 1 if anything changed, or if a snapshot hasn't been compared yet
+  --exit-code     exit with 1 if a snapshot shows a change, or hasn't been compared yet
   --format json   all counts by record type
 
   snapkeep changes --since 7d --datacenter dc1

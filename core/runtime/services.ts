@@ -89,7 +89,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
       taken: () => snapshots.takenPlaces(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
-    removals: () => removals.open(),
+    removals: () => removals.open(losses.exactLost),
     isWatched: changes.isFollowed,
     onNews: () => changes.tell(["datacenters", "preflights"]),
   });

@@ -154,6 +154,7 @@ export function createLiveChecks(deps: LiveDeps) {
   /** Open pages and restores come first, then the datacenters that have waited longest. */
   function beginDue(): void {
     if (stopping.signal.aborted) return;
+    if (restoring.size > 0) onRestores();
     const nowMs = clock.monotonicMs();
     const places = new Map(deps.places().map((place) => [keyOf(place), place]));
     for (const [key, { running }] of known) if (running === null && !places.has(key)) known.delete(key);

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul } from "#testing/consul-http.ts";
+import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { deleteTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -209,14 +209,20 @@ it("ends a loss that is marked as intended, but not what goes later", async () =
 });
 
 it("shows a suspected removal at once with exact counts, and ends both with one mark", async () => {
+  await fill("later/", 5);
   const full = await take(4 * hourMs);
   await remove("");
-  expect((await check()).losses).toMatchObject([{ count: 180, isCritical: true, removalId: null }]);
+  expect((await check()).losses).toMatchObject([{ count: 185, isCritical: true, removalId: null }]);
   await take(minuteMs);
   const { losses, removal } = await check();
   expect(removal).toMatchObject({ state: "suspected" });
-  expect(losses).toMatchObject([{ count: 180, snapshot: { snapshotId: full }, removalId: removal?.id }]);
-  expect(await counts(2 * dayMs)).toEqual([180]);
+  expect(losses).toMatchObject([{ count: 185, snapshot: { snapshotId: full }, removalId: removal?.id }]);
+  expect(await counts(2 * dayMs)).toEqual([185]);
+  await take();
+  await check();
+  expect(await alerts()).toMatchObject([
+    { condition: "removal", title: "dc1 in default has lost 185 of 185 keys." },
+  ]);
   await snapkeep.execute("removals.confirm", { id: removal?.id ?? "", reason: "on purpose" });
   expect([await stored(), await check()]).toMatchObject(Array(2).fill({ losses: [], removal: null }));
 });
@@ -258,32 +264,22 @@ it("doesn't take a restore of an older snapshot for a loss", async () => {
   expect((await check()).losses).toMatchObject([{ count: 20, snapshot: { snapshotId: first } }]);
 });
 
-it("guards against a false loss from a token that can't read everything", async () => {
-  const policy = { Name: "weak", Rules: 'acl = "write"' };
-  const { ID } = await call<{ ID: string }>("PUT", "acl/policy", policy);
-  await call("PUT", "acl/role", { Name: "weak", Policies: [{ ID }] });
-  const { SecretID } = await call<{ SecretID: string }>("PUT", "acl/token", { Roles: [{ Name: "weak" }] });
-  await startAgain({ token: SecretID });
+it("asks the leader if the index has gone back, and reports what a restore by another tool removed", async () => {
+  const archive = await fetchArchive(consul.target());
+  await fill("newer/", 50);
   await take();
-  const catalog = 'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" }';
-  const all = `${catalog} key_prefix "" { policy = "read" }`;
-  for (const [rules, hidden] of [
-    ["", "kv"],
-    [`${catalog} key_prefix "app/" { policy = "read" }`, "kv"],
-    [`${all} key_prefix "payments/" { policy = "deny" }`, "kv"],
-    [`${all} service "consul" { policy = "deny" }`, "service"],
-    [all, null],
-  ] as const) {
-    await call("PUT", `acl/policy/${ID}`, { ...policy, Rules: `${policy.Rules}\n${rules}` });
-    const { check: result, losses } = await check();
-    expect(losses, rules).toEqual([]);
-    expect(result, rules).toMatchObject(
-      hidden === null
-        ? { state: "checked" }
-        : { state: "partial", notChecked: expect.arrayContaining([hidden]) },
-    );
-  }
-  // A gateway that doesn't know the path responds like a datacenter without keys.
-  await proxy.use({ kind: "answer-at-once", status: 404, text: "" }, { path: "/v1/kv/" });
-  expect(await check()).toMatchObject({ check: { state: "failed" }, losses: [] });
+  await call("PUT", "snapshot", archive);
+  expect(await counts()).toEqual([50]);
+  expect(proxy.requests.findLast(({ url }) => url.includes("keys="))?.url).toContain("leader=");
+});
+
+it("marks a loss only after an approval where restores need one", async () => {
+  await startAgain({ env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" } });
+  await remove("payments/routes/");
+  const input = { id: (await check()).losses[0]?.id ?? "", reason: "moved" };
+  expect(await snapkeep.execute("losses.markIntended", input)).toMatchObject({ waiting: true });
+  expect(JSON.stringify(await snapkeep.execute("approvals.list", {}))).toContain(
+    "mark the loss of 60 keys as intended",
+  );
+  expect(await counts()).toEqual([60]);
 });

@@ -6,6 +6,7 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { LiveCheck, LiveState } from "../contract.ts";
 import type { RemovalStore } from "../removal-store.ts";
 import { toLost, viewOf } from "../removal-view.ts";
+import type { Lost } from "../rule.ts";
 import type { RemovalRecord } from "../store.ts";
 import { asIntended, type Piece } from "./pieces.ts";
 import type { LossStore, Report } from "./store.ts";
@@ -81,6 +82,22 @@ export function createLossReports({ store, removalStore, clusters, places, clock
       const standing = await removalStore.standing();
       const all = await withClusters(reports);
       return Promise.all(all.map(({ report, cluster }) => toState(report, cluster, standing)));
+    },
+
+    /** A removal's counts start from the usual number. This gives it the missing keys of its loss, which pages show. */
+    async exactLost(row: RemovalRecord): Promise<Lost[]> {
+      const { losses } = lossesOf(await store.report(row), await clusters.get(row.clusterId), [row]);
+      const loss = losses.find((one) => one.loss.removalId === row.id)?.loss;
+      const had =
+        loss === undefined ? undefined : (await removalStore.countsOf(loss.snapshot.snapshotId))?.keys;
+      const missing = (loss?.parts ?? []).reduce(
+        (sum, { kind, count }) => sum + (kind === "kv" ? count : 0),
+        0,
+      );
+      if (had === undefined || missing === 0 || missing > had) return toLost(row);
+      return toLost(row).map((one) =>
+        one.name === "keys" ? { ...one, usual: had, left: had - missing } : one,
+      );
     },
 
     isBack: async (removal: RemovalRecord): Promise<boolean> => isBack(removal, await store.report(removal)),

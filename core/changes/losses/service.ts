@@ -70,6 +70,8 @@ export function createLosses(deps: LiveDeps & ReportDeps) {
 
     /** The snapshots that retention has to keep, because a loss that leads is restored from them. */
     async neededIn(place: Datacenter): Promise<string[]> {
+      // Snapshots outlive their cluster.
+      if (!(await deps.clusters.list()).some(({ id }) => id === place.clusterId)) return [];
       const { losses } = await reports.of(place);
       return losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
     },

@@ -54,7 +54,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
         await writeTable(write, lossColumns, losses.flatMap(lossCellsOf));
       }
       if (missing.length > 0) {
-        await write("\nRemoved and still missing\n");
+        await write("\nRemoved and still missing in the latest snapshot\n");
         await writeTable(write, missingColumns, missing.map(missingCellsOf));
       }
     }

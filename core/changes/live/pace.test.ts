@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { hourMs } from "#core/kernel/durations.ts";
+import { afterCheck, firstPace, isDue } from "./pace.ts";
+
+/** How many checks of this duration start within ten hours. */
+function checks(tookMs: number, isWatched: boolean): number {
+  let pace = { ...firstPace, watchedUntilMs: isWatched ? Number.POSITIVE_INFINITY : 0 };
+  let count = 0;
+  for (let nowMs = 0; nowMs < 10 * hourMs; nowMs += 1_000) {
+    if (!isDue(pace, nowMs)) continue;
+    pace = afterCheck(pace, nowMs - tookMs, nowMs, "done");
+    count += 1;
+  }
+  return count;
+}
+
+it("checks every minute, and every 15 seconds while a page is open", () => {
+  expect([checks(20, false), checks(20, true)]).toEqual([600, 2_400]);
+});
+
+it("spends 0.5% of the time on slow checks, and 18 seconds more for an open page", () => {
+  expect(checks(2_000, false)).toBe(90);
+  expect(checks(2_000, true) - 90).toBeOneOf([9, 10]);
+});

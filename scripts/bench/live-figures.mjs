@@ -1,0 +1,38 @@
+import { inRepo } from "../lib/paths.mjs";
+import { runNode } from "../lib/run.mjs";
+import { Trouble } from "../lib/trouble.mjs";
+
+const targetPercent = 0.5;
+
+function toFigure(name, { consulMs, snapkeepMs, wallMs, grownMb }) {
+  // As in core/changes/live/pace.ts. Other work on this host must not lengthen the pause, and so lower the share.
+  const everyMs = Math.max(60_000, 200 * Math.min(wallMs, consulMs + snapkeepMs));
+  const percentOf = (ms) => (100 * ms) / everyMs;
+  const words = (ms) => `${ms.toFixed(0)} ms, ${percentOf(ms).toFixed(2)}%`;
+  const isMet = percentOf(Math.max(consulMs, snapkeepMs)) <= targetPercent;
+  const cells = [
+    name,
+    words(snapkeepMs),
+    `Consul ${words(consulMs)}`,
+    "",
+    `≤ ${targetPercent}%`,
+    isMet ? "" : "missed",
+  ];
+  return {
+    name,
+    cells,
+    note: `every ${(everyMs / 1_000).toFixed(0)} s; the fastest check took ${wallMs.toFixed(0)} ms; memory grew by ${grownMb.toFixed(0)} MB`,
+  };
+}
+
+/** The CPU time of one live check, and its share of a core while no page is open. */
+export async function measureLive({ runs, sizes, environment }) {
+  const args = ["--import", "tsx", inRepo("scripts", "bench", "live.ts"), ...[runs, ...sizes].map(String)];
+  const { code, output } = await runNode(args, { env: environment });
+  if (code !== 0) throw new Trouble(`The live check could not be measured:\n${output.slice(-2_000)}`);
+  const { results } = JSON.parse(output.slice(output.indexOf('{"results"')));
+  return results.flatMap(({ keys, quiet, busy }) => [
+    toFigure(`live check, ${keys.toLocaleString("en-US")} keys, no writes`, quiet),
+    toFigure(`live check, ${keys.toLocaleString("en-US")} keys, other names`, busy),
+  ]);
+}

@@ -1,0 +1,75 @@
+// Measures the CPU time of a live check in Consul and in this process, which runs Snapkeep. Needs Linux.
+// Arguments: the number of rounds, then the numbers of keys, lowest first. Prints all times in ms.
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul, writeKey } from "#testing/consul-http.ts";
+import { inParallel } from "#testing/consul-seed.ts";
+import { deleteTree } from "#testing/recovery-room.ts";
+import { startRuntime } from "#testing/runtime.ts";
+
+const [runs = 5, ...sizes] = process.argv.slice(2).map(Number);
+const consul = await startConsulServer({ dev: true, acl: true });
+const target = consul.target();
+const snapkeep = await startRuntime({ consulAddress: target.httpAddress, token: target.token });
+
+const keyAt = (at: number) =>
+  `apps/team-${String(Math.floor(at / 1_000)).padStart(4, "0")}/settings/key-${at}`;
+
+async function fill(from: number, to: number): Promise<void> {
+  const starts = Array.from({ length: Math.ceil((to - from) / 64) }, (_, at) => from + at * 64);
+  await inParallel(starts, 4, (start) => {
+    const keys = Array.from({ length: Math.min(64, to - start) }, (_, at) => keyAt(start + at));
+    const writes = keys.map((Key) => ({ KV: { Verb: "set", Key, Value: "eA==" } }));
+    return callConsul(target, "PUT", "/v1/txn", writes);
+  });
+}
+
+/** The scheduler counts nanoseconds for each thread. The process's own counter has steps of 10 ms. */
+function consulCpuMs(): number {
+  const tasks = `/proc/${consul.server.pid()}/task`;
+  const times = readdirSync(tasks).map((id) =>
+    Number.parseInt(readFileSync(`${tasks}/${id}/schedstat`, "utf8"), 10),
+  );
+  return times.reduce((sum, ns) => sum + ns / 1e6, 0);
+}
+
+const memoryKb = (name: string): number =>
+  Number(new RegExp(`${name}:\\s*(\\d+)`).exec(readFileSync("/proc/self/status", "utf8"))?.[1]);
+
+/** The means include the garbage collections that only some rounds have. */
+async function measure(prepare: (run: number) => Promise<unknown>) {
+  const found = { consulMs: 0, snapkeepMs: 0, wallMs: Number.POSITIVE_INFINITY };
+  // Resets the peak.
+  writeFileSync("/proc/self/clear_refs", "5");
+  const beforeKb = memoryKb("VmRSS");
+  for (let run = 0; run < runs; run += 1) {
+    await prepare(run);
+    const [consulMs, own, startedMs] = [consulCpuMs(), process.cpuUsage(), performance.now()];
+    await snapkeep.runtime.checkLive();
+    const { user, system } = process.cpuUsage(own);
+    found.wallMs = Math.min(found.wallMs, performance.now() - startedMs);
+    found.snapkeepMs += (user + system) / 1_000 / runs;
+    found.consulMs += (consulCpuMs() - consulMs) / runs;
+  }
+  return { ...found, grownMb: (memoryKb("VmHWM") - beforeKb) / 1_000 };
+}
+
+const results = [];
+for (const [at, keys] of sizes.entries()) {
+  await fill(sizes[at - 1] ?? 0, keys);
+  await fill(0, 1_000);
+  await snapkeep.take();
+  await snapkeep.runtime.checkLive();
+  const quiet = await measure(async () => undefined);
+  // The most work: each check lists the keys, compares them with the snapshot, and counts a loss.
+  await deleteTree(target, "apps/team-0000/");
+  const busy = await measure((run) => writeKey(target, `new/${keys}/${run}`, "x"));
+  const [state] = (await snapkeep.execute("losses.list", {})).datacenters;
+  if (state?.check.state !== "checked" || state.losses[0]?.count !== 1_000)
+    throw new Error(`The check missed the loss: ${JSON.stringify(state).slice(0, 500)}`);
+  results.push({ keys, quiet, busy });
+}
+
+console.log(JSON.stringify({ results }));
+await snapkeep.remove();
+await consul.stop();
