@@ -20,7 +20,13 @@ export type CheckedPlace = Datacenter & Pick<DatacenterHealth, "state">;
 /** What the process remembers of a datacenter from one check to the next. */
 export type Memory = {
   /** The snapshots to compare with. `key` changes when they have to be found again. */
-  basis: { key: string; latestId: string; sources: readonly Source[]; wanted: Wanted } | null;
+  basis: {
+    key: string;
+    latestId: string;
+    sources: readonly Source[];
+    wanted: Wanted;
+    records: number;
+  } | null;
   listings: Listings;
   /** The latest snapshot at the time when Consul last confirmed the listings. null: the last check failed. */
   listedAfter: string | null;
@@ -82,7 +88,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const key = JSON.stringify(facts);
     if (known?.key === key) return known;
     const sources = await findSources(place, latest, removal, now);
-    return { key, latestId: latest.id, sources, wanted: await findWanted(indexesOf(latest.id, sources)) };
+    return { key, latestId: latest.id, sources, ...(await findWanted(indexesOf(latest.id, sources))) };
   }
 
   /** @throws AppError if Consul or the latest snapshot can't be read */

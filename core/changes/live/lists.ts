@@ -35,13 +35,21 @@ const itemBytesMax = 16 * 1024 * 1024;
  * Keys are always listed, other types only if a snapshot has some. So Consul is never asked for what it lacks, such as
  * ACLs or a newer kind of config entry.
  * @param indexes the snapshot that the datacenter should be at least as new as, then the earlier ones
+ * @returns `records`: of the largest snapshot
  */
-export async function findWanted(indexes: AsyncIterable<ContentsIndex>): Promise<Wanted> {
+export async function findWanted(
+  indexes: AsyncIterable<ContentsIndex>,
+): Promise<{ wanted: Wanted; records: number }> {
   const paths = new Map<ListedKind, Set<string>>([["kv", new Set([lists.kv.path])]]);
   const add = (kind: ListedKind, path: string) =>
     paths.set(kind, (paths.get(kind) ?? new Set<string>()).add(path));
   let tables: Map<string, number> | undefined;
+  let records = 0;
   for await (const index of indexes) {
+    records = Math.max(
+      records,
+      index.kinds().reduce((sum, { count }) => sum + count, 0),
+    );
     for (const kind of listedKinds)
       if (kind !== "config-entry" && index.kinds().some((one) => one.kind === kind))
         add(kind, lists[kind].path);
@@ -57,7 +65,10 @@ export async function findWanted(indexes: AsyncIterable<ContentsIndex>): Promise
   }
   const leastOf = (kind: ListedKind) =>
     Math.max(...lists[kind].tables.map((table) => tables?.get(table) ?? 0));
-  return new Map([...paths].map(([kind, its]) => [kind, { paths: [...its], leastIndex: leastOf(kind) }]));
+  const wanted = new Map(
+    [...paths].map(([kind, its]) => [kind, { paths: [...its], leastIndex: leastOf(kind) }]),
+  );
+  return { wanted, records };
 }
 
 export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<NameSet> {

@@ -3,12 +3,12 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { afterCheck, firstPace, isDue } from "./pace.ts";
 
 /** How many checks of this duration start within ten hours. */
-function checks(tookMs: number, isWatched: boolean): number {
+function checks(tookMs: number, isWatched: boolean, records = 1_000_000): number {
   let pace = { ...firstPace, watchedUntilMs: isWatched ? Number.POSITIVE_INFINITY : 0 };
   let count = 0;
   for (let nowMs = 0; nowMs < 10 * hourMs; nowMs += 1_000) {
     if (!isDue(pace, nowMs)) continue;
-    pace = afterCheck(pace, nowMs - tookMs, nowMs, "done");
+    pace = afterCheck(pace, nowMs, { tookMs, records, outcome: "done" });
     count += 1;
   }
   return count;
@@ -21,4 +21,8 @@ it("checks every minute, and every 15 seconds while a page is open", () => {
 it("spends 0.5% of the time on slow checks, and 18 seconds more for an open page", () => {
   expect(checks(2_000, false)).toBe(90);
   expect(checks(2_000, true) - 90).toBeOneOf([9, 10]);
+});
+
+it("doesn't hold a busy host against a small datacenter", () => {
+  expect(checks(5_000, false, 1_000)).toBe(600);
 });

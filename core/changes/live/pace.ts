@@ -16,7 +16,8 @@ const watchedEveryMs = 15_000;
 export const watchedForMs = 45_000;
 /** Keeps a check below 0.5% of a core, for Consul and for Snapkeep. */
 const pausesPerCheck = 200;
-/** A check that waited for a timeout or a stalled host says little about its cost. */
+/** More than a check of so many records computes. The rest of its time was spent waiting for a busy host or network. */
+const workMsMax = (records: number): number => 250 + records / 100;
 const pauseMsMax = { done: 30 * minuteMs, failed: 5 * minuteMs };
 /** An open page can skip this much of the pauses, which is 18 seconds of work. Then it has to wait, too. */
 const creditMs = hourMs;
@@ -29,8 +30,11 @@ export const firstPace: Pace = {
   watchedUntilMs: never,
 };
 
-export function afterCheck(pace: Pace, startedMs: number, nowMs: number, outcome: "done" | "failed"): Pace {
-  const pauseMs = Math.min(pausesPerCheck * (nowMs - startedMs), pauseMsMax[outcome]);
+/** `records`: how many the datacenter or its snapshots have. */
+type Check = { tookMs: number; records: number; outcome: "done" | "failed" };
+
+export function afterCheck(pace: Pace, nowMs: number, { tookMs, records, outcome }: Check): Pace {
+  const pauseMs = Math.min(pausesPerCheck * Math.min(tookMs, workMsMax(records)), pauseMsMax[outcome]);
   const owedUntilMs = Math.max(pace.owedUntilMs, nowMs) + pauseMs;
   return { ...pace, checkedMs: nowMs, pausedUntilMs: nowMs + pauseMs, owedUntilMs };
 }

@@ -76,13 +76,13 @@ export function createLiveChecks(deps: LiveDeps) {
   async function run(place: CheckedPlace, one: Known, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
     const outcome = await checkOrFail(place, one.memory, occasion);
+    const nowMs = clock.monotonicMs();
     if (occasion !== "snapshots")
-      one.pace = afterCheck(
-        one.pace,
-        startedMs,
-        clock.monotonicMs(),
-        outcome.check?.state === "failed" ? "failed" : "done",
-      );
+      one.pace = afterCheck(one.pace, nowMs, {
+        tookMs: nowMs - startedMs,
+        records: Math.max(one.memory.basis?.records ?? 0, outcome.check?.keys ?? 0),
+        outcome: outcome.check?.state === "failed" ? "failed" : "done",
+      });
     // A restore that began in the meantime may have changed the lists while they were read.
     if (stopping.signal.aborted || restoring.has(keyOf(place)) || one.news === "restored")
       one.memory.judged = null;
