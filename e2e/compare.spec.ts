@@ -216,8 +216,11 @@ test("a snapshot and itself do not differ", async ({ page }) => {
 });
 
 test("the other snapshot is chosen from a list, and B can be swapped with A", async ({ page }) => {
-  await page.goto("/comparisons");
-  await page.getByRole("link", { name: "Compare two snapshots…" }).click();
+  await page.goto(`/snapshots/${b}`);
+  await page
+    .getByRole("link", { name: /^Compare/ })
+    .first()
+    .click();
   await page.getByRole("table", { name: "Snapshots to compare with" }).getByRole("button").first().click();
   await expect(page).toHaveURL(/\/comparisons\?a=s-.*&b=s-/);
   await openPair(page);

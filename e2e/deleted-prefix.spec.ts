@@ -1,6 +1,7 @@
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { chooseDatacenter, take } from "./support/acts.ts";
+import { applyPlan, press, take } from "./support/acts.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const prefix = "payments/gateway/";
@@ -17,32 +18,11 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
   await page.keyboard.press("Control+k");
   await page.keyboard.type("gateway/");
   await page.keyboard.press("Enter");
-  const answer = page.getByRole("region", { name: "Result" });
-  await expect(answer).toContainText(`${prefix} no longer exists.`);
-  await expect(answer).toContainText("snapshot with 3 keys.");
-  await expect(answer.getByRole("link", { name: "View in snapshot" })).toHaveAttribute(
-    "href",
-    new RegExp(held),
-  );
-
-  const press = async (name: RegExp) => {
-    const button = page.getByRole("button", { name });
-    await expect(button).toBeEnabled();
-    // Presses Tab until the button has the focus.
-    for (let step = 0; step < 80 && !(await button.evaluate((one) => one === document.activeElement)); step++)
-      await page.keyboard.press("Tab");
-    await expect(button).toBeFocused();
-    await page.keyboard.press("Enter");
-  };
-  await press(/^Restore payments\/gateway\/…$/);
-  await press(/^Review changes$/);
-  await expect(page.getByRole("heading", { name: "3 keys to create" })).toBeVisible();
-  const reason = page.getByLabel("Reason");
-  for (let step = 0; step < 80 && !(await reason.evaluate((one) => one === document.activeElement)); step++)
-    await page.keyboard.press("Tab");
-  await page.keyboard.type("deleted by mistake");
-  await press(/^Restore 3 keys in dc1$/);
-  await expect(page.getByRole("heading", { name: "3 keys restored in dc1" })).toBeVisible();
+  const { now, picked } = partsOf(page);
+  await expect(now).toContainText("It was last in the snapshot of");
+  await expect(picked.getByRole("link", { name: "Details" })).toHaveAttribute("href", `/snapshots/${held}`);
+  await press(picked.getByRole("button", { name: "Restore part…" }));
+  await applyPlan(page, "3 keys");
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
 });
 
@@ -63,20 +43,19 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
 });
 
 test("the history of a key is accessible and fits", async ({ page }) => {
-  await page.goto("/keys");
-  await expectGoodLooks(page, "/keys");
-  await chooseDatacenter(page, page.getByRole("main"), "dc1");
-  await page.getByLabel("Key or prefix").fill(prefix);
-  await page.getByRole("button", { name: "Search snapshots" }).click();
-  await expect(page.getByRole("region", { name: "Steps" }).getByRole("listitem")).not.toHaveCount(0);
+  await page.goto(dc1Page);
+  const { timeline } = partsOf(page);
+  await timeline.getByLabel("Find a key or folder").fill(` ${prefix} `);
+  await page.keyboard.press("Enter");
+  await expect(timeline).toContainText(/snapshots searched/);
+  await expect(timeline.getByRole("button", { name: /emoved/ })).toBeVisible();
   await expectGoodLooks(page, "the history of a key");
 });
 
 test("removed records in a comparison can be restored from there", async ({ page }) => {
-  await page.goto("/comparisons");
-  const removed = page.getByRole("row").filter({ hasText: "−3" });
-  await expect(removed).toBeVisible();
-  await removed.getByRole("link", { name: /^Open/ }).click();
+  await page.goto("/snapshots");
+  await page.getByRole("row").filter({ hasText: "after it" }).getByRole("link").first().click();
+  await page.getByRole("region", { name: "What changed" }).locator('a[href^="/comparisons?"]').click();
   await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
   await page.getByRole("button", { name: "Restore the 3 removed" }).click();
   const tray = page.getByRole("region", { name: "Partial restore" });

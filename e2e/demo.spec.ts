@@ -1,8 +1,10 @@
-import { spawn } from "node:child_process";
+import { execSync, spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
+import { applyPlan } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 const program = fileURLToPath(new URL("../scripts/demo.mjs", import.meta.url));
@@ -19,30 +21,28 @@ test("the demo has something to show, and each thing to try works", async ({ bro
     waitFor(`the demo to say ${pattern}`, async () => pattern.exec(said)?.[1] ?? null, {
       timeoutMs: 2 * minuteMs,
     });
-  const baseURL = await saidAs(/Address\s+(http\S+)/);
+  const address = await saidAs(/Address\s+(http\S+)/);
   const password = await saidAs(/Password\s+(\S+)/);
-  const context = await browser.newContext({ baseURL });
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   const page = await context.newPage();
   const errors = watchConsole(page);
-  await page.goto("/sign-in");
+  await page.goto(address);
   await page.getByLabel("Username").fill("admin");
   await page.getByLabel("Password", { exact: true }).fill(password);
   await page.getByRole("button", { name: "Sign in", exact: true }).click();
   const tryIt = page.getByRole("region", { name: "Try it" });
-  await expect(tryIt).toBeVisible();
-  await saidAs(/(dc1 now has a past)/);
+  const { headline, verdict, facts, picked, steps } = partsOf(page);
+  const commandOf = async (program: string) =>
+    (await tryIt.getByText(`$ ${program}`).textContent())?.slice(2) ?? "";
+  await expect(tryIt).toBeInViewport({ ratio: 1 });
+  await expect(facts).toContainText("Restore proven");
 
-  await tryIt.getByRole("link", { name: "Find what was deleted" }).click();
-  await expect(page.getByRole("region", { name: "Summary" })).toContainText("payments/gateway/");
-  await page.getByRole("button", { name: "Restore keys…" }).click();
-  await page.getByRole("button", { name: "Review changes" }).click();
-  await expect(page.getByRole("heading", { name: "12 keys to create" })).toBeVisible();
-  await page.getByLabel("Reason").fill("trying it");
-  await page.getByRole("button", { name: "Restore 12 keys in dc1" }).click();
-  await expect(page.getByRole("heading", { name: "12 keys restored in dc1" })).toBeVisible();
-  await page.goto("/");
-  await tryIt.getByRole("link", { name: "Restore all of dc1" }).click();
-  await page.locator('a[href^="/restores/new?snapshot="]').first().click();
+  execSync(await commandOf("curl"), { stdio: "ignore" });
+  await expect(headline).toContainText("dc1 lost payments/routes/");
+  await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
+  await applyPlan(page, "30 keys");
+  await page.goto(address);
+  await picked.getByRole("link", { name: "Restore everything…" }).click();
   await page.waitForURL(/preflight=p-/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await page.getByLabel("Reason").fill("trying it");
@@ -51,14 +51,14 @@ test("the demo has something to show, and each thing to try works", async ({ bro
     await box.check();
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();
   await expect(page.getByRole("heading", { name: /^dc1 was restored to / })).toBeVisible();
-  await page.goto("/");
-  await tryIt.getByRole("link", { name: "See the proof" }).click();
+  await page.goto(address);
+  await tryIt.getByRole("link", { name: "drill" }).click();
   await expect(page.getByText("Passed").first()).toBeVisible();
 
-  await page.goto("/");
-  const command = await tryIt.getByText(/^\$ kill/).textContent();
-  for (const pid of command?.match(/\d+/g) ?? []) process.kill(Number(pid));
-  await expect(page.getByText("dc1 has no leader").first()).toBeVisible();
+  await page.goto(address);
+  execSync(await commandOf("kill"));
+  await expect(headline).toContainText("dc1 has no leader");
+  await expect(steps).toBeVisible();
   expect(errors).toEqual([]);
   await context.close();
   demo.kill("SIGINT");

@@ -1,6 +1,7 @@
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { stored, take } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -17,15 +18,15 @@ test("without Consul and after a restart of Snapkeep, the overview shows what co
   try {
     await take(page, { datacenter: "dc1", note: "before the outage" });
     await page.goto("/");
-    await expect(page.getByRole("heading", { name: "dc1 has a recent good snapshot" })).toBeVisible();
+    const { headline, verdict, timeline } = partsOf(page);
+    await expect(headline).toContainText("dc1 can be restored");
     await consul.stop();
     await snapkeep.restart();
     await page.goto("/");
-    await expect(page.getByRole("heading", { name: "dc1 is unreachable" })).toBeVisible();
-    const verdict = page.getByRole("region", { name: "Summary" });
-    await expect(verdict).toContainText(/The latest good snapshot of dc1 is from \d\d:\d\d UTC/);
-    await expect(page.getByRole("region", { name: "Datacenter dc1" })).toContainText("Unreachable");
-    await expect(page.getByRole("region", { name: "Needs attention" })).toContainText("dc1 is unreachable.");
+    await expect(headline).toContainText("dc1 is unreachable");
+    await expect(verdict).toContainText(/\d\d:\d\d/);
+    await expect(timeline).toContainText("before the outage");
+    await expect(page.getByRole("list", { name: "In trouble" })).toContainText("Unreachable");
   } finally {
     await context.close();
     await snapkeep.stop();
@@ -57,12 +58,15 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
       expect(answer.ok()).toBe(true);
     }
     await page.goto("/");
-    const attention = page.getByRole("region", { name: "Needs attention" });
+    const attention = page.getByRole("list", { name: "Open alerts" });
     await expect(attention).toContainText("staging/dc1 has no good snapshot.");
     await expect(attention).toContainText("default/dc1 has no good snapshot.");
     await expect(attention).toContainText("Snapkeep has never connected to typo.");
     await expect(page.getByRole("heading", { name: "Snapkeep has never connected to typo" })).toBeVisible();
-    await expect(page.getByRole("list", { name: "Datacenters" }).first()).toContainText("staging/dc1");
+    await expect(page.getByRole("table", { name: "Datacenters" }).getByRole("rowheader")).toHaveText([
+      "dc1 default",
+      "dc1 staging",
+    ]);
 
     const { clusters } = await stored<{ clusters: { id: string; name: string }[] }>(page, "/api/v1/clusters");
     const clusterId = clusters.find(({ name }) => name === "staging")?.id ?? "";

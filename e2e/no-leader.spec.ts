@@ -1,10 +1,33 @@
+import type { Page } from "@playwright/test";
 import type { SnapshotPage } from "#core/snapshots/contract.ts";
 import { startConsulCluster } from "#testing/consul-cluster.ts";
-import { openTake, stored, take } from "./support/acts.ts";
+import { expectGoodLooks } from "./support/accessible.ts";
+import { openTake, press, stored, tabTo, take } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("without a leader, Consul's message is shown, and a stale snapshot from the remaining server is stored and marked", async ({
+/** The page of the datacenter lists the servers and the steps, until a snapshot is picked. Uses only the keyboard. */
+async function expectStepsForLeader(page: Page, staleId: string): Promise<void> {
+  const { headline, now, steps, timeline, picked } = partsOf(page);
+  await page.goto("/");
+  await expect(headline).toContainText("eu-west has no leader");
+  await expect(now.getByRole("list", { name: "Servers" }).getByRole("listitem")).toHaveCount(3);
+  await expect(steps).toContainText("peers.json");
+  await expectGoodLooks(page, "a datacenter without a leader");
+
+  await tabTo(timeline.getByRole("radio", { name: /stale|no known leader/ }));
+  await page.keyboard.press("Space");
+  await expect(picked.getByRole("link", { name: "Details" })).toHaveAttribute(
+    "href",
+    `/snapshots/${staleId}`,
+  );
+  await press(picked.getByRole("button", { name: "Next steps" }));
+  await press(steps.getByRole("link", { name: "Connect new servers…" }));
+  await expect(page.getByRole("dialog")).toContainText("default");
+}
+
+test("without a leader, Consul's message and the next steps are shown, and a stale snapshot is stored and marked", async ({
   browser,
 }) => {
   const cluster = await startConsulCluster({ servers: 3, datacenter: "eu-west" });
@@ -19,7 +42,8 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
   const page = await context.newPage();
   const errors = watchConsole(page);
   try {
-    await page.goto("/snapshots");
+    await page.goto("/");
+    await expect(partsOf(page).now).toContainText("3 of 3 servers");
     for (const server of others) await server.kill("SIGKILL");
     // Until it has noticed the missing leader, the server still forwards requests to it, with another error.
     const known = () => fetch(`${survivor.httpAddress}/v1/status/leader`).then((answer) => answer.text());
@@ -28,11 +52,6 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
     await dialog.getByRole("button", { name: "Take snapshot" }).click();
     await expect(page.getByRole("heading", { name: "No cluster leader in eu-west" })).toBeVisible();
     await expect(page.getByRole("dialog")).toContainText("No cluster leader");
-    const overview = await context.newPage();
-    await overview.goto("/");
-    await expect(overview.getByRole("heading", { name: "eu-west has no leader" })).toBeVisible();
-    await expect(overview.getByRole("region", { name: "Datacenter eu-west" })).toContainText("No leader");
-    await overview.close();
     await page.getByRole("button", { name: /^Take stale snapshot from/ }).click();
     await expect(page.getByText("Stored, but marked Stale.", { exact: true })).toBeVisible();
     const { rows } = await stored<SnapshotPage>(page, "/api/v1/snapshots");
@@ -41,6 +60,7 @@ test("without a leader, Consul's message is shown, and a stale snapshot from the
       ["failed", "consistent"],
     ]);
     expect(rows[1]?.failureText).toContain("No cluster leader");
+    await expectStepsForLeader(page, rows[0]?.id ?? "");
     expect(errors).toEqual([]);
   } finally {
     await context.close();

@@ -23,7 +23,7 @@ type Row = { address: string | ((ids: Ids) => string); says: string };
 
 /** Every page of the console, by its folder. This test fails if a new one is missing here. */
 const pages: Record<string, Row> = {
-  "": { address: "", says: "Last good snapshot" },
+  "": { address: "", says: "Copy off this host" },
   access: { address: "access", says: "ops-primary" },
   account: { address: "account", says: "this session" },
   alerts: { address: "alerts", says: "Notification channels" },
@@ -31,17 +31,27 @@ const pages: Record<string, Row> = {
   "api-reference": { address: "api-reference", says: "List snapshots, newest first" },
   audit: { address: "audit", says: "snapshot.take" },
   clusters: { address: "clusters", says: "environment" },
-  comparisons: { address: "comparisons", says: "Removed and still missing" },
+  comparisons: {
+    address: ({ snapshot, comparison }) => `comparisons?a=${snapshot}&b=live&id=${comparison}`,
+    says: "without/",
+  },
+  "datacenters/[cluster]/[datacenter]": {
+    address: "datacenters/c-environment/dc1",
+    says: "Restore everything…",
+  },
   destinations: { address: "destinations", says: "No destinations yet" },
   "destinations/copies": { address: "destinations/copies", says: "No copies yet" },
   drills: { address: "drills", says: "dc1" },
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
-  keys: { address: "keys?name=checkout/", says: "Search snapshots" },
+  keys: { address: "keys?cluster=c-environment&datacenter=dc1&name=removed/", says: "Would come back" },
   recoveries: { address: "recoveries", says: "dc1" },
   "recoveries/[id]": { address: ({ recovery }) => `recoveries/${recovery}`, says: "read/without/scripts" },
   restores: { address: "restores", says: "dc1" },
   "restores/[id]": { address: ({ restore }) => `restores/${restore}`, says: "Accepted warnings" },
-  "restores/new": { address: "restores/new", says: "latest good snapshot of each datacenter" },
+  "restores/new": {
+    address: ({ snapshot, preflight }) => `restores/new?snapshot=${snapshot}&preflight=${preflight}`,
+    says: "Type dc1 to confirm",
+  },
   schedules: { address: "schedules", says: "Daily at 03:00" },
   "schedules/[id]": { address: ({ schedule }) => `schedules/${schedule}`, says: "Next 5 runs" },
   "schedules/runs": { address: "schedules/runs", says: "Scheduled runs" },
@@ -57,14 +67,6 @@ const parts: Record<string, Row> = {
   charts: { address: "snapshots", says: "Raft index growth" },
   "record table": { address: ({ snapshot }) => `snapshots/${snapshot}?records=node`, says: "ModifyIndex" },
   "key search": { address: ({ snapshot }) => `snapshots/${snapshot}?pattern=read/`, says: "scripts" },
-  "restore review": {
-    address: ({ snapshot, preflight }) => `restores/new?snapshot=${snapshot}&preflight=${preflight}`,
-    says: "Type dc1 to confirm",
-  },
-  comparison: {
-    address: ({ snapshot, comparison }) => `comparisons?a=${snapshot}&b=live&id=${comparison}`,
-    says: "without/",
-  },
 };
 
 /**
@@ -162,7 +164,7 @@ test("a page doesn't wait for Consul, and gets the rest when Consul responds", a
   const reader = await browser.newPage({ ...person, javaScriptEnabled: false });
   await reader.goto("/");
   await expect(reader.getByRole("link", { name: "Snapshots" }).first()).toBeVisible();
-  await expect(reader.getByRole("main").locator("[aria-busy=true]").first()).toBeVisible();
+  await expect(reader.getByRole("main").getByRole("heading", { level: 1 })).toBeAttached();
 
   const page = await browser.newPage(person);
   await page.goto("/");
@@ -208,7 +210,8 @@ async function askedAfterLoad(
     // All earlier requests have been reported when this one is answered.
     await page.evaluate(() => fetch("/healthz").then(({ ok }) => ok));
     expect(errors, "errors in the browser's console").toEqual([]);
-    return paths.filter((one) => one.startsWith("/api/v1/"));
+    // The page of a datacenter asks for live checks, which rendering it must not start.
+    return paths.filter((one) => one.startsWith("/api/v1/") && !one.endsWith("/check"));
   } finally {
     await page.close();
   }

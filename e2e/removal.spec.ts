@@ -1,11 +1,11 @@
 import path from "node:path";
-import type { Page } from "@playwright/test";
 import Sqlite from "better-sqlite3";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { stored, take } from "./support/acts.ts";
+import { stored, takeCompared } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -25,14 +25,6 @@ function letPass({ dataFolder }: Snapkeep, ms: number): void {
   records.close();
 }
 
-async function taken(page: Page, note: string): Promise<string> {
-  const id = await take(page, { datacenter: "dc1", note });
-  const isCompared = async () =>
-    (await stored<{ change: object | null }>(page, `/api/v1/snapshots/${id}/changes`)).change !== null;
-  await expect.poll(isCompared).toBe(true);
-  return id;
-}
-
 test("a deleted folder, then all keys: the alert, the overview, the protected snapshot and the suggested restore", async ({
   browser,
 }) => {
@@ -47,35 +39,33 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     storageState: await signUp(snapkeep),
   });
   const page = await context.newPage();
+  const { headline, glyph, picked } = partsOf(page);
   try {
     await fill("checkout/", 30);
     await fill("search/", 60);
-    await taken(page, "three days ago");
+    await takeCompared(page, "three days ago");
     letPass(snapkeep, 3 * dayMs);
-    const full = await taken(page, "before the accident");
+    const full = await takeCompared(page, "before the accident");
     letPass(snapkeep, 3_600_000);
 
     // A third of the keys is no emergency.
     await empty("checkout/");
-    await taken(page, "without a folder");
+    await takeCompared(page, "without a folder");
     letPass(snapkeep, 3_600_000);
     await page.goto("/");
-    await expect(page.getByRole("heading", { name: "dc1 has a recent good snapshot" })).toBeVisible();
+    await expect(headline).toContainText("checkout/");
+    await expect(glyph).toHaveAttribute("data-tone", "warn");
 
     await empty("");
-    await taken(page, "empty");
+    await takeCompared(page, "empty");
     letPass(snapkeep, 11 * 60_000);
-    await page.goto("/");
     // Snapkeep takes a second snapshot to confirm the loss.
-    await expect(page.getByRole("heading", { name: "dc1 has lost 90 of 90 keys" })).toBeVisible();
-    await expect(page.getByRole("region", { name: "Datacenter dc1" })).toContainText("Records removed");
-    const attention = page.getByRole("region", { name: "Needs attention" });
-    await expect(attention).toContainText("has lost 90 of 90 keys.");
-
-    await page.goto("/restores/new");
-    const first = page.getByRole("table", { name: "Latest good snapshots" }).getByRole("row").first();
-    await expect(first).toContainText("The last one with the 90 of 90 keys that are gone");
-    await first.getByRole("link", { name: "Choose" }).click();
+    await page.goto("/alerts");
+    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 90 of 90 keys.");
+    await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
+    await expect(headline).toContainText("90");
+    await expect(glyph).toHaveAttribute("data-tone", "bad");
+    await picked.getByRole("link", { name: "Restore everything…" }).click();
     await expect(page).toHaveURL(new RegExp(`snapshot=${full}`));
 
     await page.goto(`/snapshots/${full}`);
@@ -88,12 +78,12 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     expect(refused.status()).toBe(409);
     expect((await stored<SnapshotDetail>(page, `/api/v1/snapshots/${full}`)).state).toBe("verified");
 
-    await page.getByRole("button", { name: "Confirm removal…" }).click();
+    await page.getByRole("link", { name: "Restore or mark as intended" }).click();
+    await page.getByRole("button", { name: "Mark as intended…" }).first().click();
     await page.getByLabel("Reason").fill("moved to another datacenter");
-    await page.getByRole("button", { name: "Confirm removal", exact: true }).click();
-    await expect(note).toBeHidden();
-    await page.goto("/");
-    await expect(page.getByRole("heading", { name: "dc1 has a recent good snapshot" })).toBeVisible();
+    await page.getByRole("button", { name: "Mark as intended", exact: true }).click();
+    await expect(glyph).toHaveAttribute("data-tone", "warn");
+    await expect(page.getByRole("list", { name: "In trouble" })).toBeHidden();
   } finally {
     await context.close();
     await snapkeep.stop();

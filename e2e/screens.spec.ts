@@ -6,7 +6,7 @@ const pages = [
   "/",
   "/snapshots",
   "/snapshots/:id",
-  "/comparisons",
+  "/datacenters/c-environment/dc1",
   "/restores",
   "/restores/new?snapshot=:id",
   "/drills",
@@ -45,5 +45,20 @@ test("an address that a page had before leads to it, with its id and its query",
   for (const [before, now] of Object.entries(moved)) {
     const answer = await page.request.get(before, { maxRedirects: 0 });
     expect(`${answer.status()} ${answer.headers().location}`).toBe(`308 ${now}`);
+  }
+});
+
+test("the addresses of pages that the datacenter's page has replaced lead to it", async ({ page }) => {
+  const replaced = {
+    "/comparisons": "/",
+    "/comparisons?cluster=c-1&datacenter=dc1&since=7d": "/datacenters/c-1/dc1?since=7d",
+    "/comparisons?cluster=c-1&datacenter=dc1&since=1h": "/datacenters/c-1/dc1",
+    "/keys?name=a+b%2F": "/?key=a+b%2F",
+    "/keys?cluster=c-1&datacenter=dc1&name=a%2F": "/datacenters/c-1/dc1?key=a%2F",
+    "/restores/new": "/",
+  };
+  for (const [before, now] of Object.entries(replaced)) {
+    const answer = await page.request.get(before, { maxRedirects: 0 });
+    expect(`${answer.status()} ${answer.headers().location}`).toBe(`307 ${now}`);
   }
 });

@@ -5,10 +5,11 @@ import type { Coverage } from "#core/copies/contract.ts";
 import { hasS3, startS3Server } from "#testing/s3-server.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("one click from the overview shows where the copies of dc1 are, and what would be lost with this host", async ({
+test("one click from the page of dc1 shows where its copies are, and what would be lost with this host", async ({
   browser,
   world: { dc1 },
 }) => {
@@ -37,8 +38,8 @@ test("one click from the overview shows where the copies of dc1 are, and what wo
     const id = await take(page, { datacenter: "dc1" });
     await expect.poll(async () => (await coverage())?.copies[0]?.state).toBe("good");
 
-    await page.goto("/");
-    await page.getByRole("link", { name: /second folder/ }).click();
+    await page.goto(dc1Page);
+    await partsOf(page).facts.getByRole("link", { name: "Add destination…" }).click();
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
     await expect(table).toContainText("second folder, on the same disk");
@@ -50,8 +51,8 @@ test("one click from the overview shows where the copies of dc1 are, and what wo
     const away = await add("away", { kind: "s3", bucket: "where", endpoint, accessKeyId, secretAccessKey });
     await page.request.post(`/api/v1/destinations/${away}/copy-older`, { headers, data: {} });
     await expect.poll(async () => (await coverage())?.onlyHere).toBe(0);
-    await page.goto("/");
-    await page.getByRole("link", { name: /away/ }).click();
+    await page.goto(dc1Page);
+    await partsOf(page).facts.getByRole("link", { name: "Copied off this host" }).click();
     await expect(page.getByRole("heading", { name: "dc1 can be restored without this host" })).toBeVisible();
     const { takenAt } = await stored<{ takenAt: string }>(page, `/api/v1/snapshots/${id}`);
     const time = takenAt.slice(11, 16);

@@ -68,7 +68,7 @@ async function prepareConsul() {
       CONSUL_HTTP_ADDR: consul.address,
       CONSUL_HTTP_TOKEN: consul.token,
       CONSUL_BIN: consul.program,
-      SNAPKEEP_DEMO: consul.stop,
+      SNAPKEEP_DEMO: `curl -X DELETE -H "X-Consul-Token: ${consul.token}" "${consul.address}/v1/kv/payments/routes/?recurse"\n${consul.stop}`,
     },
     datacenters: consul.datacenters,
     consul,
@@ -122,8 +122,6 @@ function printClosing({ url, password, folder }) {
     Username    ${bold(username)}
     Password    ${bold(password)}
     Data        ${shortPath(folder)} (deleted when the demo ends)
-
-  The overview lists things to try.
 
   Press Ctrl-C to stop the demo.`);
 }
@@ -184,7 +182,8 @@ async function runDemo({ host, port }, folder) {
     await withStep("Giving dc1 a past", (step) =>
       tellStory({ api, consul: consul.consul, dataFolder: folder }, (text) => step.detail(text)),
     );
-  printClosing({ url, password, folder });
+  const page = consul.consul === undefined ? "/" : "/datacenters/c-environment/dc1";
+  printClosing({ url: `${url}${page}`, password, folder });
   return server;
 }
 

@@ -1,32 +1,27 @@
 import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { badCopyQuery, copiesOfQuery } from "#app/_client/copy-queries.ts";
-import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { type DatacenterUrl, datacenterParams } from "#app/_client/datacenter-url.ts";
+import { verdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
+import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
-import { Overview } from "./_overview/overview.tsx";
-import { TryIt } from "./_overview/try-it.tsx";
+import { Overview } from "./datacenters/_components/overview.tsx";
+import { onlyDatacenter } from "./datacenters/_lib/only-datacenter.ts";
+import { datacenterQueries } from "./datacenters/page-queries.ts";
 import { approvalsQuery } from "./schedules/index.ts";
 
 export const metadata: Metadata = { title: "Overview" };
 
-export default function OverviewPage() {
-  const { demo } = getRuntime();
+export default async function OverviewPage(props: Search) {
   return (
-    <Prefetch queries={[alertsQuery, approvalsQuery, schedulesQuery, latestCopies(), badCopies()]}>
-      <Overview />
-      {demo !== null && <TryIt stopCommand={demo} />}
+    <Prefetch queries={[approvalsQuery, queriesOf(await readUrl(datacenterParams, props))]}>
+      <Overview demo={getRuntime().demo} />
     </Prefetch>
   );
 }
 
-async function latestCopies() {
-  const datacenters = (await prefetched(summaryQuery))?.datacenters ?? [];
-  return datacenters.flatMap(({ lastGood }) => (lastGood === null ? [] : [copiesOfQuery(lastGood.id)]));
-}
-
-async function badCopies() {
-  return ((await prefetched(datacentersQuery))?.datacenters ?? []).map(badCopyQuery);
+async function queriesOf(url: DatacenterUrl) {
+  const list = await prefetched(verdictsQuery);
+  const place = list === undefined ? null : onlyDatacenter(list);
+  return place === null ? [alertsQuery] : datacenterQueries(place, url);
 }

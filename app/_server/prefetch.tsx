@@ -1,6 +1,13 @@
 import "server-only";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { dehydrate, HydrationBoundary, hashKey, QueryClient } from "@tanstack/react-query";
+import {
+  type DataTag,
+  dehydrate,
+  HydrationBoundary,
+  hashKey,
+  type InfiniteData,
+  QueryClient,
+} from "@tanstack/react-query";
 import { cache, type ReactNode } from "react";
 import type { ApiQueryKey } from "#app/_client/api-query.ts";
 import { type Asked, loadQuery } from "./load-query.ts";
@@ -46,4 +53,13 @@ export async function prefetched<Key extends ApiQueryKey>({ queryKey }: { queryK
   const client = clientOfRequest();
   await Promise.race([loadQuery(client, { queryKey }), patience()]);
   return client.getQueryData(queryKey);
+}
+
+/** The same for a list with "load more": its first page. */
+export async function prefetchedPage<Page>(
+  query: Asked & { queryKey: DataTag<ApiQueryKey, InfiniteData<Page>, Error> },
+) {
+  const client = clientOfRequest();
+  await Promise.race([loadQuery(client, query), patience()]);
+  return client.getQueryData<InfiniteData<Page>>(query.queryKey)?.pages[0];
 }

@@ -1,7 +1,9 @@
 "use client";
 import { type KeyboardEvent, useId, useRef, useState } from "react";
-import type { DayOutcome } from "./day-outcome.ts";
-import css from "./day-strip.module.css";
+import css from "./outcome-strip.module.css";
+
+/** `none`: nothing happened and nothing was scheduled. */
+export type DayOutcome = "good" | "stale" | "overdue" | "failed" | "missing" | "none";
 
 export type StripCell = {
   key: string;
@@ -77,7 +79,7 @@ export function OutcomeStrip({ cells, label }: Props) {
   );
 }
 
-export function Cross() {
+function Cross() {
   return (
     <svg viewBox="0 0 7 7" aria-hidden="true">
       <path d="M1 1l5 5M6 1L1 6" />

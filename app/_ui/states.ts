@@ -47,7 +47,6 @@ export const states = {
   pass: { word: "Pass", icon: IconCircleCheck, tone: "good" },
   warning: { word: "Warning", icon: IconAlertTriangle, tone: "warn" },
   block: { word: "Blocker", icon: IconBan, tone: "bad" },
-  recoverable: { word: "Recoverable", icon: IconCircleCheck, tone: "good" },
   atRisk: { word: "At risk", icon: IconClockExclamation, tone: "late" },
   ok: { word: "OK", icon: IconCircleCheck, tone: "good" },
   succeeded: { word: "OK", icon: IconCircleCheck, tone: "good" },

@@ -2,9 +2,10 @@ import { lossWords } from "#core/changes/contract.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { LiveState } from "./contract.ts";
 import { removalText } from "./loss-words.ts";
+import { sentences } from "./phrase.ts";
 import { type Quorum, serversOf, votersOf } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
 
@@ -37,9 +38,11 @@ function quorumWords(quorum: Quorum | null): Words {
 
 function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situation): Words {
   const detail = check.problem ?? "";
-  const parts = losses.flatMap((loss) => loss.parts);
+  // Small losses aren't added to a large one, so that the count is that of the headline.
+  const counted = losses.some(({ leads }) => leads) ? losses.filter(({ leads }) => leads) : losses;
+  const parts = counted.flatMap((loss) => loss.parts);
   if (parts.length > 0) {
-    const isOne = losses.length === 1 && losses[0]?.count === 1;
+    const isOne = counted.length === 1 && counted[0]?.count === 1;
     const isCurrent = check.state === "checked" || check.state === "partial";
     const verb = isCurrent
       ? isOne
@@ -48,7 +51,9 @@ function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situa
       : `${isOne ? "was" : "were"} missing when last seen`;
     const isBad = removal !== null || losses.some((loss) => loss.isCritical);
     const tone = isBad ? "bad" : losses.some((loss) => loss.leads) ? "warning" : "neutral";
-    return { tone, title: `${lossWords(parts)} ${verb}`, detail };
+    const small = losses.length - counted.length;
+    const more = small === 0 ? "" : `The timeline also has ${countOf(small, "small loss", "small losses")}.`;
+    return { tone, title: `${lossWords(parts)} ${verb}`, detail: sentences(detail, more) };
   }
   if (removal !== null)
     return { tone: "bad", title: `The latest snapshot lacks ${removalText(removal)}`, detail };

@@ -55,7 +55,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
     const isLive = back.comparedWith === "live";
     const note = sentences(
-      isLive ? "" : "It is compared with the latest snapshot, because the live state isn't checked.",
+      isLive ? "" : "It is compared with the latest snapshot, because no complete live check is newer.",
       isLive && back.count === 0 ? "The live check found nothing of it missing." : "",
       unlisted > 0 ? `${countOf(unlisted, "more key")} changed in other folders.` : "",
       "Compare values to see what was overwritten since the latest snapshot.",

@@ -114,7 +114,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     version: base.version,
     baseUrl,
     dataFolder,
-    /** The command that stops two servers of the demo's Consul; null: this is no demo. */
+    /** The commands to try in the demo, one per line; null: this is no demo. */
     demo: env.SNAPKEEP_DEMO ?? null,
     isRehearsal: env.isRehearsal,
     pageWaitMs: env.SNAPKEEP_PAGE_WAIT_MS,

@@ -81,3 +81,35 @@ export function ended<T extends { state: string }>(page: Page, path: string): Pr
     return ["taking", "running", "planning"].includes(row.state) ? null : row;
   });
 }
+
+/** Presses Tab until the element has the focus. */
+export async function tabTo(element: Locator): Promise<void> {
+  await expect(element).toBeEnabled();
+  const isFocused = () => element.evaluate((one) => one === document.activeElement);
+  for (let step = 0; step < 120 && !(await isFocused()); step++) await element.page().keyboard.press("Tab");
+  await expect(element).toBeFocused();
+}
+
+/** Uses a button or a link with the keyboard. */
+export async function press(element: Locator): Promise<void> {
+  await tabTo(element);
+  await element.page().keyboard.press("Enter");
+}
+
+/** Applies the open plan of a partial restore in dc1 with the keyboard. @param what such as "3 keys" */
+export async function applyPlan(page: Page, what: string): Promise<void> {
+  await expect(page.getByRole("heading", { name: `${what} to create` })).toBeVisible();
+  await tabTo(page.getByLabel("Reason"));
+  await page.keyboard.type("deleted by mistake");
+  await press(page.getByRole("button", { name: `Restore ${what} in dc1` }));
+  await expect(page.getByRole("heading", { name: `${what} restored in dc1` })).toBeVisible();
+}
+
+/** Takes a snapshot of dc1, and waits until it has been compared with the one before. */
+export async function takeCompared(page: Page, note: string): Promise<string> {
+  const id = await take(page, { datacenter: "dc1", note });
+  const isCompared = async () =>
+    (await stored<{ change: object | null }>(page, `/api/v1/snapshots/${id}/changes`)).change !== null;
+  await expect.poll(isCompared).toBe(true);
+  return id;
+}

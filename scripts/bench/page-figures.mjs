@@ -19,7 +19,8 @@ async function load(browser, { url, cookie }, address) {
   return {
     readMs: paint,
     requests: asked.length,
-    data: asked.filter((one) => one.startsWith("/api/")).length,
+    // The request for a live check loads nothing that the page lacks.
+    data: asked.filter((one) => one.startsWith("/api/") && !one.endsWith("/check")).length,
   };
 }
 

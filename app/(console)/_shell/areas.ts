@@ -3,7 +3,6 @@ import {
   IconBell,
   IconBucket,
   IconCalendarTime,
-  IconGitCompare,
   IconLayoutDashboard,
   IconListSearch,
   IconRestore,
@@ -28,24 +27,29 @@ export type Area = {
 };
 
 export const areas: readonly Area[] = [
-  { href: "/", name: "Overview", icon: IconLayoutDashboard, key: "o" },
-  { href: "/snapshots", holds: ["/keys"], name: "Snapshots", icon: IconStack2, key: "s" },
-  { href: "/comparisons", name: "Compare", icon: IconGitCompare, key: "c", underMore: true },
+  { href: "/", holds: ["/datacenters"], name: "Overview", icon: IconLayoutDashboard, key: "o" },
+  { href: "/alerts", name: "Alerts", icon: IconBell },
+  { href: "/snapshots", holds: ["/comparisons"], name: "Snapshots", icon: IconStack2, key: "s" },
   { href: "/restores", holds: ["/drills", "/recoveries"], name: "Restores", icon: IconRestore, key: "r" },
   { href: "/schedules", name: "Schedules", icon: IconCalendarTime, key: "t", underMore: true },
-  { href: "/audit", name: "Audit log", icon: IconListSearch, key: "a", permission: "audit.read" },
+  {
+    href: "/audit",
+    name: "Audit log",
+    icon: IconListSearch,
+    key: "a",
+    permission: "audit.read",
+    underMore: true,
+  },
 ];
 
 export const settings: readonly Area[] = [
   { href: "/destinations", name: "Destinations", icon: IconBucket },
-  { href: "/alerts", name: "Alerts", icon: IconBell },
   { href: "/clusters", name: "Clusters", icon: IconServer2 },
   { href: "/access", name: "Access", icon: IconUsers },
 ];
 
 /** Whether `path` belongs to the area. */
 export function isInArea(path: string, { href, holds = [] }: Area): boolean {
-  if (href === "/") return path === "/";
   return [href, ...holds].some((one) => path === one || path.startsWith(`${one}/`));
 }
 

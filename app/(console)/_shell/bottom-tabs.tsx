@@ -4,6 +4,7 @@ import { usePathname } from "next/navigation";
 import { lazy, Suspense, useState } from "react";
 import { Link } from "#app/_ui/link.tsx";
 import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+import { AlertCount } from "./alert-count.tsx";
 import { areas, isInArea, settings } from "./areas.ts";
 import css from "./shell.module.css";
 
@@ -28,7 +29,8 @@ export function BottomTabs() {
           {...(isInArea(path, area) ? { "aria-current": "page" } : {})}
         >
           <area.icon size={20} aria-hidden />
-          {area.href === "/audit" ? "Audit" : area.name}
+          {area.name}
+          {area.href === "/alerts" && <AlertCount />}
         </Link>
       ))}
       <button

@@ -28,14 +28,14 @@ describe("search results", () => {
   });
   it("starts with the history of a key if the text looks like one", () => {
     expect(found("payments/")[0]).toBe("History of payments/ in dc1");
-    expect(findsOf("a b/", [dc("dc1")])[0]?.href).toBe("/keys?cluster=c-1&datacenter=dc1&name=a+b%2F");
+    expect(findsOf("a b/", [dc("dc1")])[0]?.href).toBe("/datacenters/c-1/dc1?key=a+b%2F");
   });
   it("starts with a key, including removed ones", () => {
     const lost = { ...folder, missing: { keys: 8, of: 24, last } };
     expect(findsOf("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, now)[0]).toMatchObject({
       label: "payments/gateway/ in dc1",
       hint: "8 of 24 keys are gone since 18:55",
-      href: "/keys?cluster=c-1&datacenter=dc1&name=payments%2Fgateway%2F",
+      href: "/datacenters/c-1/dc1?key=payments%2Fgateway%2F",
     });
     const key = { ...folder, isFolder: false, missing: { keys: 1, of: 1, last } };
     expect(findsOf("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, now)[0]?.hint).toBe(

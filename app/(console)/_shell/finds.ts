@@ -1,10 +1,11 @@
+import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { placeName } from "#app/_client/place-name.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
-import { keysHref } from "#app/(console)/keys/index.ts";
 import type { FoundKey } from "#core/changes/contract.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { datacenterHref } from "#core/clusters/names.ts";
 import { areas, settings } from "./areas.ts";
 
 /** A search result: a page to open, or an action to start. */
@@ -34,7 +35,6 @@ const pages = [
   ...[...areas, ...settings].map(({ name, href }) => ({ name, href })),
   { name: "Drills", href: "/drills" },
   { name: "Partial restores", href: "/recoveries" },
-  { name: "Key history", href: "/keys" },
   { name: "Your account", href: "/account" },
   { name: "API reference", href: "/api-reference" },
 ];
@@ -67,8 +67,8 @@ export function findsOf(
     ...near.slice(0, perKind).map((one) => ({
       id: `datacenter ${one.clusterId}/${one.datacenter}`,
       label: placeName(one),
-      hint: "snapshots of this datacenter",
-      href: `/snapshots?${new URLSearchParams({ clusterId: one.clusterId, datacenter: one.datacenter })}`,
+      hint: "datacenter",
+      href: datacenterHref(one),
     })),
   ];
   return [
@@ -84,7 +84,7 @@ export function findsOf(
       id: `key ${one.clusterId}/${one.datacenter}`,
       label: `History of ${words} in ${placeName(one)}`,
       hint: "key, in all snapshots",
-      href: keysHref(one, words),
+      href: timelineHref(one, { key: words }),
     })),
     {
       id: "history",
@@ -103,7 +103,7 @@ function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], now: n
     id: `found ${clusterId}/${datacenter}/${key.keyId}`,
     label: `${keyWords(text, 60)} in ${place}`,
     hint: missingHint(key, now) ?? (isFolder ? "folder" : "key"),
-    href: keysHref(key, text),
+    href: timelineHref(key, { key: text }),
   };
 }
 

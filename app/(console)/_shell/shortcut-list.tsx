@@ -11,7 +11,6 @@ const groups: { title: string; shortcuts: readonly Shortcut[] }[] = [
       { keys: ["Ctrl", "K"], does: "Search snapshots, keys, datacenters and pages" },
       { keys: ["g", "o"], join: "then", does: "Go to overview" },
       { keys: ["g", "s"], join: "then", does: "Go to snapshots" },
-      { keys: ["g", "c"], join: "then", does: "Go to compare" },
       { keys: ["g", "r"], join: "then", does: "Go to restores" },
       { keys: ["g", "a"], join: "then", does: "Go to audit log" },
       { keys: ["/"], does: "Filter the list" },

@@ -1,19 +1,14 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { placeName } from "#app/_client/place-name.ts";
 import { summaryQuery } from "#app/_client/snapshot-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { BrandMark } from "#app/_ui/brand.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
-import { StateIcon } from "#app/_ui/state-text.tsx";
-import { stateSpec } from "#app/_ui/states.ts";
-import { Ago, useNow } from "#app/_ui/time.tsx";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { AlertCount } from "./alert-count.tsx";
 import { type Area, areas, isInArea, settings } from "./areas.ts";
-import { sideState, summaryOf } from "./datacenter-state.ts";
+import { InTrouble } from "./in-trouble.tsx";
 import css from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";
 
@@ -35,7 +30,7 @@ export function SideBar() {
             />
           ))}
         </nav>
-        <Datacenters />
+        <InTrouble />
         <h2 className={css.heading}>Settings</h2>
         <nav className={`${css.nav} ${css.navTight}`} aria-label="Settings">
           {settings.map((area) => (
@@ -62,52 +57,7 @@ function AreaLink({ area, count }: { area: Area; count?: number | undefined }) {
       <area.icon aria-hidden />
       <span>{area.name}</span>
       {count !== undefined && count > 0 && <span className={css.count}>{formatNumber(count)}</span>}
-    </Link>
-  );
-}
-
-function Datacenters() {
-  const { data } = useQuery(datacentersQuery);
-  if (data === undefined || data.datacenters.length + data.unreached.length === 0) return null;
-  return (
-    <>
-      <h2 className={css.heading}>Datacenters</h2>
-      <ul aria-label="Datacenters">
-        {data.datacenters.map((health) => (
-          <li key={`${health.clusterId} ${health.datacenter}`}>
-            <DatacenterLine health={health} />
-          </li>
-        ))}
-        {data.unreached.map(({ clusterId, clusterName, problem }) => (
-          <li key={clusterId}>
-            <Link href="/clusters" className={css.dc} title={problem}>
-              <StateIcon state="failed" size={15} label="Never connected" />
-              <span className="trunc">{clusterName}</span>
-              <small data-bad>not connected</small>
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </>
-  );
-}
-
-function DatacenterLine({ health }: { health: DatacenterHealth }) {
-  const summary = useQuery(summaryQuery);
-  const now = useNow(10_000);
-  const line = sideState(health, summaryOf(summary.data?.datacenters, health), now);
-  const query = new URLSearchParams({ clusterId: health.clusterId, datacenter: health.datacenter });
-  return (
-    <Link
-      href={`/snapshots?${query}`}
-      className={css.dc}
-      title={`${health.datacenter} in ${health.clusterName}`}
-    >
-      <StateIcon state={line.state} size={15} label={stateSpec(line.state).word} />
-      <span className="trunc">{placeName(health)}</span>
-      <small data-bad={line.bad || undefined}>
-        {"words" in line ? line.words : <Ago at={line.lastGoodAt} />}
-      </small>
+      {area.href === "/alerts" && <AlertCount />}
     </Link>
   );
 }

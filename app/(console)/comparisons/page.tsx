@@ -1,29 +1,20 @@
 import type { Metadata } from "next";
-import { snapshotDetailQuery, summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { redirect } from "next/navigation";
+import { formerHref, formerParams } from "#app/_client/datacenter-url.ts";
+import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { Compare } from "./_components/compare.tsx";
-import { WhatChanged } from "./_components/what-changed.tsx";
-import { changedParams, changedPlace, usualSpan } from "./_lib/changed-url.ts";
 import { pageQueries } from "./_lib/listed.ts";
 import { type CompareParams, compareParams, live } from "./_lib/params.ts";
-import { changesQuery, comparisonQuery, othersQuery } from "./queries.ts";
+import { comparisonQuery, othersQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Compare" };
 
-/** Shows the latest changes of a datacenter, or a comparison if the address names a snapshot. */
+/** A comparison. Without a snapshot, the address leads to the timeline of its datacenter. */
 export default async function ComparePage(props: Search) {
   const sides = await readUrl(compareParams, props);
-  if (sides.a === null && sides.b === null) {
-    const url = await readUrl(changedParams, props);
-    const place = changedPlace(url, (await prefetched(summaryQuery))?.datacenters ?? []);
-    const since = url.since ?? usualSpan;
-    return (
-      <Prefetch queries={place === null ? [] : [changesQuery({ ...place, since })]}>
-        <WhatChanged />
-      </Prefetch>
-    );
-  }
+  if (sides.a === null && sides.b === null) redirect(formerHref(await readUrl(formerParams, props)));
   return (
     <Prefetch queries={await queriesOf(sides)}>
       <Compare />

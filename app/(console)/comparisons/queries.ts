@@ -2,7 +2,6 @@ import { keepPreviousData } from "@tanstack/react-query";
 import { apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { neverRefetch } from "#app/_client/never-refetch.ts";
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import type { ChangesInput, ChangesPage } from "#core/changes/contract.ts";
 import type {
   Comparison,
   DifferencesInput,
@@ -15,13 +14,6 @@ import { selectionsMax } from "#core/recoveries/names.ts";
 const watchMs = 500;
 const keepMs = 5 * 60_000;
 const pageRows = 200;
-
-/**
- * Changes between consecutive snapshots of a datacenter. The server compares a new snapshot some seconds after taking
- * it.
- */
-export const changesQuery = (input: ChangesInput) =>
-  apiPagesQuery<ChangesPage>("snapshots", "/changes", input);
 
 /** Suggestions for the other side of a comparison. */
 export const othersQuery = (datacenter: string | null) =>

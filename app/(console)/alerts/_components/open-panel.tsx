@@ -23,11 +23,13 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
   const { isSnoozed, snooze, clear } = useSnoozed(useNow(60_000));
   const open = alarms.filter(({ endedAt }) => endedAt === null);
   const shown = open.filter(({ id }) => !isSnoozed(id));
+  // The count in the navigation leaves notices out, too.
+  const notices = open.filter(({ severity }) => severity === "notice").length;
   if (open.length === 0) return <NothingOpen />;
   return (
     <Panel>
       <PanelHeader
-        title="Open"
+        title="Open alerts"
         actions={
           shown.length === open.length ? (
             <span className="t3 fs12">checked every minute</span>
@@ -38,7 +40,8 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
           )
         }
       >
-        <Tag>{open.length}</Tag>
+        <Tag>{open.length - notices}</Tag>
+        {notices > 0 && <span className="t3 fs12">and {formatCount(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
         {shown.map((alarm, place) => (

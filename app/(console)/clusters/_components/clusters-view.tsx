@@ -17,6 +17,7 @@ import { everywhere } from "#core/kernel/permission.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import type { ClusterAct } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
+import { useEditLink } from "./use-edit-link.ts";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
 const ClusterDialog = lazy(() =>
@@ -43,6 +44,7 @@ export function ClustersView() {
   const close = () => setShown((was) => (was === null ? null : { ...was, opened: false }));
   const add = <AddButton onAdd={() => setOpen({ act: "add", cluster: null })} />;
   const rows = clusters.data?.clusters;
+  useEditLink(rows, (cluster) => setOpen({ act: "edit", cluster }));
   return (
     <>
       <PageHead

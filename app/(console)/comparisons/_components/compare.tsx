@@ -26,12 +26,12 @@ export function Compare() {
   const setId = useCallback((id: string) => change({ id }), [change]);
   const state = useComparison(params, setId);
   const pick = (a: string | null, b: string | null) => change(pairOf(a, b), "push");
-  const datacenter = state.a.side?.datacenter ?? state.b.side?.datacenter ?? null;
+  const datacenter = state.a.side?.datacenter ?? state.b.side?.datacenter ?? "";
   return (
     <>
-      {datacenter !== null && (
-        <Crumbs items={[{ label: "Compare", href: "/comparisons" }, { label: datacenter }]} />
-      )}
+      <Crumbs
+        items={[{ label: "Snapshots", href: "/snapshots" }, { label: `Compare ${datacenter}`.trim() }]}
+      />
       <CompareHead state={state} />
       <SideCards params={params} state={state} onPick={pick} />
       {params.a === null || params.b === null ? (

@@ -53,8 +53,7 @@ export function earlierQueries({ a: { clusterId, datacenter, takenAt } }: Compar
 
 /** What the page of a comparison shows after its end. */
 export function pageQueries(comparison: Comparison, params: CompareParams) {
-  // The page "What changed" compares, too, but shows only the summary.
-  if (comparison.state !== "ready" || params.a === null) return [];
+  if (comparison.state !== "ready") return [];
   const kind = chosenKind(comparison, params);
   if (kind === null) return earlierQueries(comparison).map(({ query }) => query);
   const { enabled, ...list } = listQuery(comparison, kind, params);

@@ -27,19 +27,6 @@ export function prefixChoice(prefix: string): Choice {
   return { chosen: { id: `prefix:${prefix}`, selection: { prefix }, words } };
 }
 
-/** Selects removed keys. Existing keys in the same folder stay unchanged. */
-export function missingChoice(place: {
-  keyId: string;
-  text: string;
-  isUtf8: boolean;
-  isFolder: boolean;
-}): Choice {
-  const choice = place.isFolder ? folderChoice({ path: place }) : keyChoice(place);
-  if ("reason" in choice || "kind" in choice.chosen.selection) return choice;
-  const { id, selection, words } = choice.chosen;
-  return { chosen: { id: `missing ${id}`, selection: { ...selection, onlyMissing: true }, words } };
-}
-
 /** The prefix that a search looks for; null for a pattern that finds something else than a prefix. */
 export function prefixOfPattern(pattern: string): string | null {
   const prefix = pattern.replace(/\*+$/, "");

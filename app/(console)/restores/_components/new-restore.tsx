@@ -5,12 +5,8 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { LazyContent } from "#app/_ui/lazy.tsx";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
-import { SkeletonPanels } from "#app/_ui/skeleton-rows.tsx";
 import { newRestoreParams } from "../_lib/url.ts";
 
-const ChooseSnapshot = lazy(() =>
-  import("./choose-snapshot.tsx").then((module) => ({ default: module.ChooseSnapshot })),
-);
 const Review = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
 
 /** A restore before it starts. The URL contains snapshot and preflight, so a second person sees the same. */
@@ -24,16 +20,9 @@ export function NewRestore() {
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "New restore" }]} />
-
-      {snapshot === null && preflight === null ? (
-        <LazyContent fallback={<SkeletonPanels shape={[[3, 54]]} />}>
-          <ChooseSnapshot />
-        </LazyContent>
-      ) : (
-        <LazyContent fallback={<RestoreWaiting />}>
-          <Review snapshotId={snapshot} preflightId={preflight} onPreflight={onPreflight} />
-        </LazyContent>
-      )}
+      <LazyContent fallback={<RestoreWaiting />}>
+        <Review snapshotId={snapshot} preflightId={preflight} onPreflight={onPreflight} />
+      </LazyContent>
     </>
   );
 }

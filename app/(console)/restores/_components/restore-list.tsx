@@ -28,11 +28,7 @@ export function RestoreList() {
       <PageHead
         title="Restores"
         actions={
-          <GuardedButton
-            permission="restore.run"
-            leftSection={<IconRestore aria-hidden />}
-            href="/restores/new"
-          >
+          <GuardedButton permission="restore.run" leftSection={<IconRestore aria-hidden />} href="/">
             New restore…
           </GuardedButton>
         }

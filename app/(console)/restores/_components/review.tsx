@@ -125,7 +125,7 @@ function Unreadable({ error, params }: { error: Error; params: ReviewParams }) {
               Run a new preflight
             </Button>
           )}
-          <Button size="xs" component={Link} href="/restores/new">
+          <Button size="xs" component={Link} href="/">
             Choose a snapshot
           </Button>
         </>

@@ -1,4 +1,5 @@
 import type { Metadata } from "next";
+import { redirect } from "next/navigation";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
@@ -11,6 +12,8 @@ export const metadata: Metadata = { title: "New restore" };
 
 export default async function NewRestorePage(props: Search) {
   const { snapshot, preflight } = await readUrl(newRestoreParams, props);
+  // A restore starts on the page of its datacenter, where the snapshot is picked.
+  if (snapshot === null && preflight === null) redirect("/");
   const queries = [
     ...(snapshot === null
       ? []

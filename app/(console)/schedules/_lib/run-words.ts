@@ -1,6 +1,5 @@
-import type { DayOutcome } from "#app/_ui/day-outcome.ts";
 import { utcDay, utcMinute } from "#app/_ui/format-time.ts";
-import type { StripCell } from "#app/_ui/outcome-strip.tsx";
+import type { DayOutcome, StripCell } from "#app/_ui/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/states.ts";
 import { states } from "#app/_ui/states.ts";
 import type { RunMark } from "#core/schedules/contract.ts";

@@ -1,13 +1,14 @@
 "use client";
 
+import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { placeName } from "#app/_client/place-name.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
+import { datacenterHref } from "#core/clusters/names.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
-import { ConfirmRemoval } from "../confirm-removal.tsx";
 
 /**
  * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they
@@ -25,7 +26,11 @@ export function RemovalNote({ row }: { row: SnapshotDetail }) {
     <Note
       tone="bad"
       title={`${placeName(place)} has lost ${removal.lost}.`}
-      action={<ConfirmRemoval place={place} />}
+      action={
+        <Button size="xs" component={Link} href={datacenterHref(place)}>
+          Restore or mark as intended
+        </Button>
+      }
     >
       {isFull ? "This is the last snapshot that has them." : "This snapshot lacks them. "}
       {!isFull && removal.lastFull !== null && (

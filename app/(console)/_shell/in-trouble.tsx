@@ -1,0 +1,61 @@
+"use client";
+import { useQuery } from "@tanstack/react-query";
+import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { StateIcon } from "#app/_ui/state-text.tsx";
+import { datacenterHref } from "#core/clusters/names.ts";
+import type { VerdictList } from "#core/datacenters/contract.ts";
+import css from "./shell.module.css";
+
+const linesMax = 6;
+
+type Line = { id: string; href: string; name: string; cluster: string; label: string };
+
+/** The datacenters in trouble, worst first. The overview has all others. */
+export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
+  const { data } = useQuery(verdictsQuery);
+  const lines = data === undefined ? [] : linesOf(data);
+  if (lines.length === 0) return null;
+  return (
+    <div>
+      <h2 className={css.heading}>In trouble</h2>
+      <ul aria-label="In trouble">
+        {lines.slice(0, linesMax).map(({ id, href, name, cluster, label }) => (
+          <li key={id}>
+            <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
+              <StateIcon state="failed" size={15} />
+              <span className="trunc">
+                <b>{name}</b> {cluster}
+              </span>
+              <small>{label}</small>
+            </Link>
+          </li>
+        ))}
+      </ul>
+      {lines.length > linesMax && (
+        <Link href="/" className={css.item} title="All datacenters" onClick={onChoose}>
+          <span>{lines.length - linesMax} more</span>
+        </Link>
+      )}
+    </div>
+  );
+}
+
+const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
+  ...datacenters
+    .filter(({ verdict }) => verdict.isInTrouble)
+    .map((row) => ({
+      id: `${row.clusterId}/${row.datacenter}`,
+      href: datacenterHref(row),
+      name: row.datacenter,
+      cluster: row.clusterName,
+      label: row.verdict.label,
+    })),
+  ...unreached.map(({ clusterId, clusterName }) => ({
+    id: clusterId,
+    href: "/clusters",
+    name: clusterName,
+    cluster: "",
+    label: "Never connected",
+  })),
+];

@@ -1,0 +1,23 @@
+import type { Metadata } from "next";
+import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { Prefetch } from "#app/_server/prefetch.tsx";
+import { readUrl, type Search } from "#app/_server/read-url.ts";
+import { getRuntime } from "#app/_server/runtime.ts";
+import { approvalsQuery } from "#app/(console)/schedules/index.ts";
+import { DatacenterView } from "../../_components/datacenter-view.tsx";
+import { datacenterQueries } from "../../page-queries.ts";
+
+export const metadata: Metadata = { title: "Datacenter" };
+
+type Props = Search & { params: Promise<{ cluster: string; datacenter: string }> };
+
+export default async function DatacenterPage(props: Props) {
+  const { cluster, datacenter } = await props.params;
+  const place = { clusterId: decodeURIComponent(cluster), datacenter: decodeURIComponent(datacenter) };
+  const url = await readUrl(datacenterParams, props);
+  return (
+    <Prefetch queries={[approvalsQuery, datacenterQueries(place, url)]}>
+      <DatacenterView key={`${cluster}/${datacenter}`} place={place} demo={getRuntime().demo} />
+    </Prefetch>
+  );
+}

@@ -1,0 +1,111 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
+import { lazy } from "react";
+import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { errorText } from "#app/_ui/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { Link } from "#app/_ui/link.tsx";
+import { toast } from "#app/_ui/toast.ts";
+import { useDialog } from "#app/_ui/use-dialog.ts";
+import { openTake } from "#app/(console)/snapshots/index.ts";
+import type { DatacenterAction } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { usePlan } from "../_lib/use-plan.ts";
+import css from "./verdict.module.css";
+
+const IntendedDialog = lazy(() =>
+  import("./intended-dialog.tsx").then((module) => ({ default: module.IntendedDialog })),
+);
+
+export const looks = {
+  primary: { variant: "primary" },
+  default: { variant: "default" },
+  small: { variant: "default", size: "xs" },
+  link: { variant: "ghost", size: "xs", className: css.asLink ?? "" },
+} as const;
+
+type Props<Kind = DatacenterAction["kind"]> = {
+  action: Extract<DatacenterAction, { kind: Kind }>;
+  place: Datacenter;
+  look: keyof typeof looks;
+};
+
+/** A button for an action that the server offers. It needs a `TakeHost` on its page. */
+export function ActionButton({ action, ...rest }: Props) {
+  const { place, look } = rest;
+  const common = { ...looks[look], places: [place], children: action.label };
+  switch (action.kind) {
+    case "link":
+      return (
+        <Button {...looks[look]} component={Link} href={action.href}>
+          {action.label}
+        </Button>
+      );
+    case "take":
+      return (
+        <GuardedButton
+          {...common}
+          permission="snapshot.take"
+          leftSection={look !== "link" && <IconCamera aria-hidden />}
+          onClick={() => openTake({ ...place, mode: action.mode })}
+        />
+      );
+    case "restoreAll":
+      return (
+        <GuardedButton
+          {...common}
+          permission="restore.run"
+          leftSection={look !== "link" && <IconRestore aria-hidden />}
+          href={`/restores/new?snapshot=${encodeURIComponent(action.snapshotId)}`}
+        />
+      );
+    case "restorePart":
+      return <PartButton action={action} {...rest} />;
+    case "intended":
+      return <IntendedButton action={action} {...rest} />;
+    default:
+      return action satisfies never;
+  }
+}
+
+export const failing = (title: string) => ({
+  onError: (error: Error) => toast({ tone: "bad", title, message: errorText(error) }),
+});
+
+function PartButton({ action: { label, snapshotId, selections }, place, look }: Props<"restorePart">) {
+  const plan = usePlan();
+  return (
+    <GuardedButton
+      {...looks[look]}
+      permission="restore.run"
+      places={[place]}
+      leftSection={look !== "link" && <IconArrowBackUp aria-hidden />}
+      loading={plan.isPending}
+      onClick={() => plan.mutate({ ...place, snapshotId, selections }, failing("Could not create the plan"))}
+    >
+      {label}
+    </GuardedButton>
+  );
+}
+
+/** The dialog keeps the losses that the user saw, even if the next check finds more. */
+function IntendedButton({ action, place, look }: Props<"intended">) {
+  const dialog = useDialog<typeof action>();
+  return (
+    <>
+      <GuardedButton
+        {...looks[look]}
+        permission="schedule.manage"
+        places={[place]}
+        onClick={() => dialog.open(action)}
+      >
+        {action.label}
+      </GuardedButton>
+      <DialogSlot dialog={dialog}>
+        {(common, seen) => <IntendedDialog {...common} action={seen} place={place} />}
+      </DialogSlot>
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+"use client";
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { placeName } from "#app/_client/place-name.ts";
+import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
+import { useCanIn, useViewer } from "#app/_client/viewer.tsx";
+import { Link } from "#app/_ui/link.tsx";
+import { Note } from "#app/_ui/note.tsx";
+import { Ago } from "#app/_ui/time.tsx";
+import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";
+import type { RestoreRow } from "#core/restore/contract.ts";
+
+/** Everything that waits for this user's approval. */
+export function Approvals() {
+  const changes = useChangesToApprove();
+  const restores = useRestoresToApprove();
+  return (
+    <>
+      {restores.map((row) => (
+        <Note
+          key={row.id}
+          tone="warn"
+          title={`${row.byName} wants to restore ${placeName(row)}.`}
+          action={
+            <Button size="xs" component={Link} href={restoreHref(row)}>
+              Review…
+            </Button>
+          }
+        >
+          Waiting for approval. Requested <Ago at={row.startedAt} suffix=" ago" />.
+        </Note>
+      ))}
+      {changes.map((one) => (
+        <PendingApproval key={one.id} one={one} />
+      ))}
+    </>
+  );
+}
+
+const restoreHref = ({ id }: Pick<RestoreRow, "id">): string => `/restores/${id}`;
+
+function useRestoresToApprove(): RestoreRow[] {
+  const { data } = useQuery(newestRestoresQuery);
+  const may = useCanIn("restore.approve");
+  const { name } = useViewer();
+  return (data?.rows ?? []).filter((row) => row.state === "waiting" && row.byName !== name && may(row));
+}

@@ -1,0 +1,54 @@
+"use client";
+
+import { useQuery } from "@tanstack/react-query";
+import { Crumbs } from "#app/_ui/crumbs.tsx";
+import { StaleBanner } from "#app/_ui/stale-banner.tsx";
+import { TakeHost } from "#app/(console)/snapshots/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { useChecks } from "../_lib/use-checks.ts";
+import { pageQuery } from "../queries.ts";
+import { ActionButton } from "./action-button.tsx";
+import { Approvals } from "./approvals.tsx";
+import { FiveFacts } from "./five-facts.tsx";
+import { NotLoaded } from "./not-loaded.tsx";
+import { PhraseText } from "./phrase-text.tsx";
+import { TimelineAndPick } from "./timeline-and-pick.tsx";
+import { demoDatacenter, TryIt } from "./try-it.tsx";
+import { VerdictHead } from "./verdict-head.tsx";
+
+/** One verdict, five facts about protection, and a timeline that ends with the live state. */
+export function DatacenterView({ place, demo }: { place: Datacenter; demo: string | null }) {
+  const { data: page, error, dataUpdatedAt, refetch } = useQuery(pageQuery(place));
+  useChecks(place, page !== undefined);
+  if (page === undefined)
+    return <NotLoaded title={place.datacenter} error={error} onRetry={() => void refetch()} />;
+  const { verdict } = page;
+  return (
+    <>
+      <Crumbs
+        items={[{ label: "Overview", href: "/" }, { label: `${page.datacenter} in ${page.clusterName}` }]}
+      />
+      {error !== null && <StaleBanner error={error} at={dataUpdatedAt} />}
+      <VerdictHead
+        // An old verdict may no longer be true, so it isn't green.
+        tone={error !== null && verdict.tone === "good" ? "neutral" : verdict.tone}
+        headline={<PhraseText phrase={verdict.headlineParts} />}
+        sentence={verdict.sentence}
+      >
+        {verdict.actions.map((action, at) => (
+          <ActionButton
+            key={`${action.kind} ${action.kind === "link" ? action.href : ""}`}
+            action={action}
+            place={place}
+            look={at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"}
+          />
+        ))}
+      </VerdictHead>
+      {demo !== null && place.datacenter === demoDatacenter && <TryIt demo={demo} place={place} />}
+      <Approvals />
+      <FiveFacts row={page} />
+      <TimelineAndPick page={page} place={place} />
+      <TakeHost />
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+"use client";
+
+import { useState } from "react";
+import { placeName } from "#app/_client/place-name.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
+import { toast } from "#app/_ui/toast.ts";
+import type { DatacenterAction } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { markIntended } from "../actions.ts";
+
+type Props = {
+  action: Extract<DatacenterAction, { kind: "intended" }>;
+  place: Datacenter;
+  opened: boolean;
+  onClose: () => void;
+};
+
+/** Ends the warning about records that were removed on purpose. */
+export function IntendedDialog({ action: { id, count, what, isRemoval }, place, ...common }: Props) {
+  const [reason, setReason] = useState("");
+  const mark = useAction(markIntended, ({ waiting }) => {
+    common.onClose();
+    if (waiting) toast({ tone: "warn", title: "Someone else must approve this first." });
+  });
+  return (
+    <ActionDialog
+      {...common}
+      title={`Mark the removal in ${placeName(place)} as intended`}
+      act={mark}
+      verb="Mark as intended"
+      failed="Could not mark the removal as intended."
+      blocked={missingReason(reason)}
+      onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
+    >
+      <p className="t2">
+        You confirm that the removal of {what} was on purpose. Snapkeep stops warning about it, and changes
+        nothing in Consul.
+        {isRemoval &&
+          " Retention deletes old snapshots again. The last one from before the removal is kept for 30 more days."}
+      </p>
+      <ReasonField value={reason} onChange={setReason} />
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,45 @@
+import { Button } from "@mantine/core";
+import { ApiError } from "#app/_client/api.ts";
+import { ErrorPanel } from "#app/_ui/error-panel.tsx";
+import { Link } from "#app/_ui/link.tsx";
+import { PageHead } from "#app/_ui/page-head.tsx";
+import { SkeletonPanels } from "#app/_ui/skeleton-rows.tsx";
+
+type Props = { title: string; error: Error | null; onRetry: () => void };
+
+/** Replaces the overview or the page of a datacenter while it loads, or if it can't be loaded. */
+export function NotLoaded({ title, error, onRetry }: Props) {
+  if (error === null) {
+    return (
+      <>
+        <h1 className="sr-only">{title}</h1>
+        <SkeletonPanels
+          shape={[
+            [1, 48],
+            [1, 58],
+            [12, 32],
+          ]}
+        />
+      </>
+    );
+  }
+  const isGone = error instanceof ApiError && error.status === 404;
+  const snapshots = (
+    <Button size="xs" component={Link} href="/snapshots">
+      All snapshots
+    </Button>
+  );
+  return (
+    <>
+      <PageHead title={title} />
+      <ErrorPanel
+        title={isGone ? `Snapkeep knows no datacenter ${title} in this cluster` : "Could not load this page"}
+        error={error}
+        actions={snapshots}
+        {...(isGone ? {} : { onRetry })}
+      >
+        This doesn't affect stored archives or running jobs.
+      </ErrorPanel>
+    </>
+  );
+}

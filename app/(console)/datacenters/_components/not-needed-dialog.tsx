@@ -1,0 +1,32 @@
+"use client";
+
+import { useState } from "react";
+import { useAction } from "#app/_client/use-action.ts";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
+import type { DatacenterRow, Fact } from "#core/datacenters/contract.ts";
+import { factLabels } from "#core/protection/names.ts";
+import { markNotNeeded } from "../actions.ts";
+
+type Props = { fact: Fact; row: DatacenterRow; opened: boolean; onClose: () => void };
+
+export function NotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
+  const [reason, setReason] = useState("");
+  const mark = useAction(markNotNeeded, common.onClose);
+  return (
+    <ActionDialog
+      {...common}
+      title={`${factLabels[fact.name]}: not needed in ${clusterName}`}
+      act={mark}
+      verb="Mark as not needed"
+      failed="Could not save the mark."
+      onAct={() => mark.mutate({ clusterId, fact: fact.name, reason })}
+    >
+      <p className="t2">
+        This gap then no longer counts in any datacenter of the cluster {clusterName}, which can be green
+        without it. Use it for a lab, or if another tool does the job. Alerts don't change.
+      </p>
+      <ReasonField value={reason} onChange={setReason} />
+    </ActionDialog>
+  );
+}

@@ -1,0 +1,95 @@
+import { IconActivity } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { formatCount, formatDuration } from "#app/_ui/format.ts";
+import { KeyName } from "#app/_ui/key-name.tsx";
+import { StateBadge } from "#app/_ui/state-badge.tsx";
+import { StateText } from "#app/_ui/state-text.tsx";
+import { Ago } from "#app/_ui/time.tsx";
+import type { LiveState, ServerState, Timeline } from "#core/datacenters/contract.ts";
+import css from "./timeline.module.css";
+
+function Row({ children }: { children: ReactNode }) {
+  return (
+    <li className={`${css.row} ${css.now}`}>
+      <b>Now</b>
+      <span className={css.mark}>
+        <IconActivity aria-hidden />
+      </span>
+      {children}
+    </li>
+  );
+}
+
+/** The stored result of the live check with its age, and Consul's health. */
+export function Now({ now: { title, detail, checkedAt, keys, healthText, servers } }: { now: LiveState }) {
+  return (
+    <Row>
+      <span className={css.text}>
+        <b className="med">{title}</b>{" "}
+        {checkedAt !== null && (
+          <span className={`nowrap ${css.detail}`}>
+            checked <Ago at={checkedAt} suffix=" ago" />
+          </span>
+        )}
+      </span>
+      <span className={css.end}>{keys !== null && formatCount(keys, "key")}</span>
+      {detail !== "" && <span className={css.below}>{detail}</span>}
+      {healthText !== "" && <span className={css.below}>{healthText}</span>}
+      {servers.length > 0 && (
+        <ul className={css.servers} aria-label="Servers">
+          {servers.map((server) => (
+            <Server key={`${server.serverAddress} ${server.httpAddress}`} server={server} />
+          ))}
+        </ul>
+      )}
+    </Row>
+  );
+}
+
+const serverStates = { responds: "ok", silent: "failed", unknown: "unknown" } as const;
+
+function Server({ server }: { server: ServerState }) {
+  const { name, serverAddress, state, answerText, lastContactMs } = server;
+  const contact = formatDuration(lastContactMs);
+  return (
+    <li>
+      <b className="med">{name}</b>
+      {serverAddress !== name && <span className="mono t2">{serverAddress}</span>}
+      <StateText
+        state={serverStates[state]}
+        word={state === "responds" ? "Responds" : answerText.replace(/^./, (first) => first.toUpperCase())}
+      />
+      {lastContactMs !== null && lastContactMs > 0 && (
+        <span className={css.contact}>
+          Last contact with a leader{" "}
+          {isContactLoud(server) ? <StateBadge state="stale" word={contact} /> : contact}
+        </span>
+      )}
+    </li>
+  );
+}
+
+type KeyProps = { found: NonNullable<Timeline["key"]>; onFind: (name: string) => void };
+
+/** Whether the searched key exists now, and similar names. */
+export function KeyNow({ found: { text, similar }, onFind }: KeyProps) {
+  return (
+    <Row>
+      <b className={`med ${css.text}`} role="status">
+        {text}
+      </b>
+      {similar.length > 0 && (
+        <ul className={css.below} aria-label="Similar names">
+          {similar.map((name) => (
+            <li key={name}>
+              <button type="button" className={`link ${css.plain}`} onClick={() => onFind(name)}>
+                <KeyName text={name} className="" />
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Row>
+  );
+}

@@ -1,0 +1,10 @@
+import { KeyName } from "#app/_ui/key-name.tsx";
+import type { Phrase } from "#core/datacenters/contract.ts";
+
+/** A text from the server, with the names of keys and records as code. */
+export function PhraseText({ phrase }: { phrase: Phrase }) {
+  return phrase.map(({ text, isName }, at) =>
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity
+    isName ? <KeyName key={at} text={text} charsMax={80} className="" /> : text,
+  );
+}

@@ -1,0 +1,94 @@
+"use client";
+
+import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
+import { useState } from "react";
+import { formatNumber } from "#app/_ui/format.ts";
+import { KeyName } from "#app/_ui/key-name.tsx";
+import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
+import type { PickGroup } from "#core/datacenters/contract.ts";
+import { PhraseText } from "./phrase-text.tsx";
+import css from "./picked.module.css";
+
+const firstNames = 6;
+
+type Choice = { isChosen: (group: PickGroup) => boolean; onToggle: (group: PickGroup) => void };
+
+export function Groups({
+  title,
+  groups,
+  ...choice
+}: Choice & { title: string; groups: readonly PickGroup[] }) {
+  if (groups.length === 0) return null;
+  return (
+    <div className={css.groups}>
+      <h3>{title}</h3>
+      <ul aria-label={title}>
+        {groups.map((group, at) => (
+          <Group key={group.id} group={group} startsOpen={at === 0 && group.isPreselected} {...choice} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** A folder or records of one type. Without a checkbox, only a full restore brings it back. */
+function Group({
+  group,
+  startsOpen,
+  isChosen,
+  onToggle,
+}: Choice & { group: PickGroup; startsOpen: boolean }) {
+  const [isOpen, setOpen] = useState(startsOpen);
+  const { countText, note, names, selections } = group;
+  const Chevron = isOpen ? IconChevronUp : IconChevronDown;
+  const title = (
+    <span className={css.title}>
+      <PhraseText phrase={group.title} />
+    </span>
+  );
+  return (
+    <li>
+      {selections.length === 0 ? (
+        <span className={css.fixed}>{title}</span>
+      ) : (
+        <PlainCheckbox checked={isChosen(group)} onToggle={() => onToggle(group)}>
+          {title}
+        </PlainCheckbox>
+      )}
+      {names.length === 0 ? (
+        <span className={css.count}>{countText}</span>
+      ) : (
+        <button type="button" className={css.count} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {countText} <Chevron size={12} aria-hidden />
+        </button>
+      )}
+      {note !== "" && <p className={css.more}>{note}</p>}
+      {isOpen && names.length > 0 && <Names group={group} />}
+    </li>
+  );
+}
+
+function Names({ group: { names, count } }: { group: PickGroup }) {
+  const [isAll, setAll] = useState(false);
+  const shown = isAll ? names : names.slice(0, firstNames);
+  return (
+    <ul className={`${css.more} ${css.names}`}>
+      {shown.map((name) => (
+        <li key={name}>
+          <KeyName text={name} className="" />
+        </li>
+      ))}
+      {count > shown.length && (
+        <li>
+          {shown.length < names.length ? (
+            <button type="button" className="link" onClick={() => setAll(true)}>
+              Show {count === names.length ? `${formatNumber(count - shown.length)} more` : "more"}
+            </button>
+          ) : (
+            `and ${formatNumber(count - shown.length)} more`
+          )}
+        </li>
+      )}
+    </ul>
+  );
+}

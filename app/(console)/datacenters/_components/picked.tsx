@@ -1,0 +1,94 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { formatBytes, formatDuration } from "#app/_ui/format.ts";
+import { utcShort, utcTime } from "#app/_ui/format-time.ts";
+import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { Link } from "#app/_ui/link.tsx";
+import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { StateText } from "#app/_ui/state-text.tsx";
+import { snapshotState } from "#app/_ui/states.ts";
+import { useNow } from "#app/_ui/time.tsx";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import { pickQuery } from "../queries.ts";
+import { looks } from "./action-button.tsx";
+import css from "./picked.module.css";
+import { RestoreChoices } from "./restore-choices.tsx";
+import split from "./split.module.css";
+
+type Props = {
+  place: Datacenter;
+  id: string;
+  /** The searched key, or empty. */
+  keyName: string;
+  /** Keeps this snapshot picked, even if a newer one arrives. */
+  onKeep: () => void;
+  /** Goes back to the steps for a lost leader, if there are any. */
+  onSteps: (() => void) | null;
+};
+
+/** What a restore of the picked snapshot would do. */
+export function Picked({ place, id, keyName, onKeep, onSteps }: Props) {
+  const now = useNow(60_000);
+  const { data, error, isPlaceholderData } = useQuery(pickQuery(place, id, keyName));
+  const row = data?.snapshot;
+  return (
+    // While another snapshot loads, the buttons would still restore the previous one.
+    <section aria-label="Picked snapshot" className={css.picked} inert={isPlaceholderData}>
+      <header className={split.tools}>
+        <h2>{row === undefined ? "Snapshot" : `Snapshot of ${utcShort(row.takenAt, now, utcTime)}`}</h2>
+        {onSteps === null ? (
+          <GuardedButton
+            {...looks.link}
+            permission="snapshot.take"
+            places={[place]}
+            href={`/comparisons?a=${encodeURIComponent(id)}&b=live`}
+          >
+            Compare values
+          </GuardedButton>
+        ) : (
+          <Button {...looks.link} onClick={onSteps}>
+            Next steps
+          </Button>
+        )}
+        <Button {...looks.link} component={Link} href={`/snapshots/${encodeURIComponent(id)}`}>
+          Details
+        </Button>
+      </header>
+      {error !== null && <ErrorNote title="Could not load this snapshot." error={error} />}
+      {error === null && data === undefined && <SkeletonList rows={6} height={36} />}
+      {data !== undefined && (
+        <>
+          <About row={data.snapshot} />
+          <RestoreChoices
+            key={`${data.snapshot.id} ${keyName}`}
+            picked={data}
+            place={place}
+            onChoose={onKeep}
+          />
+        </>
+      )}
+    </section>
+  );
+}
+
+function About({ row }: { row: SnapshotRow }) {
+  const facts = [
+    formatBytes(row.archiveBytes),
+    ...(row.mode === "consistent" || row.mode === "stale" ? [`${row.mode} mode`] : []),
+    ...(row.leader === null ? [] : [`leader ${row.leader}`]),
+    ...(row.knownLeader === false ? ["no known leader"] : []),
+    ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),
+  ];
+  return (
+    <p className={css.about}>
+      <StateText state={snapshotState(row)} small />
+      {facts.map((fact) => (
+        <span key={fact}>{fact}</span>
+      ))}
+    </p>
+  );
+}

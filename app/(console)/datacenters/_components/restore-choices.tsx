@@ -1,0 +1,82 @@
+"use client";
+
+import { IconArrowBackUp, IconRestore } from "@tabler/icons-react";
+import { useState } from "react";
+import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { OwnToken } from "#app/_ui/own-token.tsx";
+import type { PickedSnapshot, PickGroup } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { isAclKind, selectionsMax } from "#core/recoveries/names.ts";
+import { usePlan } from "../_lib/use-plan.ts";
+import { Groups } from "./pick-groups.tsx";
+import css from "./picked.module.css";
+import split from "./split.module.css";
+
+type Props = { picked: PickedSnapshot; place: Datacenter; onChoose: () => void };
+
+/** What would come back or be reverted, and the two ways to restore it. */
+export function RestoreChoices({
+  picked: { snapshot, comesBack, reverted, note, everythingText },
+  place,
+  onChoose,
+}: Props) {
+  const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const [token, setToken] = useState("");
+  const plan = usePlan();
+  const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? isPreselected;
+  const toggle = (group: PickGroup) => {
+    setChoices(new Map(choices).set(group.id, !isChosen(group)));
+    onChoose();
+  };
+  const selections = [...comesBack, ...reverted].filter(isChosen).flatMap((group) => group.selections);
+  const unusable = whyNotRestorable(snapshot);
+  const common = { permission: "restore.run", places: [place], fullWidth: true } as const;
+  return (
+    <>
+      <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
+      <Groups title="Would be reverted" groups={reverted} isChosen={isChosen} onToggle={toggle} />
+      {note !== "" && <p className={split.note}>{note}</p>}
+      <div className={css.way}>
+        <p>Writes only what is selected. You see a plan first, and can undo it.</p>
+        <GuardedButton
+          {...common}
+          reason={unusable ?? whyNoPlan(selections.length)}
+          leftSection={<IconArrowBackUp aria-hidden />}
+          loading={plan.isPending}
+          onClick={() =>
+            plan.mutate({ ...place, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
+          }
+        >
+          Restore part…
+        </GuardedButton>
+        {/* The saved token may have lost its permissions with the ACL records. */}
+        {(token !== "" || selections.some((one) => "kind" in one && isAclKind(one.kind))) && (
+          <div>
+            <OwnToken value={token} onChange={setToken} purpose="this plan" />
+          </div>
+        )}
+        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+      </div>
+      <div className={css.way}>
+        <p>{everythingText}</p>
+        <GuardedButton
+          {...common}
+          reason={unusable}
+          leftSection={<IconRestore aria-hidden />}
+          href={`/restores/new?snapshot=${snapshot.id}`}
+        >
+          Restore everything…
+        </GuardedButton>
+      </div>
+    </>
+  );
+}
+
+function whyNoPlan(count: number): string | null {
+  if (count === 0) return "Select something above, or choose keys and records under Details";
+  return count > selectionsMax
+    ? `A plan can have up to ${selectionsMax} keys, folders and records. Select fewer`
+    : null;
+}

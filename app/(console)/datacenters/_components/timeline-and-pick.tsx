@@ -1,0 +1,51 @@
+"use client";
+
+import { useInfiniteQuery } from "@tanstack/react-query";
+import { useRef } from "react";
+import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
+import type { DatacenterPage } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { pickedIdOf } from "../_lib/picked-id.ts";
+import { timelineQuery } from "../queries.ts";
+import { NextSteps } from "./next-steps.tsx";
+import { Picked } from "./picked.tsx";
+import css from "./split.module.css";
+import { Timeline } from "./timeline.tsx";
+
+/** The timeline, and beside it the picked snapshot or the steps for a lost leader. The address has their state. */
+export function TimelineAndPick({ page, place }: { page: DatacenterPage; place: Datacenter }) {
+  const [url, setUrl] = useUrlState(datacenterParams);
+  const list = useInfiniteQuery(timelineQuery(place, url));
+  const side = useRef<HTMLDivElement>(null);
+  const pickedId = pickedIdOf(url, page, list.isPlaceholderData ? undefined : list.data?.pages[0]);
+  const hasSteps = page.steps.length > 0;
+  const isUrgent = hasSteps || page.verdict.kind === "loss" || page.verdict.kind === "removal";
+  const pick = (snapshot: string, isPointer: boolean) => {
+    setUrl({ snapshot });
+    // On a phone, the picked snapshot isn't beside the timeline. With the keyboard, the focus has to stay visible.
+    if (isPointer) side.current?.scrollIntoView({ block: "nearest" });
+  };
+  return (
+    <div className={css.split}>
+      <Timeline page={page} list={list} view={{ place, url, pickedId, onPick: pick }} onUrl={setUrl} />
+      <div className={css.side} data-first={(isUrgent && url.key === "") || undefined}>
+        <div ref={side} className={css.sticky}>
+          {pickedId !== null && (
+            <Picked
+              place={place}
+              id={pickedId}
+              keyName={url.key}
+              onKeep={() => setUrl({ snapshot: pickedId })}
+              onSteps={hasSteps ? () => setUrl({ snapshot: null, key: null }) : null}
+            />
+          )}
+          {pickedId === null && hasSteps && <NextSteps steps={page.steps} place={place} />}
+          {pickedId === null && !hasSteps && (
+            <p className={css.note}>Pick a snapshot to see what a restore would bring back.</p>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+"use client";
+
+import {
+  type Icon,
+  IconArrowBackUp,
+  IconBell,
+  IconCamera,
+  IconFlask,
+  IconMinus,
+  IconPlus,
+  IconRestore,
+  IconTilde,
+  IconX,
+} from "@tabler/icons-react";
+import type { MouseEvent } from "react";
+import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
+import { isContactLoud } from "#app/_client/snapshot-facts.ts";
+import { formatCount } from "#app/_ui/format.ts";
+import { utcTime } from "#app/_ui/format-time.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { StateBadge } from "#app/_ui/state-badge.tsx";
+import { Utc } from "#app/_ui/time.tsx";
+import { contactWords } from "#app/(console)/snapshots/index.ts";
+import type { TimelineRow } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { ActionButton } from "./action-button.tsx";
+import { PhraseText } from "./phrase-text.tsx";
+import css from "./timeline.module.css";
+
+export type TimelineView = {
+  place: Datacenter;
+  url: DatacenterUrl;
+  pickedId: string | null;
+  /** @param isPointer false for the keyboard */
+  onPick: (snapshotId: string, isPointer: boolean) => void;
+};
+
+type Props = { row: TimelineRow; view: TimelineView };
+
+const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
+  snapshot: IconCamera,
+  loss: IconMinus,
+  removed: IconMinus,
+  added: IconPlus,
+  changed: IconTilde,
+  alert: IconBell,
+  drill: IconFlask,
+  restore: IconRestore,
+  partialRestore: IconArrowBackUp,
+};
+
+export function Row({ row, view }: Props) {
+  const { snapshot, snapshotId } = row;
+  if (snapshot === null || snapshotId === null) return <EventRow row={row} view={view} />;
+  const isPicked = snapshotId === view.pickedId;
+  return (
+    <li>
+      <label
+        className={`${css.row} ${css.snapshot}`}
+        data-picked={isPicked || undefined}
+        onPointerUp={({ button }) => button === 0 && view.onPick(snapshotId, true)}
+      >
+        <Utc at={row.at} as="minute" />
+        <span className={css.mark}>
+          <input
+            type="radio"
+            name="snapshot"
+            aria-description={`Taken at ${utcTime(row.at)}`}
+            checked={isPicked}
+            onChange={() => view.onPick(snapshotId, false)}
+          />
+        </span>
+        <span className={css.text}>
+          <PhraseText phrase={row.title} />{" "}
+          {isContactLoud(snapshot) && <StateBadge state="stale" word={contactWords(snapshot)} />}{" "}
+          <span className={css.detail}>{row.detail}</span>
+        </span>
+        <span className={css.end}>{snapshot.keys !== null && formatCount(snapshot.keys, "key")}</span>
+      </label>
+    </li>
+  );
+}
+
+/** A change, an alert, a drill or a restore. A click on a change picks the snapshot before it. */
+function EventRow({ row, view }: Props) {
+  const { snapshotId, href, action } = row;
+  const Picture = icons[row.kind] ?? IconX;
+  const title = <PhraseText phrase={row.title} />;
+  // The history of a key has no rows of snapshots, so its changes show which one is picked.
+  const isPicked = view.url.key !== "" && snapshotId === view.pickedId;
+  const pick = (event: MouseEvent) => snapshotId !== null && view.onPick(snapshotId, event.detail > 0);
+  return (
+    <li className={css.row} data-tone={row.tone} data-picked={isPicked || undefined}>
+      {row.hasTime ? <Utc at={row.at} as="minute" /> : <span />}
+      <span className={css.mark}>
+        <Picture size={12} stroke={2.4} className={css.sign} aria-hidden />
+      </span>
+      <span className={css.text}>
+        {snapshotId === null ? (
+          title
+        ) : (
+          <button type="button" className={css.plain} onClick={pick}>
+            {title}
+          </button>
+        )}{" "}
+        <span className={css.detail}>{row.detail}</span>
+      </span>
+      <span className={css.end} data-wide={action !== null || undefined}>
+        {action !== null && <ActionButton action={action} place={view.place} look="link" />}
+        {href !== null && (
+          <Link
+            className={css.open}
+            href={href}
+            aria-label={`Open: ${row.title.map(({ text }) => text).join("")}`}
+          >
+            Open
+          </Link>
+        )}
+      </span>
+    </li>
+  );
+}

@@ -1,0 +1,68 @@
+"use client";
+
+import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
+import { useInfiniteQuery } from "@tanstack/react-query";
+import { Fragment, useState } from "react";
+import { errorText } from "#app/_ui/error-panel.tsx";
+import { utcDay, utcDayKey } from "#app/_ui/format-time.ts";
+import { useNow } from "#app/_ui/time.tsx";
+import type { TimelineRow } from "#core/datacenters/contract.ts";
+import { timelineQuery } from "../queries.ts";
+import { PhraseText } from "./phrase-text.tsx";
+import css from "./timeline.module.css";
+import { Row, type TimelineView } from "./timeline-row.tsx";
+
+type Props = {
+  rows: readonly TimelineRow[];
+  view: TimelineView;
+  /** The time of the row above. If unset, that row is Now. */
+  after?: string;
+};
+
+/** Rows with a heading before each earlier day. */
+export function TimelineRows({ rows, view, after }: Props) {
+  const now = useNow(60_000);
+  return rows.map((row, at) => (
+    <Fragment key={row.id}>
+      {utcDayKey(row.at) !== utcDayKey(rows[at - 1]?.at ?? after ?? now) && (
+        <li className={css.day}>{utcDay(row.at, now)}</li>
+      )}
+      {row.cursor === null ? (
+        <Row row={row} view={view} />
+      ) : (
+        <Folded row={row} cursor={row.cursor} view={view} />
+      )}
+    </Fragment>
+  ));
+}
+
+/** Routine snapshots in one row. They are requested when the user opens it. */
+function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
+  const [isOpen, setOpen] = useState(false);
+  const list = useInfiniteQuery({ ...timelineQuery(view.place, view.url, cursor), enabled: isOpen });
+  const Chevron = isOpen ? IconChevronUp : IconChevronDown;
+  return (
+    <>
+      <li className={`${css.row} ${css.folded}`}>
+        <button type="button" className={css.plain} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <PhraseText phrase={row.title} /> <Chevron size={12} aria-hidden />
+        </button>
+        {isOpen && list.isError && (
+          <span className={css.below} role="alert">
+            Could not load them. {errorText(list.error)}
+          </span>
+        )}
+      </li>
+      {isOpen && (
+        <TimelineRows rows={list.data?.pages.flatMap(({ rows }) => rows) ?? []} view={view} after={row.at} />
+      )}
+      {isOpen && list.hasNextPage && (
+        <li className={`${css.row} ${css.folded}`}>
+          <button type="button" className={`link ${css.plain}`} onClick={() => void list.fetchNextPage()}>
+            Show more of them
+          </button>
+        </li>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,79 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
+import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { withQuery } from "#app/_client/with-query.ts";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { formatCount } from "#app/_ui/format.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import type { DatacenterPage, Timeline as TimelinePage } from "#core/datacenters/contract.ts";
+import { looks } from "./action-button.tsx";
+import { FindKey } from "./find-key.tsx";
+import { KeyNow, Now } from "./now.tsx";
+import split from "./split.module.css";
+import css from "./timeline.module.css";
+import type { TimelineView } from "./timeline-row.tsx";
+import { TimelineRows } from "./timeline-rows.tsx";
+
+type Props = {
+  page: DatacenterPage;
+  list: UseInfiniteQueryResult<InfiniteData<TimelinePage>>;
+  view: TimelineView;
+  onUrl: (change: Partial<DatacenterUrl>, how?: "push") => void;
+};
+
+/** `24 h` */
+const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
+
+/** What happened in a datacenter, or to one of its keys, newest first. */
+export function Timeline({ page, list, view, onUrl }: Props) {
+  const { place, url } = view;
+  const since = url.since ?? periods[0];
+  const pages = list.data?.pages ?? [];
+  const [first] = pages;
+  const find = (key: string) => onUrl({ key, snapshot: null }, "push");
+  return (
+    <section className={split.line} aria-label="Timeline">
+      <header className={split.tools}>
+        <h2>Timeline</h2>
+        <FindKey name={url.key} onFind={find} />
+        {url.key === "" && (
+          <fieldset className={split.periods} aria-label="Period">
+            {periods.map((period) => (
+              <button
+                key={period}
+                type="button"
+                aria-pressed={period === since}
+                onClick={() => onUrl({ since: period })}
+              >
+                {periodWords(period)}
+              </button>
+            ))}
+          </fieldset>
+        )}
+      </header>
+      <ol className={css.rows} aria-busy={list.isPlaceholderData}>
+        {first?.key == null ? <Now now={page.now} /> : <KeyNow found={first.key} onFind={find} />}
+        <TimelineRows rows={pages.flatMap(({ rows }) => rows)} view={view} />
+      </ol>
+      {list.isPending && <SkeletonList rows={8} height={32} />}
+      {list.isError && <ErrorNote title="Could not load the timeline." error={list.error} />}
+      <footer className={split.foot}>
+        <span className="grow">
+          {first !== undefined &&
+            `${formatCount(first.snapshots, "snapshot")} ${first.key === null ? `in ${periodWords(since)}` : "searched"}`}
+        </span>
+        {list.hasNextPage && (
+          <Button {...looks.link} loading={list.isFetchingNextPage} onClick={() => void list.fetchNextPage()}>
+            Show earlier
+          </Button>
+        )}
+        <Button {...looks.link} component={Link} href={withQuery("/snapshots", place)}>
+          All snapshots
+        </Button>
+      </footer>
+    </section>
+  );
+}

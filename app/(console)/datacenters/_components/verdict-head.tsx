@@ -1,0 +1,29 @@
+import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { Glyph } from "#app/_ui/glyph.tsx";
+import type { Tone } from "#core/datacenters/contract.ts";
+import { toneOf } from "../_lib/tones.ts";
+import css from "./verdict.module.css";
+
+const icons = {
+  good: IconCircleCheck,
+  neutral: IconHelpCircle,
+  warning: IconAlertTriangle,
+  bad: IconCircleX,
+};
+
+type Props = { tone: Tone; headline: ReactNode; sentence: string; children?: ReactNode };
+
+/** The server's verdict as the head of the page, with its buttons. Screen readers announce a new headline. */
+export function VerdictHead({ tone, headline, sentence, children }: Props) {
+  return (
+    <section className={css.head} aria-label="Summary">
+      <Glyph tone={toneOf[tone]} icon={icons[tone]} size="lg" />
+      <div className={css.words}>
+        <h1 aria-live="polite">{headline}</h1>
+        <p className="t2">{sentence}</p>
+      </div>
+      <div className={css.actions}>{children}</div>
+    </section>
+  );
+}

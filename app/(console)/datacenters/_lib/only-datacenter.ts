@@ -1,0 +1,8 @@
+import type { VerdictList } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+
+/** The datacenter whose page is the overview, because there is no other one and no cluster that never responded. */
+export function onlyDatacenter({ datacenters: [only, second], unreached }: VerdictList): Datacenter | null {
+  if (only === undefined || second !== undefined || unreached.length > 0) return null;
+  return { clusterId: only.clusterId, datacenter: only.datacenter };
+}

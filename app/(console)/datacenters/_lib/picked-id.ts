@@ -1,0 +1,16 @@
+import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
+import type { DatacenterPage, Timeline } from "#core/datacenters/contract.ts";
+
+/**
+ * The snapshot beside the timeline: the user's choice, the last one with the searched key, or the server's choice. null
+ * while the steps for a lost leader take its place.
+ */
+export function pickedIdOf(
+  url: DatacenterUrl,
+  page: DatacenterPage | undefined,
+  timeline: Timeline | undefined,
+): string | null {
+  if (url.snapshot !== null) return url.snapshot;
+  if (url.key !== "") return timeline?.key?.snapshotId ?? null;
+  return page === undefined || page.steps.length > 0 ? null : page.pickedId;
+}

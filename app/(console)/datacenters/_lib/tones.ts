@@ -1,0 +1,22 @@
+import type { StateName, Tone } from "#app/_ui/states.ts";
+import type { Fact, Tone as VerdictTone } from "#core/datacenters/contract.ts";
+
+export const toneOf: Record<VerdictTone, Tone> = {
+  good: "good",
+  neutral: "idle",
+  warning: "warn",
+  bad: "bad",
+};
+
+export const stateOfTone: Record<VerdictTone, StateName> = {
+  good: "ok",
+  neutral: "notice",
+  warning: "warning",
+  bad: "failed",
+};
+
+export const stateOfFact: Record<Fact["state"], StateName> = {
+  ok: "ok",
+  gap: "warning",
+  not_needed: "cancelled",
+};

@@ -1,0 +1,39 @@
+"use client";
+
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect } from "react";
+import type { DatacenterPage } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { pageQuery } from "../queries.ts";
+
+const everyMs = 15_000;
+
+/**
+ * Tells the server that the page is visible, so that it checks the live state more often. This is no server action:
+ * those run one after the other, and a button must not wait for servers that don't respond.
+ */
+export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boolean): void {
+  const client = useQueryClient();
+  useEffect(() => {
+    if (!isWanted) return;
+    const { queryKey } = pageQuery({ clusterId, datacenter });
+    const ask = async () => {
+      const response = await fetch(`/api/v1${queryKey[1]}/check`, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        body: "{}",
+      });
+      if (!response.ok) throw new Error(response.statusText);
+      client.setQueryData(queryKey, (await response.json()) as DatacenterPage);
+    };
+    // After a failure, the page's own query finds the reason and shows it.
+    const check = () => document.hidden || void ask().catch(() => client.invalidateQueries({ queryKey }));
+    check();
+    const timer = setInterval(check, everyMs);
+    document.addEventListener("visibilitychange", check);
+    return () => {
+      clearInterval(timer);
+      document.removeEventListener("visibilitychange", check);
+    };
+  }, [client, clusterId, datacenter, isWanted]);
+}

@@ -1,0 +1,11 @@
+"use client";
+
+import { useRouter } from "next/navigation";
+import { useAction } from "#app/_client/use-action.ts";
+import { planPart } from "../actions.ts";
+
+/** Creates the plan of a partial restore, which writes nothing, and opens it. */
+export function usePlan() {
+  const router = useRouter();
+  return useAction(planPart, ({ id }) => router.push(`/recoveries/${id}`));
+}

@@ -1,0 +1,13 @@
+import "server-only";
+import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
+import { prefetched, prefetchedPage } from "#app/_server/prefetch.tsx";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { pickedIdOf } from "./_lib/picked-id.ts";
+import { pageQuery, pickQuery, timelineQuery } from "./queries.ts";
+
+/** Everything that the page of a datacenter shows. */
+export async function datacenterQueries(place: Datacenter, url: DatacenterUrl) {
+  const [page, timeline] = [pageQuery(place), timelineQuery(place, url)];
+  const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
+  return [page, timeline, ...(id === null ? [] : [pickQuery(place, id, url.key)])];
+}

@@ -1,0 +1,33 @@
+import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
+import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
+import { pollInterval } from "#app/_client/changes.ts";
+import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import type { DatacenterPage, PickedSnapshot, Timeline } from "#core/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+
+const pathOf = ({ clusterId, datacenter }: Datacenter): string =>
+  apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;
+
+export const pageQuery = (place: Datacenter) => apiQuery<DatacenterPage>("verdicts", pathOf(place));
+
+/** @param cursor of a folded row, for its snapshots */
+export const timelineQuery = (
+  place: Datacenter,
+  { since, key }: Omit<DatacenterUrl, "snapshot">,
+  cursor?: string,
+) =>
+  infiniteQueryOptions({
+    ...apiPagesQuery<Timeline>("verdicts", `${pathOf(place)}/timeline`, {
+      since: since ?? periods[0],
+      key,
+      cursor,
+    }),
+    getNextPageParam: (last) => last.nextCursor ?? (cursor === undefined ? last.earlierCursor : null),
+    refetchInterval: () => pollInterval(5_000),
+    placeholderData: keepPreviousData,
+  });
+
+export const pickQuery = (place: Datacenter, snapshotId: string, key: string) =>
+  apiListQuery<PickedSnapshot>("verdicts", `${pathOf(place)}${apiPath`/snapshots/${snapshotId}`}`, {
+    input: { key },
+  });

@@ -1,1 +1,0 @@
-export { keysHref } from "./_lib/href.ts";

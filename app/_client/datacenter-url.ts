@@ -1,0 +1,30 @@
+import { datacenterHref } from "#core/clusters/names.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { fieldParam, oneOf, textParam } from "./url-params.ts";
+import { withQuery } from "./with-query.ts";
+
+/** The periods of the timeline. The first is the default. */
+export const periods = ["24h", "7d", "30d"] as const;
+export type Period = (typeof periods)[number];
+
+/** The state of a datacenter's page: the period, the key whose history is shown, and the picked snapshot. */
+export const datacenterParams = { since: oneOf(periods), key: fieldParam, snapshot: textParam };
+export type DatacenterUrl = { since: Period | null; key: string; snapshot: string | null };
+
+export const timelineHref = (place: Datacenter, url: Partial<DatacenterUrl>): string =>
+  withQuery(datacenterHref(place), url);
+
+/** The parameters of `/comparisons` and `/keys`, whose contents have moved to the datacenter's page. */
+export const formerParams = {
+  cluster: textParam,
+  datacenter: textParam,
+  since: oneOf(periods),
+  name: fieldParam,
+};
+type FormerUrl = { cluster: string | null; datacenter: string | null; since: Period | null; name: string };
+
+/** Where such an address leads. Without a datacenter, that is the overview. */
+export function formerHref({ cluster, datacenter, since, name }: FormerUrl): string {
+  const url = { since, key: name };
+  return cluster && datacenter ? timelineHref({ clusterId: cluster, datacenter }, url) : withQuery("/", url);
+}

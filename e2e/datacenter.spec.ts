@@ -1,0 +1,170 @@
+import type { Page } from "@playwright/test";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { everyWidth, expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
+import { applyPlan, press, tabTo, takeCompared } from "./support/acts.ts";
+import { partsOf } from "./support/datacenter-page.ts";
+import { expect, test, watchConsole } from "./support/fixtures.ts";
+import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
+
+// One datacenter, so `/` is its page. no-leader.spec.ts has the story of a lost leader.
+test.describe.configure({ mode: "serial" });
+
+const phone = { width: 390, height: 844 };
+
+let consul: SingleServer;
+let snapkeep: Snapkeep;
+let page: Page;
+let parts: ReturnType<typeof partsOf>;
+let errors: string[] = [];
+
+async function fill(folder: string, count: number): Promise<void> {
+  for (let from = 0; from < count; from += 64) {
+    const writes = Array.from({ length: Math.min(64, count - from) }, (_, at) => ({
+      KV: { Verb: "set", Key: `${folder}${from + at}`, Value: btoa("first") },
+    }));
+    await callConsul(consul.target(), "PUT", "/v1/txn", writes);
+  }
+}
+const remove = (prefix: string) => callConsul(consul.target(), "DELETE", `/v1/kv/${prefix}?recurse`);
+
+test.beforeAll(async ({ browser }) => {
+  consul = await startConsulServer({ dev: true });
+  snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
+  const storageState = await signUp(snapkeep);
+  page = await (await browser.newContext({ baseURL: snapkeep.baseUrl, storageState })).newPage();
+  parts = partsOf(page);
+  errors = watchConsole(page);
+  await Promise.all([fill("payments/routes/", 30), fill("search/words/", 602), fill("shop/items/", 900)]);
+});
+test.beforeEach(() => page.setViewportSize({ width: 1440, height: 900 }));
+test.afterEach(() => expect(errors, "errors in the browser's console").toEqual([]));
+test.afterAll(async () => {
+  await page?.context().close();
+  await snapkeep?.stop();
+  await consul?.stop();
+});
+
+test("a first snapshot isn't green while there are gaps, until an administrator says that they aren't needed", async () => {
+  await takeCompared(page, "first");
+  await page.goto("/");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "warn");
+  await expect(parts.facts.locator("[data-state=gap]")).toHaveCount(5);
+  await expect(parts.facts.getByRole("link", { name: /destination/ })).toHaveAttribute(
+    "href",
+    /^\/destinations/,
+  );
+  await expect(parts.facts.getByRole("button", { name: "Run drill" })).toBeEnabled();
+  await expect(parts.now).toContainText(/Leader .* last contact/);
+  await expectGoodLooks(page, "a datacenter with gaps", everyWidth);
+
+  await page.setViewportSize(phone);
+  for (let left = 4; left >= 0; left--) {
+    await press(parts.facts.getByRole("button", { name: "Not needed…" }).first());
+    await press(page.getByRole("button", { name: "Mark as not needed" }));
+    await expect(page.getByRole("dialog")).toBeHidden();
+    await expect(parts.facts.locator("[data-state=gap]")).toHaveCount(left);
+  }
+  await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+  await expectGoodLooksOnPhone(page, "a protected datacenter");
+});
+
+test("a folder deleted after the latest snapshot is in the headline, and one key press opens its plan", async () => {
+  const session = await callConsul<{ ID: string }>(consul.target(), "PUT", "/v1/session/create", {});
+  await callConsul(consul.target(), "PUT", `/v1/kv/deploy/locks/release-58?acquire=${session.ID}`, "x");
+  const before = await takeCompared(page, "hourly");
+  await page.goto("/");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+  await Promise.all([remove("deploy/locks/"), remove("payments/routes/")]);
+  await writeKey(consul.target(), "shop/items/0", "second");
+
+  await expect(parts.headline).toContainText("dc1 lost payments/routes/");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "warn");
+  await expect(parts.picked.getByRole("checkbox", { checked: true })).toHaveAccessibleName(
+    "payments/routes/",
+  );
+  await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
+  await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
+  await expect(page.getByRole("main")).toContainText(before);
+  await applyPlan(page, "30 keys");
+  const values = ["payments/routes/29", "shop/items/0", "deploy/locks/release-58"];
+  expect(await Promise.all(values.map((key) => readKey(consul.target(), key)))).toEqual([
+    "first",
+    "second",
+    null,
+  ]);
+
+  await page.keyboard.press("g");
+  await page.keyboard.press("o");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+  await expect(parts.timeline).toContainText("ops-primary restored 30");
+  await expect(parts.timeline).not.toContainText(/keys are missing/);
+});
+
+test("overwritten values are compared on request, and come back from the history of their key", async () => {
+  await page.goto("/");
+  await parts.picked.getByRole("link", { name: "Compare values" }).click();
+  await expect(page.getByRole("table", { name: "Record types" })).toBeVisible();
+
+  await takeCompared(page, "overwritten");
+  await page.goto("/keys?name=shop/items/0");
+  await parts.timeline.getByRole("button", { name: /^Present/ }).click();
+  await parts.picked.getByRole("checkbox").check();
+  await parts.picked.getByRole("button", { name: "Restore part…" }).click();
+  await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
+});
+
+test("routine deletions leave the page green, and a loss among them has the same count everywhere", async () => {
+  await fill("nomad/jobs/a", 2);
+  await takeCompared(page, "");
+  for (const [old, next] of ["ab", "bc", "cd", "de"]) {
+    await Promise.all([remove(`nomad/jobs/${old}`), fill(`nomad/jobs/${next}`, 2)]);
+    await takeCompared(page, "");
+  }
+  await page.goto("/");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+
+  await Promise.all([remove("nomad/jobs/e"), remove("search/words/")]);
+  const expectOneCount = async () => {
+    for (const part of [parts.verdict, parts.now, parts.picked]) await expect(part).toContainText("602 keys");
+    const text = await page.locator("body").ariaSnapshot();
+    expect(new Set(text.match(/\b6\d\d(?= (?:of \S+ )?keys)/g))).toEqual(new Set(["602"]));
+  };
+  await expectOneCount();
+  await takeCompared(page, "after the loss");
+  await expect(parts.timeline).toContainText("after the loss");
+  await expectOneCount();
+  await parts.picked.getByRole("button", { name: "Restore part…" }).click();
+  await expect(page.getByRole("heading", { name: "602 keys to create" })).toBeVisible();
+
+  await page.setViewportSize(phone);
+  await page.goto("/");
+  await expectOneCount();
+  await press(page.getByRole("button", { name: "Mark as intended…" }).first());
+  await tabTo(page.getByLabel("Reason"));
+  await page.keyboard.type("the search has moved");
+  await press(page.getByRole("button", { name: "Mark as intended", exact: true }));
+  await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+});
+
+test("after all keys were deleted and a snapshot was taken, the page is red at once and offers the full one", async () => {
+  const full = await takeCompared(page, "full");
+  await remove("");
+  const empty = await takeCompared(page, "empty");
+  await page.setViewportSize(phone);
+  await page.goto("/restores/new");
+  // Without waiting: not even the first answer may be green.
+  expect(await parts.glyph.getAttribute("data-tone")).toBe("bad");
+  await expect(parts.headline).toContainText("930");
+  const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
+  await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
+  await expectGoodLooksOnPhone(page, "an emptied datacenter");
+
+  await tabTo(parts.timeline.getByRole("radio", { checked: true }));
+  await page.keyboard.press("ArrowUp");
+  await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${empty}`);
+  await page.keyboard.press("ArrowDown");
+  await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
+  await press(everything);
+  await expect(page).toHaveURL(new RegExp(`snapshot=${full}&preflight=p-`));
+});

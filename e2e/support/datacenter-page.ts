@@ -1,0 +1,21 @@
+import type { Page } from "@playwright/test";
+
+/** The page of dc1 in the cluster from CONSUL_HTTP_ADDR. */
+export const dc1Page = "/datacenters/c-environment/dc1";
+
+/** The parts of a datacenter's page. */
+export function partsOf(page: Page) {
+  const region = (name: string) => page.getByRole("region", { name, exact: true });
+  const [verdict, timeline] = [region("Summary"), region("Timeline")];
+  return {
+    verdict,
+    headline: verdict.getByRole("heading", { level: 1 }),
+    /** Its `data-tone` is the color of the verdict. */
+    glyph: verdict.locator("[data-tone]").first(),
+    facts: region("Protection"),
+    timeline,
+    now: timeline.getByRole("listitem").first(),
+    picked: region("Picked snapshot"),
+    steps: region("Next steps"),
+  };
+}
