@@ -7,6 +7,7 @@ const integration = "**/*.integration.test.ts";
  */
 const onBoth = [
   "core/**/*guards",
+  "core/access/policy",
   "core/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/changes/{changes,growth,removals}",
   "core/clusters/seen",

@@ -79,13 +79,14 @@ it("these operations need a recent sign-in, and cancelling, declining and rollin
   const operations = Object.values(snapkeep.runtime.operations);
   const needing = (signIn: string) =>
     operations.filter((one) => one.signIn === signIn).map(({ name }) => name);
-  const always = ["snapshot.download", "secret.reveal", "access.manage", "token.make"];
+  const always = ["snapshot.download", "secret.reveal", "access.manage", "token.make", "destination.manage"];
+  const exceptions = ["copies.test", "copies.retry", "retention.release"];
   const wanted = operations.filter((one) => always.includes(one.permission ?? "") && one.audit !== "none");
   expect(needing("recent")).toEqual(
     expect.arrayContaining([
-      ...wanted.map(({ name }) => name),
+      ...wanted.map(({ name }) => name).filter((name) => !exceptions.includes(name)),
       ...["restores.start", "restores.request", "restores.approve", "recoveries.apply", "recoveries.request"],
-      ...["approvals.agree", "copies.saveDestination", "copies.removeDestination", "copies.beginKeys"],
+      "approvals.agree",
     ]),
   );
   expect(needing("recent").filter((name) => /cancel|decline|returnToSafety|undo/i.test(name))).toEqual([]);

@@ -168,6 +168,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
       output: savedRef,
       whileWaiting: waitingRef,
       audit: "change",
+      signIn: "recent",
       auditAction: "destination.choose_database",
       auditFields: ["databaseChoice"],
       target: (_, { id }) => targetOf(id),
