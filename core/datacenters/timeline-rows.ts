@@ -75,7 +75,17 @@ export function lossRow(loss: Loss): TimelineRow {
 type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
 const namedMax = 2;
 
+/** The innermost folder that contains all these names, or an empty text. */
+function commonFolder(names: readonly string[]): string {
+  const levels = names[0]?.match(/[^/]*\//g) ?? [];
+  const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
+  return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
+}
+
 function placesPhrase(word: string, { places }: Unusual): Phrase {
+  // A summary lists the keys of a small folder one by one.
+  const folder = places.length > namedMax ? commonFolder(places.map(({ text }) => text)) : "";
+  if (folder !== "") return say(` ${word} `, named(folder));
   const names = places.filter(({ text }) => text !== "").map(({ text }) => named(text));
   if (names.length === 0 || names.length < places.length) return [];
   const shown = names.slice(0, namedMax).flatMap((name, at) => (at === 0 ? name : say(", ", name)));

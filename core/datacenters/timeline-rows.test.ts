@@ -1,0 +1,17 @@
+import { expect, it } from "vitest";
+import { textOf } from "./phrase.ts";
+import { changeRow } from "./timeline-rows.ts";
+
+function titleOf(...names: string[]): string {
+  const counts = { added: 0, changed: 0, removed: 1 };
+  const places = names.map((text) => ({ keyId: "", text, isUtf8: true, isFolder: false, ...counts }));
+  const count = names.length;
+  const between = { id: "s-2", takenAt: "2026-07-23T02:32:00Z", beforeId: "s-1", href: null };
+  const lost = { places, kinds: [{ kind: "kv" as const, count }], count, leads: false };
+  return textOf(changeRow("removed", lost, between).title);
+}
+
+it("names the folder of removed keys if they have one in common, otherwise the first keys", () => {
+  expect(titleOf("a/b/c/1", "a/b/2", "a/b/3")).toBe("3 keys removed from a/b/");
+  expect(titleOf("a/1", "b/2", "c")).toBe("3 keys removed: a/1, b/2 and 1 more");
+});
