@@ -1,3 +1,4 @@
+export { textForAll } from "./audience.ts";
 export { createApprovalOperations } from "./operations.ts";
 export { type ApprovalService, changedSinceRequest, createApprovalService, type Effect } from "./service.ts";
 export { type ApprovalStore, createApprovalStore } from "./store.ts";

@@ -6,8 +6,9 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, personOf, type RequestContext } from "#core/kernel/operation.ts";
-import { everywhere, type Permission } from "#core/kernel/permission.ts";
+import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { placesOf, textForAll } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
@@ -60,11 +61,17 @@ export function createApprovalService(deps: {
     return found;
   }
 
-  const needed = ({ operation, clusterId, datacenter }: Where) => ({
-    permission: deps.permissionOf(operation),
-    // Destinations and channels belong to no cluster, whichever ones they serve.
-    places: /^(copies|alerts)\./.test(operation) ? [everywhere] : [{ clusterId, datacenter }],
+  const needed = (asked: Where) => ({
+    permission: deps.permissionOf(asked.operation),
+    places: placesOf(asked),
   });
+
+  /** @returns why the caller can't make the requested change; null: they can. */
+  function refusalOf(caller: Caller, asked: Where): string | null {
+    const { permission, places } = needed(asked);
+    const verdict = caller.kind === "system" ? null : evaluate(caller, permission, places);
+    return verdict?.allowed === false ? verdict.reason : null;
+  }
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
   async function waits(asked: Where & Pick<Asked, "unlessAlone">, caller: Caller): Promise<boolean> {
@@ -121,7 +128,10 @@ export function createApprovalService(deps: {
           clusterId,
           datacenter,
           ...needed({ operation, clusterId, datacenter }),
-          text,
+          text:
+            refusalOf(caller, { operation, clusterId, datacenter }) === null
+              ? text
+              : textForAll({ operation, text }),
           byName,
           at: at.toISOString(),
           expiresAt: new Date(at.getTime() + keptMs).toISOString(),
@@ -156,10 +166,8 @@ export function createApprovalService(deps: {
 
     /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
     async decline(id: string, caller: Caller): Promise<void> {
-      const { permission, places } = needed(await find(id));
-      const verdict = caller.kind === "system" ? null : evaluate(caller, permission, places);
-      if (verdict?.allowed === false)
-        throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+      const reason = refusalOf(caller, await find(id));
+      if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
       await store.remove(id);
     },
   };

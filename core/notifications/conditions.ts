@@ -1,3 +1,4 @@
+import { textForAll } from "#core/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/clusters/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -260,11 +261,11 @@ export const conditions = {
           } as const;
           return { id, clusterId, clusterName, datacenter, said };
         }),
-        ...changes.map(({ id, clusterId, datacenter, text, byName }): Found => {
+        ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): Found => {
           const said = {
             severity: "notice",
             title: "A change is waiting for approval.",
-            detail: `Requested by ${byName}: ${sentence(text)}`,
+            detail: `Requested by ${byName}: ${sentence(textForAll(asked))}`,
             action: link("View", changeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };

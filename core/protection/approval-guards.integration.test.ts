@@ -153,6 +153,20 @@ it.each(possible)("%s waits, and changes nothing, if it would: %s", async (name,
   await run("approvals.decline", { id: requests[0]?.id });
 });
 
+it.each([
+  ["copies.saveDestination", "change a destination", () => ({ ...vault(), config: here })],
+  ["alerts.removeChannel", "change a notification channel", ops],
+] as const)("for %s, other users and alerts only say: %s", async (name, text, input) => {
+  const { id } = await run(name, input());
+  const viewer = user("eve", "viewer", { clusterId: ids.cluster, datacenter: null });
+  await snapkeep.runtime.watch();
+  const seen = await Promise.all([run("approvals.list", {}, viewer), run("alerts.list", {}, viewer)]);
+  await run("approvals.decline", { id });
+  expect(seen[0]).toMatchObject({ waiting: [{ text }] });
+  expect(JSON.stringify(seen[1])).toContain(text.slice(1));
+  expect(JSON.stringify(seen)).not.toMatch(/destination vault|channel ops/);
+});
+
 it("a change that weakens nothing is made at once, and an invalid one is refused instead of waiting", async () => {
   const stronger = { ...prod(), token: "renewed", removalPercent: 60 };
   expect(await run("clusters.update", stronger)).toMatchObject({ waiting: false, removalPercent: 60 });

@@ -1,0 +1,16 @@
+import { everywhere, type Place } from "#core/kernel/permission.ts";
+
+/** Destinations and channels belong to no cluster, whichever ones they serve. */
+const ofAllClusters: Partial<Record<string, string>> = {
+  copies: "change a destination",
+  alerts: "change a notification channel",
+};
+const generalText = (operation: string): string | undefined => ofAllClusters[operation.split(".")[0] ?? ""];
+
+/** Where a user needs the permission for a request. */
+export const placesOf = ({ operation, clusterId, datacenter }: Place & { operation: string }): Place[] =>
+  generalText(operation) === undefined ? [{ clusterId, datacenter }] : [everywhere];
+
+/** The text for users who can't approve a request, and for alerts: without a name, location or recipient. */
+export const textForAll = ({ operation, text }: { operation: string; text: string }): string =>
+  generalText(operation) ?? text;
