@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import next from "next";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { createLogger } from "#core/kernel/logger.ts";
+import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { listen } from "./listen.ts";
@@ -72,7 +72,7 @@ async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
 async function main(): Promise<void> {
   const env = readEnv();
   const dev = env.NODE_ENV !== "production" && env.SNAPKEEP_DEV === true;
-  const log = createLogger(env.SNAPKEEP_LOG_LEVEL);
+  const log = createLogger(env.SNAPKEEP_LOG_LEVEL, env.SNAPKEEP_AUDIT_STDOUT ? sharedOutput() : undefined);
   for (const name of unknownVariables()) log.warn({ name }, "unknown setting; check the spelling");
   for (const name of keptOddPaths())
     log.warn({ name }, "path contains a comment, quotes, ~ or a variable, and is used as it is written");

@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
@@ -76,4 +78,26 @@ it("entries stay in the database until they are sent, in requests of a limited s
     await room.audit.feeds.send();
   }
   expect(requests.map((lines) => lines.match(/^\{"log":"audit","entry":\d/gm)?.length)).toEqual([2, 2]);
+});
+
+it("on standard output, the log cuts no entry, and a reader that is gone doesn't end the process", async () => {
+  const program = `
+    import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
+    import { auditReceivers } from "#core/runtime/audit-receivers.ts";
+    const log = createLogger("info", sharedOutput());
+    const [{ send }] = auditReceivers({ SNAPKEEP_AUDIT_STDOUT: true });
+    const logging = setInterval(() => log.info("a request"), 1);
+    const line = JSON.stringify({ log: "audit", text: "x".repeat(100_000) }) + "\\n";
+    while (await send(line.repeat(5)).then(() => true, () => false));
+    clearInterval(logging);`;
+  const child = spawn(process.execPath, ["--import", "tsx", "--input-type=module", "--eval", program]);
+  const ended = once(child, "exit");
+  let output = "";
+  for await (const piece of child.stdout) {
+    output += piece;
+    if (output.length > 10_000_000) break;
+  }
+  const lines = output.split("\n").slice(0, -1);
+  expect(lines.filter((line) => JSON.parse(line).log === "audit").length).toBeGreaterThan(50);
+  expect(await ended).toEqual([0, null]);
 });

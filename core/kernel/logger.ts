@@ -39,3 +39,9 @@ export function createLogger(level: string, destination?: pino.DestinationStream
   };
   return destination === undefined ? pino(options) : pino(options, destination);
 }
+
+/**
+ * The destination for a log that shares standard output with audit entries. Two streams would cut each other's lines
+ * when a pipe is full. If the reader is gone, writes fail, but the server keeps running.
+ */
+export const sharedOutput = (): pino.DestinationStream => process.stdout.on("error", () => undefined);
