@@ -35,6 +35,8 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const sbom = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/sbom.cdx.json"), "utf8");
   const names = (JSON.parse(sbom) as { components: { name: string }[] }).components.map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["undici", "pg", "@mantine/core", "next", "better-sqlite3"]));
+  // Pages run the React inside Next.
+  expect(sbom).toContain("pkg:npm/react-server-dom-turbopack@19.");
   expect(names.filter((name) => /vitest|playwright|typescript/.test(name))).toEqual([]);
 
   const args = [path.join(home, "node_modules", ".bin", "snapkeep"), "serve"];

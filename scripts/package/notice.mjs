@@ -16,15 +16,24 @@ function filesBelow(folder) {
     .map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-/** The packages in the pages. The source maps of Next's bundles contain their names. */
-export function packagesOfPages() {
-  const found = new Set(["@fontsource-variable/inter", "@fontsource-variable/jetbrains-mono"]);
+/** The packages below a folder that are in the pages. The source maps of Next's bundles contain their names. */
+export function namesInPages(folder) {
+  const pattern = new RegExp(`${folder}/((?:%40[^/"]+/)?[^/"%]+)/`, "g");
+  const found = new Set();
   for (const file of filesBelow(inRepo(".next", "server"))) {
     if (!file.endsWith(".map")) continue;
-    for (const [, name] of readFileSync(file, "utf8").matchAll(/node_modules\/((?:%40[^/"]+\/)?[^/"%]+)\//g))
+    for (const [, name] of readFileSync(file, "utf8").matchAll(pattern))
       found.add(decodeURIComponent(name ?? ""));
   }
-  return [...found]
+  return [...found];
+}
+
+export function packagesOfPages() {
+  return [
+    "@fontsource-variable/inter",
+    "@fontsource-variable/jetbrains-mono",
+    ...namesInPages("node_modules"),
+  ]
     .map((name) => `node_modules/${name}`)
     .filter((folder) => existsSync(inRepo(folder, "package.json")));
 }
@@ -35,7 +44,7 @@ function licenceOf(folder) {
 }
 
 /** Next contains other packages under its own paths, each with its license. */
-export function carriedByNext(files) {
+function carriedByNext(files) {
   const folders = files.flatMap(
     (file) => /^node_modules\/next\/dist\/compiled\/.+(?=\/)/.exec(file)?.[0] ?? [],
   );

@@ -1,9 +1,8 @@
 // The software bill of materials of a build, in CycloneDX 1.6. `npm sbom` can't write it: everything is bundled, so npm
 // knows no dependency of the package. It has no time or serial number, so that the same sources give the same file.
 import { existsSync, readFileSync } from "node:fs";
-import path from "node:path";
 import { inRepo } from "../lib/paths.mjs";
-import { carriedByNext } from "./notice.mjs";
+import { namesInPages } from "./notice.mjs";
 
 export const sbomName = "sbom.cdx.json";
 
@@ -38,12 +37,33 @@ function sqlite() {
   };
 }
 
+const compiled = "node_modules/next/dist/compiled";
+
+/** Pages run Next's own React and polyfills, on the server and in the browser. No file or source map names them all. */
+function versionsInNext() {
+  const { dependencies, peerDependencies } = readJson(compiled, "react-dom/package.json");
+  const polyfills = readFileSync(
+    inRepo("node_modules/next/dist/build/polyfills/polyfill-nomodule.js"),
+    "utf8",
+  );
+  const react = ["react", "react-dom", "react-server-dom-turbopack", "react-server-dom-webpack"];
+  return {
+    ...Object.fromEntries(react.map((name) => [name, peerDependencies.react])),
+    scheduler: dependencies.scheduler,
+    "core-js": /core-js\/blob\/v([\d.]+)/.exec(polyfills)?.[1],
+  };
+}
+
 /** Next removes the versions of most packages that it contains. */
 function containedInNext(files) {
-  const root = "node_modules/next/dist/compiled";
-  return carriedByNext(files)
+  const versions = versionsInNext();
+  const inFolder = new RegExp(`^${compiled}/(?!next-server/|@next/)((?:@[^/]+/)?[^/]+)/`);
+  const asFiles = files.flatMap((file) => inFolder.exec(file)?.[1] ?? []);
+  return [...new Set([...asFiles, ...namesInPages(compiled), ...Object.keys(versions)])]
     .sort()
-    .map((folder) => componentOf({ ...readJson(folder, "package.json"), name: path.relative(root, folder) }));
+    .map((name) =>
+      componentOf({ version: versions[name], ...readJson(compiled, name, "package.json"), name }),
+    );
 }
 
 /**
