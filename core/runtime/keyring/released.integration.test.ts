@@ -1,0 +1,33 @@
+import { execFileSync } from "node:child_process";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { readEnv } from "#core/kernel/env.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { openLocal } from "../local.ts";
+import { rotateKey } from "./rotate.ts";
+
+const oldKey = "released-data-folder-0123456789abcdef";
+const newKey = "the key after a rotation # 0123456789abcdef";
+
+it.each([
+  ["6c159aa", 1],
+  ["afe5d7e", 3],
+  ["0dff15c", 6],
+])("the data folder of the release %s is rotated, and still verifies", async (release, secrets) => {
+  const folder = makeTempFolder("snapkeep-released-");
+  onTestFinished(() => removeTempFolder(folder));
+  execFileSync("tar", ["xzf", `testing/released-data/${release}.tgz`, "--no-same-owner", "-C", folder]);
+  const options = (keys: Record<string, string>) => ({
+    env: readEnv({ SNAPKEEP_DATA: path.join(folder, "data"), ...keys }),
+    log: createLogger("silent"),
+    migrationsFolder,
+  });
+
+  const { counts } = await rotateKey(options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }));
+  expect(counts).toMatchObject({ secrets, lost: 0 });
+  await expect(openLocal(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
+  const local = await openLocal(options({ SNAPKEEP_SECRET: newKey }));
+  expect(await local.execute("audit.verify", {}).finally(local.close)).toMatchObject({ state: "intact" });
+});
