@@ -77,7 +77,7 @@ export function createApprovalGuard(deps: {
       // An operation without `whileWaiting` has requests of its own, which approve no change of settings.
       if (cause?.kind === "approval" && operation.whileWaiting !== undefined)
         return runApproved(operation, context, input, cause.state);
-      // The settings file and commands belong to whoever owns the host, who could also edit the database.
+      // The settings file and commands belong to the owner of the host, who could also edit the database.
       if (context.caller.kind === "system") return operation.run(context, input);
       return runOrHold(operation, context, input);
     };
