@@ -106,7 +106,6 @@ export const changesInput = z.object({
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
-export type ChangesInput = z.input<typeof changesInput>;
 export const changesPage = z.object({
   rows: z.array(snapshotChange),
   nextCursor: z.string().nullable(),

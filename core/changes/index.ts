@@ -10,7 +10,7 @@ export { createRemovalOperations } from "./removal-operations.ts";
 export { createRemovalStore } from "./removal-store.ts";
 export { lostWords } from "./removal-words.ts";
 export { createRemovals, type OwnWrites } from "./removals.ts";
-export { createRoutine, routineMs, type Summary, type Unusual } from "./routine.ts";
+export { createRoutine, routineMs, type Unusual } from "./routine.ts";
 export { toChange } from "./rows.ts";
 export { findLost } from "./rule.ts";
 export { type ChangeService, createChangeService, sinceOf } from "./service.ts";

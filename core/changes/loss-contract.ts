@@ -98,7 +98,6 @@ export const lossesInput = z.object({
   datacenter: z.string().trim().min(1).max(200).optional(),
 });
 export const lossesAnswer = z.object({ datacenters: z.array(liveState) });
-export type LossesAnswer = z.infer<typeof lossesAnswer>;
 
 /** `id`: of a loss or of a removal. */
 export const markIntendedInput = confirmRemovalInput.extend({

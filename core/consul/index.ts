@@ -40,6 +40,6 @@ export { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "
 export { type Right, readRights } from "./rights.ts";
 export { assertUnchanged, type Outcome, sendArchive } from "./send-archive.ts";
 export { createTransfer, explainSilence } from "./snapshot-transfer.ts";
-export { type ListRequest, type OpenList, openStaleList } from "./stale-list.ts";
+export { type ListRequest, openStaleList } from "./stale-list.ts";
 export { parseGoDuration } from "./transfer-limits.ts";
 export { isVaultActive, vaultWarning } from "./vault.ts";

@@ -93,7 +93,6 @@ export const historyInput = z.object({
   /** As plain text: `payments/gateway/` means everything below it. If no key has this name, it is used as a prefix. */
   name: z.string().min(1, "Enter a key or a prefix").max(2_000),
 });
-export type HistoryInput = z.input<typeof historyInput>;
 
 const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 export const historyStep = heldBy.extend({

@@ -16,7 +16,6 @@ import { type Quorum, readQuorum } from "./quorum.ts";
 import type { DatacenterStore } from "./store.ts";
 import type { Situation } from "./situation.ts";
 
-export type Situations = ReturnType<typeof createSituations>;
 export type Known = Situation & Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
 
 export type SituationDeps = {

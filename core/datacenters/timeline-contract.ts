@@ -82,7 +82,6 @@ export const pickInput = datacenterRef.extend({
   /** Only this key or folder, which is then preselected. */
   key: z.string().max(2_000).optional(),
 });
-export type PickInput = z.input<typeof pickInput>;
 
 /** A folder, a key, or records of one type. */
 export const pickGroup = z.object({

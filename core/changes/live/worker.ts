@@ -27,7 +27,6 @@ export type LiveDeps = CheckDeps & {
   everyMs?: number | undefined;
   log: Logger;
 };
-export type LiveChecks = ReturnType<typeof createLiveChecks>;
 
 type Known = {
   memory: Memory;
