@@ -30,20 +30,30 @@ export function candidatesOf(all: readonly Series[], asked: Asked) {
   // Everyone who can write to the destination can add an unencrypted backup.
   const isTrusted = ({ isSealed, owner }: Series): boolean =>
     !hasKit || isSealed || (!isForKit && hasKey && owner !== null);
+  // That includes one without a signature, so it only counts if none that can be checked is whole.
+  const canCheck = hasKey && matching.some(({ owner }) => owner !== null);
+  const comesLast = ({ isSealed, owner }: Series): boolean => canCheck && !isSealed && owner === null;
+  const trusted = matching.filter(isTrusted);
+  const candidates = [...trusted.filter((series) => !comesLast(series)), ...trusted.filter(comesLast)];
   return {
     wanted,
-    candidates: matching.filter(isTrusted),
-    /** Names the backups that were left out because of the kit, if they are later than the restored one. */
+    candidates,
+    /** Names the backups that weren't tried, if they are later than the restored one. */
     passedOver(restored: Series | null): string[] {
-      const later = restored === null ? matching : matching.slice(0, matching.indexOf(restored));
-      const plain = later.filter((series) => !isTrusted(series));
-      if (plain.length === 0) return [];
+      const tried = upTo(candidates, restored);
+      const later = upTo(matching, restored).filter((series) => !tried.includes(series));
+      if (later.length === 0) return [];
       return [
-        `The recovery kit doesn't belong to these backups, which aren't encrypted: ${timesOf(plain)}. If you trust them, leave out --recovery-key.`,
+        hasKit
+          ? `The recovery kit doesn't belong to these backups, which aren't encrypted: ${timesOf(later)}. If you trust them, leave out --recovery-key.`
+          : `These later backups have no signature: ${timesOf(later)}. If you went back to an earlier version of Snapkeep then, restore again without SNAPKEEP_SECRET.`,
       ];
     },
   };
 }
+
+const upTo = (some: readonly Series[], end: Series | null): readonly Series[] =>
+  end === null ? some : some.slice(0, some.indexOf(end));
 
 const mayBeOf = ({ owner }: Series, wanted: string): boolean =>
   owner === null ? !wanted.includes("-") : [owner.installation, ownerName(owner)].includes(wanted);

@@ -197,7 +197,15 @@ describe("a series", () => {
       damaged,
     ]);
     await writeEarlierSeries(world.disk, new Date("2027-01-02T00:00Z"), [damaged]);
-    const { name, told } = await world.restore();
+    // With the key, the signed one goes before later ones without a signature.
+    const signed = await world.restore();
+    expect(signed).toEqual({
+      name: "disk",
+      told: expect.stringContaining("later backups have no signature"),
+    });
+    expect(signed.told).not.toMatch(/Warning|damaged/);
+    expect((await world.restore({}, otherSecret)).told).toContain("Warning: an earlier version");
+    const { name, told } = await world.restore({}, {});
     expect(name).toBe("disk");
     expect(told).toContain("can't be used: its database is damaged");
     expect(told).toContain("The database was damaged after 2027-01-01 00:10 UTC");
