@@ -1,3 +1,4 @@
+import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { faultText, readInput } from "#core/kernel/input-words.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -25,7 +26,7 @@ export function placeOfAddress(address: string, given: Environment): PlaceConfig
       bucket: bucket ?? "",
       region: environment.AWS_REGION ?? environment.AWS_DEFAULT_REGION,
       endpoint: environment.AWS_ENDPOINT_URL_S3 ?? environment.AWS_ENDPOINT_URL,
-      caFile: environment.AWS_CA_BUNDLE,
+      caFile: environment.AWS_CA_BUNDLE && path.resolve(environment.AWS_CA_BUNDLE.trim()),
       ...prefixOf(names),
     });
   }

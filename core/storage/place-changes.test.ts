@@ -131,3 +131,9 @@ it("a mistake names the field and its limit", () => {
     ': "prefix" must have at most 500 characters.',
   );
 });
+
+it("AWS_CA_BUNDLE can be a relative path, as for the programs of AWS", () => {
+  expect(placeOfAddress("s3://acme/", { AWS_CA_BUNDLE: "ca.pem" })).toMatchObject({
+    caFile: `${process.cwd()}/ca.pem`,
+  });
+});
