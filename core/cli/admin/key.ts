@@ -9,6 +9,9 @@ import { visible } from "../visible-text.ts";
 import { rotationLines, shortReason } from "./key-text.ts";
 import { migrationsFolder } from "./with-records.ts";
 
+const rehearsalText =
+  "This is a rehearsal, so production keeps its key. Don't follow the steps below there: they only show what a rotation needs.";
+
 /** snapkeep key rotate */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [act, ...rest] = args;
@@ -19,11 +22,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   try {
     const options = { env: readEnvOf(readCommandEnv), log: createLogger("silent") };
     const done = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
-    await io.out.write(
-      `${rotationLines(done)
-        .map((line) => visible(line))
-        .join("\n")}\n`,
-    );
+    const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...rotationLines(done)];
+    await io.out.write(`${lines.map((line) => visible(line)).join("\n")}\n`);
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);
