@@ -62,7 +62,7 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     await expect(attention).toContainText("staging/dc1 has no good snapshot.");
     await expect(attention).toContainText("default/dc1 has no good snapshot.");
     await expect(attention).toContainText("Snapkeep has never connected to typo.");
-    await expect(page.getByRole("heading", { name: "Snapkeep has never connected to typo" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "3 of 3 datacenters are in trouble" })).toBeVisible();
     await expect(page.getByRole("table", { name: "Datacenters" }).getByRole("rowheader")).toHaveText([
       "dc1 default",
       "dc1 staging",

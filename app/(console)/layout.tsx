@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { summaryQuery } from "#app/_client/snapshot-queries.ts";
-import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { requestNonce } from "#app/_server/request.ts";
@@ -20,7 +20,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
     <Providers nonce={nonce} nowMs={Date.now()}>
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
-        <Prefetch queries={[datacentersQuery, verdictsQuery, summaryQuery, newestRestoresQuery]}>
+        <Prefetch queries={[datacentersQuery, worstVerdictsQuery, summaryQuery, newestRestoresQuery]}>
           <Shell>{children}</Shell>
         </Prefetch>
       </ViewerProvider>

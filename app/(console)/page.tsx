@@ -14,7 +14,7 @@ export const metadata: Metadata = { title: "Overview" };
 
 export default async function OverviewPage(props: Search) {
   return (
-    <Prefetch queries={[approvalsQuery, queriesOf(await readUrl(datacenterParams, props))]}>
+    <Prefetch queries={[verdictsQuery, approvalsQuery, queriesOf(await readUrl(datacenterParams, props))]}>
       <Overview demo={getRuntime().demo} />
     </Prefetch>
   );

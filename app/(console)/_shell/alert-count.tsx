@@ -1,11 +1,11 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import css from "./shell.module.css";
 
 /** How many alerts are open, beside the link to their page. */
 export function AlertCount() {
-  const { data: count = 0 } = useQuery({ ...verdictsQuery, select: ({ openAlerts }) => openAlerts });
+  const { data: count = 0 } = useQuery({ ...worstVerdictsQuery, select: ({ openAlerts }) => openAlerts });
   if (count === 0) return null;
   return (
     <b className={css.alerts}>

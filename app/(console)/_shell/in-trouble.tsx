@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { verdictsQuery } from "#app/_client/verdict-queries.ts";
+import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { StateIcon } from "#app/_ui/state-text.tsx";
 import { datacenterHref } from "#core/clusters/names.ts";
@@ -13,14 +13,14 @@ type Line = { id: string; href: string; name: string; cluster: string; label: st
 
 /** The datacenters in trouble, worst first. The overview has all others. */
 export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
-  const { data } = useQuery(verdictsQuery);
-  const lines = data === undefined ? [] : linesOf(data);
-  if (lines.length === 0) return null;
+  const { data } = useQuery(worstVerdictsQuery);
+  const count = data === undefined ? 0 : data.inTrouble + data.unreached.length;
+  if (data === undefined || count === 0) return null;
   return (
     <div>
       <h2 className={css.heading}>In trouble</h2>
       <ul aria-label="In trouble">
-        {lines.slice(0, linesMax).map(({ id, href, name, cluster, label }) => (
+        {linesOf(data).slice(0, linesMax).map(({ id, href, name, cluster, label }) => (
           <li key={id}>
             <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
               <StateIcon state="failed" size={15} />
@@ -32,9 +32,9 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
           </li>
         ))}
       </ul>
-      {lines.length > linesMax && (
+      {count > linesMax && (
         <Link href="/" className={css.item} title="All datacenters" onClick={onChoose}>
-          <span>{lines.length - linesMax} more</span>
+          <span>{count - linesMax} more</span>
         </Link>
       )}
     </div>

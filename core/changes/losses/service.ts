@@ -43,7 +43,11 @@ export function createLosses(deps: LiveDeps & ReportDeps) {
       if (latestId === undefined) return null;
       const memory = checks.memoryOf(place);
       const live = liveNamesOf(memory.listedAfter === latestId ? memory : { ...memory, listings: new Map() });
-      const { losses } = await reports.of(place);
+      // What was missing in this snapshot already says nothing about its keys in the same folder, which may be routine.
+      const takenAt = (await store.good(snapshotId))?.takenAt.toISOString() ?? "";
+      const losses = (await reports.of(place)).losses.filter(
+        ({ missingIn }) => missingIn === null || missingIn.takenAt > takenAt,
+      );
       const key = JSON.stringify([
         snapshotId,
         latestId,
