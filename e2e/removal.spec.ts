@@ -39,7 +39,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     storageState: await signUp(snapkeep),
   });
   const page = await context.newPage();
-  const { headline, glyph, picked } = partsOf(page);
+  const { headline, glyph, picked, timeline } = partsOf(page);
   try {
     await fill("checkout/", 30);
     await fill("search/", 60);
@@ -50,7 +50,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
 
     // A third of the keys is no emergency.
     await empty("checkout/");
-    await takeCompared(page, "without a folder");
+    const rest = await takeCompared(page, "without a folder");
     letPass(snapkeep, 3_600_000);
     await page.goto("/");
     await expect(headline).toContainText("checkout/");
@@ -61,12 +61,15 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     letPass(snapkeep, 11 * 60_000);
     // Snapkeep takes a second snapshot to confirm the loss.
     await page.goto("/alerts");
-    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 90 of 90 keys.");
+    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 60 of 60 keys.");
     await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
-    await expect(headline).toContainText("90");
+    await expect(headline).toContainText("dc1 lost search/");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
-    await picked.getByRole("link", { name: "Restore everything…" }).click();
-    await expect(page).toHaveURL(new RegExp(`snapshot=${full}`));
+    // Each of the two losses has its own snapshot.
+    const everything = picked.getByRole("link", { name: "Restore everything…" });
+    await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${rest}`);
+    await timeline.getByRole("button", { name: "Removed checkout/" }).click();
+    await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
 
     await page.goto(`/snapshots/${full}`);
     // With its capital letter, because the snapshot's history will quote the same words from the refused deletion.
