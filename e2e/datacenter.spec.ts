@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { backgroundHeader } from "#core/access/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { everyWidth, expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
@@ -67,6 +68,11 @@ test("a first snapshot isn't green while there are gaps, until an administrator 
   }
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
   await expectGoodLooksOnPhone(page, "a protected datacenter");
+});
+
+test("the checks of an open page don't count as activity of its session", async () => {
+  const [check] = await Promise.all([page.waitForRequest(/\/check$/), page.goto("/")]);
+  expect(check.headers()).toHaveProperty(backgroundHeader);
 });
 
 test("a folder deleted after the latest snapshot is in the headline, and one key press opens its plan", async () => {

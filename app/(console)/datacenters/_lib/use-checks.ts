@@ -2,6 +2,7 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
+import { backgroundHeader } from "#core/access/names.ts";
 import type { DatacenterPage } from "#core/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { pageQuery } from "../queries.ts";
@@ -20,7 +21,7 @@ export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boole
     const ask = async () => {
       const response = await fetch(`/api/v1${queryKey[1]}/check`, {
         method: "POST",
-        headers: { "content-type": "application/json" },
+        headers: { "content-type": "application/json", [backgroundHeader]: "1" },
         body: "{}",
       });
       if (!response.ok) throw new Error(response.statusText);
