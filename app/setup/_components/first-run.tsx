@@ -1,6 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, type ReactNode, useState } from "react";
+import { lazy, type ReactNode, useEffect, useState } from "react";
+import { watchActivity } from "#app/_client/activity.ts";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
 import { LazyContent } from "#app/_ui/lazy.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
@@ -30,6 +31,8 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
   const [step, setStep] = useState(1);
   const [cluster, setCluster] = useState<ClusterView | null>(null);
   const viewer = session.data ?? null;
+  const isSignedIn = viewer !== null;
+  useEffect(() => (isSignedIn ? watchActivity() : undefined), [isSignedIn]);
   const current = viewer === null ? 1 : Math.max(2, step);
   const stateOf = (number: number): StepState =>
     number < current ? "done" : number === current ? "on" : "wait";
