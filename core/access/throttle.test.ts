@@ -74,6 +74,13 @@ describe("failed sign-ins", () => {
     expect(verdict("ada", "a")).toBe("allowed");
   });
 
+  it("don't last longer if the clock is set back", () => {
+    const { verdict, fail, pass } = setUp();
+    fail("ada", "a", 5);
+    pass(-120 * minute);
+    expect(verdict("ada", "a")).toBe("allowed");
+  });
+
   it("are counted over a sliding window: one more is allowed when the oldest is five minutes old", () => {
     const { verdict, fail, pass } = setUp();
     for (let i = 0; i < 5; i += 1) {

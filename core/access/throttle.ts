@@ -20,10 +20,9 @@ export type Throttle = ReturnType<typeof createThrottle>;
  */
 export function createThrottle(clock: Clock) {
   const failures = new Map<string, number[]>();
-  const recent = (key: string) => {
-    const since = clock.nowMs() - windowMs;
-    return (failures.get(key) ?? []).filter((atMs) => atMs > since);
-  };
+  // If the clock was set back, failures in the future must not block an account until then.
+  const recent = (key: string) =>
+    (failures.get(key) ?? []).filter((atMs) => Math.abs(clock.nowMs() - atMs) < windowMs);
 
   function assertAllowed(key: string, max: number): void {
     const times = recent(key);
