@@ -61,7 +61,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     letPass(snapkeep, 11 * 60_000);
     // Snapkeep takes a second snapshot to confirm the loss.
     await page.goto("/alerts");
-    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 60 of 60 keys.");
+    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 90 of 90 keys.");
     await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
     await expect(headline).toContainText("dc1 lost search/");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
@@ -71,15 +71,15 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await timeline.getByRole("button", { name: "Removed checkout/" }).click();
     await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
 
-    await page.goto(`/snapshots/${rest}`);
+    await page.goto(`/snapshots/${full}`);
     // With its capital letter, because the snapshot's history will quote the same words from the refused deletion.
     const note = page.getByText(/This is the last snapshot that has them\./);
     await expect(note).toBeVisible();
-    const refused = await page.request.delete(`/api/v1/snapshots/${rest}`, {
+    const refused = await page.request.delete(`/api/v1/snapshots/${full}`, {
       headers: { origin: snapkeep.baseUrl },
     });
     expect(refused.status()).toBe(409);
-    expect((await stored<SnapshotDetail>(page, `/api/v1/snapshots/${rest}`)).state).toBe("verified");
+    expect((await stored<SnapshotDetail>(page, `/api/v1/snapshots/${full}`)).state).toBe("verified");
 
     await page.getByRole("link", { name: "Restore or mark as intended" }).click();
     await page.getByRole("button", { name: "Mark as intended…" }).first().click();

@@ -63,6 +63,7 @@ describe("a removal", () => {
   it.each<[string, (hoursAgo: number) => number, number, number | null]>([
     ["one early snapshot was small", (ago) => (ago > 20 * 24 ? 3 : 403), 3, 403],
     ["the month's lowest count is gone, too", (ago) => (ago > 20 * 24 ? 20 : 403), 3, 403],
+    ["a third went an hour earlier", (ago) => (ago > 1 ? 90 : 60), 0, 90],
     ["exactly a tenth is left", (ago) => (ago > 3 ? 3 : 400), 40, 400],
     ["more than a tenth is left", (ago) => (ago > 3 ? 3 : 400), 41, null],
     ["the records are younger than three hours", (ago) => (ago > 2 ? 3 : 400), 3, null],

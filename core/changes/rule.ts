@@ -44,13 +44,15 @@ export function findLost(now: RecordCounts, { usual, recent, last }: References,
   return Object.entries(now).flatMap(([name, left]) => {
     const isWiped = (had: number) =>
       !scaling.includes(name) && left * 100 <= had * Math.min(percent, wipedPercent);
-    const rules = [
-      [recent?.[name], isWiped],
-      [usual[name], (had: number) => left * 100 < had * percent],
-      [last?.[name], () => left === 0 && name in usual],
-    ] as const;
-    const [had] = rules.find(([had = 0, isLost]) => had - left >= fewerLeast && isLost(had)) ?? [];
-    return had === undefined ? [] : [{ name, usual: had, left }];
+    const lostOf = (had: number | undefined, isLost: (had: number) => boolean): number =>
+      had !== undefined && had - left >= fewerLeast && isLost(had) ? had : 0;
+    // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
+    const had =
+      Math.max(
+        lostOf(recent?.[name], isWiped),
+        lostOf(usual[name], (had) => left * 100 < had * percent),
+      ) || lostOf(last?.[name], () => left === 0 && name in usual);
+    return had === 0 ? [] : [{ name, usual: had, left }];
   });
 }
 

@@ -87,7 +87,9 @@ export function createLossReports({ store, removalStore, clusters, places, clock
     /** A removal's counts start from the usual number. This gives it the missing keys of its loss, which pages show. */
     async exactLost(row: RemovalRecord): Promise<Lost[]> {
       const { losses } = lossesOf(await store.report(row), await clusters.get(row.clusterId), [row]);
-      const loss = losses.find((one) => one.loss.removalId === row.id)?.loss;
+      const loss = losses.find(
+        ({ loss }) => loss.removalId === row.id && loss.snapshot.snapshotId === row.fullSnapshotId,
+      )?.loss;
       const had =
         loss === undefined ? undefined : (await removalStore.countsOf(loss.snapshot.snapshotId))?.keys;
       const missing = (loss?.parts ?? []).reduce(
