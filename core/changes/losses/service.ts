@@ -72,12 +72,19 @@ export function createLosses(deps: LiveDeps & ReportDeps) {
       return found;
     },
 
-    /** The snapshots that retention has to keep, because a loss that leads is restored from them. */
+    /**
+     * The snapshots that retention has to keep: a loss that leads is restored from them, or a newer one hasn't been
+     * searched for losses yet.
+     */
     async neededIn(place: Datacenter): Promise<string[]> {
       // Snapshots outlive their cluster.
       if (!(await deps.clusters.list()).some(({ id }) => id === place.clusterId)) return [];
+      // Read first, because a check in between replaces it with the losses that it finds.
+      const judgedId = (await store.report(place)).found?.latestId;
+      const latestId = (await store.takenUntil(place, new Date(clock.nowMs())))?.id;
       const { losses } = await reports.of(place);
-      return losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
+      const needed = losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
+      return judgedId === undefined || judgedId === latestId ? needed : [...needed, judgedId];
     },
   };
 }
