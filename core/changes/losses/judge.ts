@@ -35,7 +35,8 @@ export const unreadableIndex = (): AppError =>
 export function createJudge(deps: JudgeDeps) {
   const { store, removals, clock } = deps;
 
-  async function withSizes(place: Datacenter, pieces: NewPiece[]): Promise<NewPiece[]> {
+  /** @param keysLeft with none, the loss of the last keys is large, also before any number is usual */
+  async function withSizes(place: Datacenter, pieces: NewPiece[], keysLeft: number): Promise<NewPiece[]> {
     const recent = pieces.filter(({ missingIn }) => missingIn === null);
     const fewer: Record<string, number> = {};
     for (const { kind, count } of recent) {
@@ -43,8 +44,10 @@ export function createJudge(deps: JudgeDeps) {
       if (name !== null) fewer[name] = (fewer[name] ?? 0) + count;
     }
     const large = isLeading(recent) ? await removals.wouldRaise(place, fewer) : [];
+    const lastKeys = keysLeft === 0 ? pieces.find(({ kind }) => kind === "kv") : undefined;
     const isLarge = (piece: NewPiece) =>
-      recent.includes(piece) && large.includes(countedAs(piece.kind) ?? "");
+      piece.afterId === lastKeys?.afterId ||
+      (recent.includes(piece) && large.includes(countedAs(piece.kind) ?? ""));
     return pieces.map((piece) => (isLarge(piece) ? { ...piece, isLarge: true } : piece));
   }
 
@@ -68,7 +71,8 @@ export function createJudge(deps: JudgeDeps) {
       },
     });
     if (unread.includes(latestId)) throw unreadableIndex();
-    const pieces = await withSizes(place, found);
+    const keysLeft = live?.get("kv")?.size() ?? latest.kinds().find(({ kind }) => kind === "kv")?.count ?? 0;
+    const pieces = await withSizes(place, found, keysLeft);
     const removal = sources.find(({ removalId, afterId }) => removalId !== null && !unread.includes(afterId));
     return (before) => {
       // What an earlier check saw is newer than the snapshot, so a failed check changes nothing about it.

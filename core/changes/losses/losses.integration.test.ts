@@ -135,6 +135,32 @@ it("shows a folder that was deleted after the snapshot, until its plan is applie
   expect(await check()).toMatchObject({ check: { state: "failed" }, losses: [] });
 });
 
+it("keeps a snapshot from retention until the next one was searched for losses", async () => {
+  await snapkeep.execute("retention.save", { clusterId, last: 1 });
+  await check();
+  await take(2 * hourMs);
+  await check();
+  await remove("payments/routes/");
+  await take(2 * hourMs);
+  await snapkeep.runtime.sweep();
+  expect((await snapkeep.listRows()).map(({ id }) => id)).not.toContain(first);
+  expect(await restore((await check()).losses[0])).toBe(60);
+});
+
+it("calls the loss of the last keys critical, also in a datacenter's first hours", async () => {
+  await remove("payments/limits/");
+  await take(minuteMs);
+  await check();
+  await remove("");
+  const expected = [
+    { count: 160, isCritical: true, removalId: null },
+    { count: 20, isCritical: false },
+  ];
+  expect((await check()).losses).toMatchObject(expected);
+  await take(minuteMs);
+  expect((await check()).losses).toMatchObject(expected);
+});
+
 it("checks in the background, and at once after a restore", async () => {
   await remove("payments/routes/");
   await startAgain({ liveChecksEveryMs: 20 });

@@ -13,7 +13,7 @@ export type NewPiece = CountedPart &
     lastIndex: number;
     /** How many of its records count for the question whether a loss leads. */
     weight: number;
-    /** The next snapshot would raise the alert for removed records. */
+    /** The next snapshot would raise the alert for removed records, or no key is left. */
     isLarge?: boolean;
   };
 
