@@ -1,6 +1,6 @@
 import { type Loss, lossWords, type Removal } from "#core/changes/contract.ts";
 import { lostWords } from "#core/changes/index.ts";
-import { allOf, countOf } from "#core/kernel/words.ts";
+import { allOf } from "#core/kernel/words.ts";
 import { plannedKeysMax } from "#core/recoveries/names.ts";
 import type { DatacenterAction, Phrase } from "./contract.ts";
 import { named, say } from "./phrase.ts";
@@ -15,8 +15,12 @@ export function lossPhrase({ parts, folder }: Loss): Phrase {
   const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
   if (name === "" || otherKeys >= largest.count)
     return say(lossWords(keys), folder ? say(" in ", named(folder)) : "", restWords(others));
-  const rest = restWords(otherKeys === 0 ? others : [countOf(otherKeys, "other key"), ...others]);
-  return say(largest.count === largest.of ? "" : `${lossWords([largest])} in `, named(name), rest);
+  if (otherKeys > 0) return say(`${lossWords(parts)}, mostly in `, named(name));
+  return say(
+    largest.count === largest.of ? "" : `${lossWords([largest])} in `,
+    named(name),
+    restWords(others),
+  );
 }
 
 const restWords = (rest: readonly string[]): string =>

@@ -3,8 +3,8 @@ import type { Loss, MissingPart, Removal } from "#core/changes/contract.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
-import { summaryOf, worstFirst } from "./summary.ts";
 import type { Situation } from "./situation.ts";
+import { summaryOf, worstFirst } from "./summary.ts";
 import { verdictOf } from "./verdict.ts";
 
 const at = (time: string) => `2026-07-23T${time}:00.000Z`;
@@ -157,7 +157,7 @@ it("offers the plan of a loss, and a full restore first if nodes are lost", () =
     "Restore everything…",
     "Restore 30 keys…",
   ]);
-  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost payments/routes/ and 2 other keys");
+  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys, mostly in payments/routes/");
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
 
