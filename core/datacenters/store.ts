@@ -121,15 +121,20 @@ export function createDatacenterStore({ prisma, words }: Database) {
         take,
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
       }),
+    /** By the time when they began to write, which is after their approval and their safety snapshot. */
     restores: (place: Datacenter, period: Period, take: number) =>
       prisma.restore.findMany({
-        where: { ...only(place), startedAt: within(period) },
+        where: {
+          ...only(place),
+          OR: [{ firstByteSentAt: within(period) }, { firstByteSentAt: null, startedAt: within(period) }],
+        },
         orderBy: { startedAt: "desc" },
         take,
         select: {
           id: true,
           state: true,
           startedAt: true,
+          firstByteSentAt: true,
           snapshotTakenAt: true,
           returnOf: true,
           byName: true,

@@ -164,7 +164,7 @@ const restoreWords: Record<RestoreEntry["state"], string> = {
 export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
   const to = one.snapshotTakenAt === null ? "" : ` to ${utcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
   return row({
-    ...{ id: one.id, kind: "restore", at: one.startedAt, href: `/restores/${one.id}` },
+    ...{ id: one.id, kind: "restore", at: one.firstByteSentAt ?? one.startedAt, href: `/restores/${one.id}` },
     title: say(`${one.returnOf === null ? "Restore" : "Rollback"}${to} ${restoreWords[one.state]}`),
     detail: listed(`by ${one.byName}`, one.reason),
   });
