@@ -23,8 +23,7 @@ async function expectStepsForLeader(page: Page, staleId: string): Promise<void> 
     `/snapshots/${staleId}`,
   );
   await press(picked.getByRole("button", { name: "Next steps" }));
-  await press(steps.getByRole("link", { name: "Connect new servers…" }));
-  await expect(page.getByRole("dialog")).toContainText("default");
+  await expect(steps).toContainText("Restart Snapkeep with their address in CONSUL_HTTP_ADDR");
 }
 
 test("without a leader, Consul's message and the next steps are shown, and a stale snapshot is stored and marked", async ({

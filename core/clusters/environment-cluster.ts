@@ -3,9 +3,8 @@ import { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Credentials } from "./credentials.ts";
+import { environmentClusterId } from "./names.ts";
 import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
-
-const environmentClusterId = "c-environment";
 
 /** The cluster of CONSUL_HTTP_ADDR, with the current contents of its files. */
 export function createEnvironmentCluster({

@@ -3,6 +3,9 @@
 
 import type { Datacenter } from "#core/kernel/permission.ts";
 
+/** The cluster of CONSUL_HTTP_ADDR. */
+export const environmentClusterId = "c-environment";
+
 /**
  * ok: a leader responds. no_leader: according to Consul. unreachable: no server responds. unknown: not requested yet.
  */

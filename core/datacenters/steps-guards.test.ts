@@ -56,3 +56,10 @@ it("lists every running server in peers.json, also one whose HTTP address Snapke
     "Stop consul-1 and consul-2, save this as raft/peers.json in the data folder of each",
   );
 });
+
+it("doesn't offer the form for the cluster of CONSUL_HTTP_ADDR, because it has no address there", () => {
+  expect(stepsOf({ ...health, clusterId: "c-environment" }, null).at(-1)).toMatchObject({
+    text: expect.stringContaining("Restart Snapkeep with their address in CONSUL_HTTP_ADDR"),
+    action: null,
+  });
+});

@@ -1,4 +1,5 @@
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { environmentClusterId } from "#core/clusters/names.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
 import type { DatacenterAction, RecoveryStep } from "./contract.ts";
 import { type Peer, type Quorum, votersOf } from "./quorum.ts";
@@ -88,15 +89,16 @@ function peersStep({ responding, silent, unknown }: Voters): RecoveryStep {
 
 function newServersStep({ clusterId, consulVersion }: Health): RecoveryStep {
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
+  const hasForm = clusterId !== environmentClusterId;
+  const connect = hasForm
+    ? "Connect them with a new bootstrap token"
+    : "Restart Snapkeep with their address in CONSUL_HTTP_ADDR and a new bootstrap token in CONSUL_HTTP_TOKEN or its file";
+  const href = `/clusters?${new URLSearchParams({ edit: clusterId })}`;
   return {
     name: "new_servers",
     title: "If that fails, restore onto new servers",
-    text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine. Connect them with a new bootstrap token, pick a snapshot in the timeline, and restore everything. Then follow the next steps on the page of the restore.`,
+    text: `Writes after the snapshot are lost. Stop the old servers. Start ${consul} with empty data folders; the old node names are fine. ${connect}, pick a snapshot in the timeline, and restore everything. Then follow the next steps on the page of the restore.`,
     code: null,
-    action: {
-      kind: "link",
-      label: "Connect new servers…",
-      href: `/clusters?${new URLSearchParams({ edit: clusterId })}`,
-    },
+    action: hasForm ? { kind: "link", label: "Connect new servers…", href } : null,
   };
 }
