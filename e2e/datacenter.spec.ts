@@ -153,15 +153,14 @@ test("routine deletions leave the page green, and a loss among them has the same
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
 });
 
-test("after all keys were deleted and a snapshot was taken, the page says so and offers the full one", async () => {
+test("after all keys were deleted and a snapshot was taken, the page is red and offers the full one", async () => {
   const full = await takeCompared(page, "full");
   await remove("");
   const empty = await takeCompared(page, "empty");
   await page.setViewportSize(phone);
   await page.goto("/restores/new");
-  await expect(parts.headline).toContainText("dc1 lost shop/items/ and");
-  // Red needs a history, as in removal.spec.ts.
-  await expect(parts.glyph).toHaveAttribute("data-tone", "warn");
+  await expect(parts.headline).toContainText("dc1 lost 930 keys, mostly in shop/items/");
+  await expect(parts.glyph).toHaveAttribute("data-tone", "bad");
   const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
   await expectGoodLooksOnPhone(page, "an emptied datacenter");
