@@ -59,7 +59,7 @@ export function liveNamesOf({ basis, listings, listedAfter }: Memory): LiveNames
 export function createCheck(deps: CheckDeps, signal: AbortSignal) {
   const { store, removalStore, clusters, clock } = deps;
   const findSources = createSources(deps);
-  const judge = createJudge(deps);
+  const judge = createJudge(deps, signal);
 
   async function* indexesOf(latestId: string, sources: readonly Source[]): AsyncGenerator<ContentsIndex> {
     const idOf = ({ snapshot }: Source) => snapshot.snapshotId;

@@ -9,7 +9,7 @@ import type { Removals } from "../removals.ts";
 import { createRoutine, isLeading, routineMs } from "../routine.ts";
 import { findPieces } from "./find-pieces.ts";
 import type { LiveNames } from "./missing-parts.ts";
-import { type Found, followPieces, type NewPiece } from "./pieces.ts";
+import { type Found, followPieces, hasEnded, type NewPiece } from "./pieces.ts";
 import { countedAs, historyOf, type Source } from "./sources.ts";
 import type { LossStore } from "./store.ts";
 
@@ -26,13 +26,14 @@ export type Update = (before: Found | null) => Found;
 export const openIndex = (
   { contents }: Pick<JudgeDeps, "contents">,
   id: string,
-): Promise<ContentsIndex | null> => contents.openWhole(id, null).catch(() => null);
+  making: AbortSignal | null = null,
+): Promise<ContentsIndex | null> => contents.openWhole(id, making).catch(() => null);
 
 export const unreadableIndex = (): AppError =>
   new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
 
 /** Finds what a datacenter has lost. */
-export function createJudge(deps: JudgeDeps) {
+export function createJudge(deps: JudgeDeps, signal: AbortSignal) {
   const { store, removals, clock } = deps;
 
   /** @param keysLeft with none, the loss of the last keys is large, also before any number is usual */
@@ -59,12 +60,16 @@ export function createJudge(deps: JudgeDeps) {
     const latest = await openIndex(deps, latestId);
     if (latest === null) throw unreadableIndex();
     const nowMs = clock.nowMs();
+    // A restore of Snapkeep brings back no indexes, and an open loss can't end without that of its snapshot.
+    const open = (await store.report(place)).found?.pieces.filter((piece) => !hasEnded(piece, nowMs)) ?? [];
+    const makingOf = (id: string) =>
+      open.some(({ snapshot }) => snapshot.snapshotId === id) ? signal : null;
     let routine: ReturnType<typeof createRoutine> | undefined;
     const { pieces: found, unread } = await findPieces({
       sources,
       latest,
       live: live ?? new Map(),
-      open: async (id) => (id === latestId ? latest : openIndex(deps, id)),
+      open: async (id) => (id === latestId ? latest : openIndex(deps, id, makingOf(id))),
       lostIn: async (removed, takenAt = new Date(nowMs + 1).toISOString()) => {
         routine ??= createRoutine(await historyOf(store, place, new Date(nowMs - dayMs - routineMs)));
         return routine.lostIn({ ...removed, takenAt });

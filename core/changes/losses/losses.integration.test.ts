@@ -1,3 +1,4 @@
+import { rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -159,6 +160,15 @@ it("calls the loss of the last keys critical, also in a datacenter's first hours
   expect((await check()).losses).toMatchObject(expected);
   await take(minuteMs);
   expect((await check()).losses).toMatchObject(expected);
+});
+
+it("ends a loss whose snapshot has no index any more, as after a restore of Snapkeep", async () => {
+  await remove("payments/routes/");
+  await take();
+  const [loss] = (await check()).losses;
+  rmSync(snapkeep.archivePath(first).replace(/snap$/, "contents"));
+  await startAgain();
+  expect([await restore(loss), await counts()]).toEqual([60, []]);
 });
 
 it("checks in the background, and at once after a restore", async () => {
