@@ -29,10 +29,12 @@ for (const name of ["writeFileSync", "renameSync"])
 syncBuiltinESMExports();
 
 const sample = new Sqlite(":memory:");
+/** @this {{ source: string }} */
+function stepOfStatement() {
+  return statements.exec(this.source)?.[0];
+}
 for (const name of ["run", "all"])
-  watch(Object.getPrototypeOf(sample.prepare("SELECT 1")), name, function () {
-    return statements.exec(this.source)?.[0];
-  });
+  watch(Object.getPrototypeOf(sample.prepare("SELECT 1")), name, stepOfStatement);
 sample.close();
 watch(
   Socket.prototype,

@@ -13,11 +13,11 @@ import type {
 import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
+import { leadingLoss } from "./situation.ts";
 import { createSituations, type Known, type SituationDeps } from "./situations.ts";
 import { stepsOf } from "./steps.ts";
 import { summaryOf, worstFirst } from "./summary.ts";
 import { createTimeline } from "./timeline.ts";
-import { leadingLoss } from "./situation.ts";
 import { verdictOf } from "./verdict.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;

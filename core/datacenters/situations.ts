@@ -13,8 +13,8 @@ import type { Fact } from "#core/protection/contract.ts";
 import type { ProtectionService } from "#core/protection/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
-import type { DatacenterStore } from "./store.ts";
 import type { Situation } from "./situation.ts";
+import type { DatacenterStore } from "./store.ts";
 
 export type Known = Situation & Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
 

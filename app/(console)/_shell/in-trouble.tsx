@@ -20,17 +20,19 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
     <div>
       <h2 className={css.heading}>In trouble</h2>
       <ul aria-label="In trouble">
-        {linesOf(data).slice(0, linesMax).map(({ id, href, name, cluster, label }) => (
-          <li key={id}>
-            <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
-              <StateIcon state="failed" size={15} />
-              <span className="trunc">
-                <b>{name}</b> {cluster}
-              </span>
-              <small>{label}</small>
-            </Link>
-          </li>
-        ))}
+        {linesOf(data)
+          .slice(0, linesMax)
+          .map(({ id, href, name, cluster, label }) => (
+            <li key={id}>
+              <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
+                <StateIcon state="failed" size={15} />
+                <span className="trunc">
+                  <b>{name}</b> {cluster}
+                </span>
+                <small>{label}</small>
+              </Link>
+            </li>
+          ))}
       </ul>
       {count > linesMax && (
         <Link href="/" className={css.item} title="All datacenters" onClick={onChoose}>
