@@ -42,6 +42,10 @@ const pages = filesNamed("page.tsx").map((file) => [urlOf(file), file.startsWith
 
 /** All pages and endpoints available without a session. */
 const openPages = ["/setup", "/sign-in"];
+/** Pages outside the console that need a session. */
+const signInSteps = ["/sign-in/confirmed", "/sign-in/two-factor"];
+/** Pages that the page of a datacenter has replaced. */
+const formerPages = ["/comparisons", "/keys", "/restores/new"];
 const openChanges = ["/api/v1/setup", "/api/v1/sign-in"];
 
 /** Part of the database, and so of every page that shows a cluster. It must not be visible without a session. */
@@ -96,7 +100,8 @@ describe("the lists of this test", () => {
     ]);
     expect(filesNamed("route.ts")).toContain(endpointsFile);
     expect(pages.length).toBeGreaterThan(8);
-    expect(pages.filter(([, inConsole]) => !inConsole).map(([url]) => url)).toEqual(openPages);
+    const outside = pages.filter(([, inConsole]) => !inConsole).map(([url]) => url);
+    expect(outside.sort()).toEqual([...openPages, ...signInSteps]);
   });
 });
 
@@ -157,6 +162,10 @@ describe("without a session", () => {
       expect(answer.text).not.toContain(canary);
     },
   );
+
+  it.each(signInSteps)("the page %s leads to the sign-in, too", async (url) => {
+    expect(await ask("GET", url)).toMatchObject({ status: 307, location: "/sign-in" });
+  });
 
   // Next.js requests only a part of a page when navigating, and lists the layouts that it already has. A check in the
   // layout wouldn't run then.
@@ -270,8 +279,9 @@ describe("with a session", () => {
     expect(clusters.status).toBe(200);
     expect(clusters.text).toContain(canary);
     for (const [url, inConsole] of pages) {
-      if (inConsole && !url.includes("x1"))
-        expect((await ask("GET", url, { signedIn: true })).status, url).toBe(200);
+      if (!inConsole || url.includes("x1")) continue;
+      const { status, location } = await ask("GET", url, { signedIn: true });
+      expect([status, location], url).toEqual(formerPages.includes(url) ? [307, "/"] : [200, null]);
     }
   });
 
