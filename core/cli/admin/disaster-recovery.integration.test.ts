@@ -206,6 +206,7 @@ describe.each(Object.entries(ways))("docs/disaster-recovery.md, %s", (way, other
       otherWay,
       "Snapkeep from a destination",
       "Snapkeep from a backup",
+      "A rehearsal",
       "An archive from a dead server",
     ];
     const blocks = readCommands("disaster-recovery.md").filter(({ section }) => !others.includes(section));
