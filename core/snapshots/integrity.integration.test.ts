@@ -34,6 +34,11 @@ async function startAgain(between: () => unknown, env: Record<string, string> = 
   await between();
   snapkeep = await start({ dataFolder, env });
 }
+/** An archive that was just checked isn't due again, so the test must change it before its first check. */
+async function takeUnchecked() {
+  await startAgain(() => undefined, { SNAPKEEP_CHECK_GB_PER_DAY: "0" });
+  return snapkeep.take();
+}
 const stateOf = (id: string, wanted: string) =>
   waitFor(`${id} to be ${wanted}`, async () => {
     const row = await snapkeep.execute("snapshots.get", { id });
@@ -73,14 +78,14 @@ it("the background check finds a single changed byte", async () => {
       })
     ).state,
   ).toBe("verified");
-  const other = await snapkeep.take();
+  const other = await takeUnchecked();
   await startAgain(() => changeByte(snapkeep.archivePath(other.id)));
   const row = await stateOf(other.id, "corrupt");
   expect(row.failureText).toMatch(/^The archive no longer verifies: /);
 });
 
 it("a missing archive holds up no checks, can't be restored, and is good again once it is back", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await takeUnchecked();
   const file = snapkeep.archivePath(id);
   await startAgain(() => renameSync(file, `${file}.aside`));
   const row = await stateOf(id, "corrupt");
