@@ -39,7 +39,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     storageState: await signUp(snapkeep),
   });
   const page = await context.newPage();
-  const { headline, glyph, picked, timeline } = partsOf(page);
+  const { headline, glyph, picked } = partsOf(page);
   try {
     await fill("checkout/", 30);
     await fill("search/", 60);
@@ -50,7 +50,7 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
 
     // A third of the keys is no emergency.
     await empty("checkout/");
-    const rest = await takeCompared(page, "without a folder");
+    await takeCompared(page, "without a folder");
     letPass(snapkeep, 3_600_000);
     await page.goto("/");
     await expect(headline).toContainText("checkout/");
@@ -63,12 +63,10 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await page.goto("/alerts");
     await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 90 of 90 keys.");
     await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
-    await expect(headline).toContainText("dc1 lost search/");
+    await expect(headline).toContainText("dc1 lost 90 keys, mostly in search/");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
-    // Each of the two losses has its own snapshot.
+    // The snapshot from before both deletions is offered.
     const everything = picked.getByRole("link", { name: "Restore everything…" });
-    await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${rest}`);
-    await timeline.getByRole("button", { name: "Removed checkout/" }).click();
     await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
 
     await page.goto(`/snapshots/${full}`);
