@@ -45,6 +45,8 @@ async function takeDays(days: number): Promise<string[]> {
   for (let day = 0; day < days; day += 1) {
     nowMs += dayMs;
     ids.push((await snapkeep.take()).id);
+    // The previous snapshot stays until this one was searched for losses.
+    await snapkeep.runtime.checkLive();
     // The previous run may have checked the copies before this one existed.
     nowMs += 600_000;
     await snapkeep.runtime.copy();
