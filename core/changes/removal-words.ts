@@ -1,5 +1,5 @@
 import type { Effect } from "#core/approvals/index.ts";
-import { formatCount } from "#core/kernel/words.ts";
+import { allOf, formatCount } from "#core/kernel/words.ts";
 import { type Loss, lossWords } from "./contract.ts";
 import { toLost } from "./removal-view.ts";
 import type { Lost } from "./rule.ts";
@@ -21,7 +21,7 @@ export function lostWords(lost: readonly Lost[]): string {
     const noun = nouns[name] ?? "keys in a watched folder";
     return `${formatCount(usual - left)} of ${formatCount(usual)} ${noun}`;
   });
-  return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
+  return allOf(words);
 }
 
 /** Describes a confirmation to the user who must approve it. Later losses need a new confirmation. */

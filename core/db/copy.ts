@@ -1,8 +1,9 @@
-import { closeSync, fsyncSync, openSync, renameSync, rmSync } from "node:fs";
+import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
+import { syncNow } from "#core/kernel/sync-folder.ts";
 import { inOneLine } from "./check.ts";
 import { isDamaged, openFault, wordsOf } from "./open-fault.ts";
 import { keyMarkIn } from "./stored-key-mark.ts";
@@ -30,9 +31,9 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
     closeSync(openSync(partial, "wx", 0o600));
     ownAsFolder(partial);
     db.prepare("VACUUM INTO ?").run(partial);
-    sync(partial);
+    syncNow(partial);
     renameSync(partial, to);
-    sync(path.dirname(to));
+    syncNow(path.dirname(to));
   } catch (cause) {
     rmSync(partial, { force: true });
     if (!isDamaged(cause)) throw openFault(to, cause);
@@ -41,15 +42,6 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
       userMessage: `${db.name} is damaged and can't be copied (${wordsOf(cause)}). Restore a backup.`,
       cause,
     });
-  }
-}
-
-function sync(fileOrFolder: string): void {
-  const handle = openSync(fileOrFolder, "r");
-  try {
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
   }
 }
 

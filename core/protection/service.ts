@@ -1,7 +1,7 @@
 import { type CopyStore, createLostWith, isOnHold, type Places } from "#core/copies/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { factsOf, type State } from "./facts.ts";
 import type { FactName } from "./names.ts";
@@ -10,8 +10,6 @@ import type { ProtectionStore } from "./store.ts";
 
 export type ProtectionService = ReturnType<typeof createProtectionService>;
 type Status = Datacenter & Pick<State, "lastGood" | "lastProven">;
-
-const keyOf = ({ clusterId, datacenter }: Datacenter): string => `${clusterId}/${datacenter}`;
 
 /** The five facts of datacenters, and the gaps that are not needed. */
 export function createProtectionService(deps: {

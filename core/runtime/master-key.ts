@@ -7,14 +7,13 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import { keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "./keyring/key-file.ts";
-import { type Keyring, markOf, readKeyring } from "./keyring/keyring.ts";
+import { type Keyring, markOf, markOfKey, readKeyring } from "./keyring/keyring.ts";
 
 export { keyFileOf, markOf };
 
 type Place = { env: Env; dataFolder: string };
 
 export const newKey = (): string => randomBytes(32).toString("base64url");
-export const markOfKey = (key: string): string => markOf(createSecretBox(key));
 
 /**
  * The keys of the server. The instance key is created at the first start, and only a rotation replaces it. Entries of the

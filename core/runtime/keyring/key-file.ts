@@ -1,22 +1,12 @@
 // A file and a transaction can't change together. So the new key waits in a second file until the database has it, and
 // the next process that opens the database moves it into place.
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { openFault } from "#core/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
-import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { markOf } from "./keyring.ts";
+import { syncNow } from "#core/kernel/sync-folder.ts";
+import { markOfKey } from "./keyring.ts";
 
 export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 
@@ -34,7 +24,7 @@ export const oldKeyFile = (dataFolder: string, mark: string): string =>
 /** The mark of the key in a file; null if it can't be read. */
 export function markInFile(file: string): string | null {
   try {
-    return markOf(createSecretBox(readFileSync(file, "utf8").trim()));
+    return markOfKey(readFileSync(file, "utf8").trim());
   } catch {
     return null;
   }
@@ -50,7 +40,7 @@ export function oldKeyFiles(dataFolder: string): string[] {
 
 /** Saves the new key and a copy of the old one, before the database changes. @throws AppError */
 export function prepareKeyFile(dataFolder: string, keys: { old: string; next: string }): void {
-  writeKey(oldKeyFile(dataFolder, markOf(createSecretBox(keys.old))), keys.old);
+  writeKey(oldKeyFile(dataFolder, markOfKey(keys.old)), keys.old);
   writeKey(nextKeyFile(dataFolder), keys.next);
 }
 
@@ -64,7 +54,7 @@ export function settleKeyFile(dataFolder: string, known: string | null): void {
   if (known === null || markInFile(next) !== known) return;
   try {
     renameSync(next, file);
-    sync(path.dirname(file));
+    syncNow(path.dirname(file));
   } catch (cause) {
     // Another process has moved it.
     if (markInFile(file) === known) return;
@@ -80,18 +70,9 @@ function writeKey(file: string, key: string): void {
   try {
     writeFileSync(file, `${key}\n`, { mode: 0o600 });
     ownAsFolder(file);
-    sync(file);
-    sync(path.dirname(file));
+    syncNow(file);
+    syncNow(path.dirname(file));
   } catch (cause) {
     throw openFault(file, cause);
-  }
-}
-
-function sync(fileOrFolder: string): void {
-  const handle = openSync(fileOrFolder, "r");
-  try {
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
   }
 }

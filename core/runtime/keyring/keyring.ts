@@ -22,6 +22,7 @@ export type Keyring = SecretBox & {
 
 /** A fingerprint of the instance key, which the database stores. */
 export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
+export const markOfKey = (key: string): string => markOf(createSecretBox(key));
 
 /** Named after its key, so that SNAPKEEP_KEY_LOST doesn't overwrite the keyring of a key that may be found again. */
 const settingOf = (box: SecretBox): string => `key.ring:${markOf(box)}`;

@@ -9,12 +9,20 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { userName } from "#core/kernel/owner.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { version } from "../../../package.json";
-import { instanceKeyOf, markOfKey, newKey } from "../master-key.ts";
+import { instanceKeyOf, newKey } from "../master-key.ts";
 import { createRecords } from "../records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
 import { prepareKeyFile, settleKeyFile } from "./key-file.ts";
-import { chainKeyOf, createKeyring, type Keyring, markOf, readKeyring, replaceKeyring } from "./keyring.ts";
+import {
+  chainKeyOf,
+  createKeyring,
+  type Keyring,
+  markOf,
+  markOfKey,
+  readKeyring,
+  replaceKeyring,
+} from "./keyring.ts";
 import { whileStopped } from "./open-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };
