@@ -81,7 +81,7 @@ export function createRemovals(deps: RemovalDeps) {
     return index === null ? null : countRecords(index);
   }
 
-  /** The usual counts before a snapshot, or now. */
+  /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
   async function usualBefore(place: Datacenter, at: Date, counts: RecordCounts | null = null) {
     const since = new Date(at.getTime() - historyMs);
     const { restored, undone } = await deps.ownWrites(place, since, at);
@@ -97,7 +97,7 @@ export function createRemovals(deps: RemovalDeps) {
         most: Object.fromEntries(toLost(row).map(({ name, left }) => [name, left])),
       })),
     ];
-    if (restored === null) return { history, reasons, restore: null };
+    if (restored === null) return { history, reasons, explained: reasons, restoreId: null };
     const atMs = restored.at.getTime();
     // If the archive can't be read any more, uses the first snapshot after it.
     const most =
@@ -105,7 +105,7 @@ export function createRemovals(deps: RemovalDeps) {
       history.findLast((one) => one.atMs > atMs)?.counts ??
       counts ??
       {};
-    return { history, reasons, restore: { id: restored.id, reason: { atMs, most } } };
+    return { history, reasons, explained: [...reasons, { atMs, most }], restoreId: restored.id };
   }
 
   /**
@@ -120,15 +120,13 @@ export function createRemovals(deps: RemovalDeps) {
   /** Handles the first snapshot that lacks a large part. */
   async function begin(one: Judged, percent: number, clusterName: string): Promise<Verdict> {
     const { clusterId, datacenter, takenAt, counts } = one;
-    const { history, reasons, restore } = await usualBefore(one, takenAt, counts);
+    const { history, reasons, explained, restoreId } = await usualBefore(one, takenAt, counts);
     const lostWith = (all: readonly Reason[]) => {
       const references = referencesAt(takenAt.getTime(), history, all);
       return { usual: references.usual, lost: findLost(counts, references, percent) };
     };
-    const explained = restore === null ? reasons : [...reasons, restore.reason];
     const { usual, lost } = lostWith(explained);
-    if (lost.length === 0)
-      return async () => (lostWith(reasons).lost.length > 0 ? (restore?.id ?? null) : null);
+    if (lost.length === 0) return async () => (lostWith(reasons).lost.length > 0 ? restoreId : null);
     const usualThen = { ...usual, ...Object.fromEntries(lost.map(({ name, usual }) => [name, usual])) };
     const full = await findFull(one, usualThen, lost);
     const beforeMs = full?.atMs ?? history[0]?.atMs;
@@ -204,15 +202,11 @@ export function createRemovals(deps: RemovalDeps) {
       return goOn(standing, one, cluster.removalPercent);
     },
 
-    /** The types for which a snapshot would raise a removal now, if it had so many fewer than the latest one. */
+    /** The types for which a snapshot would raise a removal now, if it lacked these numbers of records. */
     async wouldRaise(place: Datacenter, fewer: RecordCounts): Promise<string[]> {
       const nowMs = clock.nowMs();
-      const { history, reasons, restore } = await usualBefore(place, new Date(nowMs + 1));
-      const references = referencesAt(
-        nowMs,
-        history,
-        restore === null ? reasons : [...reasons, restore.reason],
-      );
+      const { history, explained } = await usualBefore(place, new Date(nowMs + 1));
+      const references = referencesAt(nowMs, history, explained);
       const left = Object.entries(fewer).map(([name, count]) => [
         name,
         Math.max(0, (references.last?.[name] ?? 0) - count),
@@ -281,9 +275,8 @@ export function createRemovals(deps: RemovalDeps) {
      */
     async full(place: Datacenter): Promise<{ latest: string | null; before: ReadonlySet<string> }> {
       const now = new Date(clock.nowMs());
-      const { history, reasons, restore } = await usualBefore(place, now);
-      const all = restore === null ? reasons : [...reasons, restore.reason];
-      const { usual } = referencesAt(now.getTime(), history, all);
+      const { history, explained } = await usualBefore(place, now);
+      const { usual } = referencesAt(now.getTime(), history, explained);
       const latest = (await findFull(place, usual, []))?.id ?? null;
       // Small losses raise no alert, but users may still need the snapshot.
       const before = new Set([(await findFull(place, usual))?.id ?? ""]);
