@@ -24,15 +24,19 @@ export type Looked = {
   uncompared: Earlier<Good> | null;
 };
 
+/** Returns null if the index can't be read. */
+export const openIndexOf = (
+  archives: ArchiveStore,
+  { id, stateSha256 }: Good,
+): Promise<ContentsIndex | null> =>
+  openStored({ id, store: archives, stateSha256: stateSha256 ?? "" }).catch(() => null);
+
 /**
  * Finds the snapshots that may have keys that are missing in the latest one. Returns null if a datacenter has no
  * snapshot.
  */
 export function createEarlierSnapshots({ store, archives }: { store: ChangeStore; archives: ArchiveStore }) {
-  const open =
-    ({ id, stateSha256 }: Good) =>
-    () =>
-      openStored({ id, store: archives, stateSha256: stateSha256 ?? "" }).catch(() => null);
+  const open = (snapshot: Good) => () => openIndexOf(archives, snapshot);
 
   return async (filter: ChangeFilter & Datacenter): Promise<Looked | null> => {
     const good = await store.goodOf(filter, snapshotsMax);

@@ -4,7 +4,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import type { SuggestedFolders } from "./contract.ts";
-import { createEarlierSnapshots } from "./earlier-snapshots.ts";
+import { openIndexOf } from "./earlier-snapshots.ts";
 import { foldersBelow } from "./folders.ts";
 import { toPlaces } from "./rows.ts";
 import { fewerLeast } from "./rule.ts";
@@ -22,15 +22,15 @@ const turnoversLeast = 3;
  * Vault's leases hide its secrets in this way.
  */
 export function createFolderSuggestions(deps: { store: ChangeStore; archives: ArchiveStore; clock: Clock }) {
-  const { store, clock } = deps;
-  const earlierOf = createEarlierSnapshots(deps);
+  const { store, archives, clock } = deps;
 
   return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
     const since = new Date(clock.nowMs() - 7 * dayMs);
     const found = new Map<string, Suggestion>();
     for (const datacenter of await store.places(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
-      const index = (await (await earlierOf(filter))?.openLatest()) ?? null;
+      const [latest] = await store.goodOf(datacenter, 1);
+      const index = latest === undefined ? null : await openIndexOf(archives, latest);
       if (index === null) continue;
       const removals = (await store.removals(filter, 200)).map((row) => toPlaces(row.removedFromJson));
       const turnsOver = ({ folder }: Suggestion): boolean =>
