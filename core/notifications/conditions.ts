@@ -6,6 +6,8 @@ import { bytesText, countOf } from "#core/kernel/words.ts";
 import { staleText } from "#core/new-servers/index.ts";
 import { openRepairsOf } from "#core/restore/index.ts";
 import { isMissing } from "#core/snapshots/names.ts";
+import { auditFeedProblems } from "./audit-feed-problems.ts";
+import { backupProblems } from "./backup-problems.ts";
 import type { ConditionKind, Found } from "./condition.ts";
 import {
   endings,
@@ -21,17 +23,13 @@ import {
   wayOut,
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
-import { exposures, withoutBackup } from "./exposures.ts";
+import { exposures } from "./exposures.ts";
 import { findLosses } from "./loss-alerts.ts";
 import { changeHref, proofDaysMost } from "./names.ts";
 import { sizeProblems } from "./size-problems.ts";
 
-/** Longer than the restart of a log collector. */
-const feedPatienceMs = 15 * minuteMs;
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
 const restoreDays = 7;
-/** A backup is due every ten minutes. */
-const backupPatienceMs = 60 * minuteMs;
 
 /**
  * All possible problems. The overview, the *Alerts* page, notifications, `/metrics` and the page of a restore show what
@@ -348,44 +346,12 @@ export const conditions = {
   backup: {
     label: "Backup of Snapkeep's database",
     isShared: true,
-    find: async ({ ask, nowMs }) => {
-      const all = await ask.backups();
-      const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): Found[] => {
-        const key = `backup/${id}`;
-        const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
-        if (lateMs === null) return [{ key, said: "as before" }];
-        if (lateMs <= backupPatienceMs) return [];
-        const since = lastAt === null ? "" : ` since ${utc(lastAt)}`;
-        const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
-        const detail =
-          fault ??
-          "A backup is still running, or hasn't started. After a restore of Snapkeep, backups wait until it has run for 15 minutes.";
-        return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
-      });
-      if (all.length === 0) return withoutBackup(ask);
-      if (all.some(({ needs }) => needs !== "key")) return found;
-      const said = {
-        severity: "notice",
-        title: "If this host is lost, the stored Consul tokens can't be recovered.",
-        detail:
-          "They are encrypted with a key that only this host has. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
-        action: link("Encrypt…", "/destinations"),
-      } as const;
-      return [...found, { key: "key", said }];
-    },
+    find: backupProblems,
   },
   "audit-feed": {
     label: "Audit entries not sent",
     seenWith: "audit.read",
-    find: ({ ask, nowMs }) =>
-      ask.audit.feeds.failing().map(({ name, fault }): Found => {
-        const key = `audit-feed/${name}`;
-        if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs)
-          return { key, said: "as before" };
-        const title = `Audit entries since ${utc(fault.since)} could not be sent to ${name}.`;
-        const detail = `${fault.text} Snapkeep keeps them, and tries again every minute.`;
-        return { key, said: { severity: "warning", title, detail, action: link("Audit log", "/audit") } };
-      }),
+    find: auditFeedProblems,
   },
   exposure: { label: "Readable data in a destination", seenWith: "destination.manage", find: exposures },
   certificate: {

@@ -1,0 +1,34 @@
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { Found, Known } from "./condition.ts";
+import { link, toDestinations, utc } from "./condition-words.ts";
+import { withoutBackup } from "./exposures.ts";
+
+/** A backup is due every ten minutes. */
+const backupPatienceMs = 60 * minuteMs;
+
+/** Finds late backups of Snapkeep's database, and an instance key that only this host has. */
+export async function backupProblems({ ask, nowMs }: Known): Promise<Found[]> {
+  const all = await ask.backups();
+  const found = all.flatMap(({ id, name, lastAt, ageMs, fault }): Found[] => {
+    const key = `backup/${id}`;
+    const lateMs = fault === null ? ageMs : nowMs - Date.parse(lastAt ?? "1970");
+    if (lateMs === null) return [{ key, said: "as before" }];
+    if (lateMs <= backupPatienceMs) return [];
+    const since = lastAt === null ? "" : ` since ${utc(lastAt)}`;
+    const title = `Snapkeep's database could not be backed up to ${name}${since}.`;
+    const detail =
+      fault ??
+      "A backup is still running, or hasn't started. After a restore of Snapkeep, backups wait until it has run for 15 minutes.";
+    return [{ key, said: { severity: "warning", title, detail, action: toDestinations } }];
+  });
+  if (all.length === 0) return withoutBackup(ask);
+  if (all.some(({ needs }) => needs !== "key")) return found;
+  const said = {
+    severity: "notice",
+    title: "If this host is lost, the stored Consul tokens can't be recovered.",
+    detail:
+      "They are encrypted with a key that only this host has. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
+    action: link("Encrypt…", "/destinations"),
+  } as const;
+  return [...found, { key: "key", said }];
+}
