@@ -23,7 +23,8 @@ export type Auth = ReturnType<typeof createAuth>;
 export const cookiePrefixOf = (baseUrl: string): string =>
   baseUrl.startsWith("https:") ? "__Host-snapkeep" : "snapkeep";
 
-const nobody = { input: false } as const;
+/** No request can set such a field. */
+const serverOnly = { input: false } as const;
 
 /** Functions that the library lacks. They have no path, so only the server can call them. */
 const doors = {
@@ -109,17 +110,17 @@ export function createAuth(deps: {
       expiresIn: sessionMs / 1_000,
       disableSessionRefresh: true,
       additionalFields: {
-        signedInWith: { type: "string", ...nobody, defaultValue: "password" },
-        provedAt: { type: "date", ...nobody, required: false },
-        confirmedAt: { type: "date", ...nobody, required: false },
-        twoFactor: { type: "boolean", ...nobody, required: false },
+        signedInWith: { type: "string", ...serverOnly, defaultValue: "password" },
+        provedAt: { type: "date", ...serverOnly, required: false },
+        confirmedAt: { type: "date", ...serverOnly, required: false },
+        twoFactor: { type: "boolean", ...serverOnly, required: false },
       },
     },
     user: {
       additionalFields: {
-        grantsJson: { type: "string", ...nobody, defaultValue: "[]" },
-        disabledAt: { type: "date", ...nobody, required: false },
-        breakGlass: { type: "boolean", ...nobody, defaultValue: false },
+        grantsJson: { type: "string", ...serverOnly, defaultValue: "[]" },
+        disabledAt: { type: "date", ...serverOnly, required: false },
+        breakGlass: { type: "boolean", ...serverOnly, defaultValue: false },
       },
     },
     account: { accountLinking: { enabled: false }, updateAccountOnSignIn: false },

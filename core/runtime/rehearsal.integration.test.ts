@@ -161,7 +161,7 @@ describe("a rehearsal with production's settings", () => {
     await expect(words.apply(id)).rejects.toThrow("is a rehearsal");
   });
 
-  it("has clients that change nothing in Consul, whoever calls them", async () => {
+  it("has clients that change nothing in Consul, for every caller", async () => {
     const local = await openLocal({
       env: readEnv({ ...env, SNAPKEEP_DATA: rehearsal.dataFolder }),
       log: createLogger("silent"),

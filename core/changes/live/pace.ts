@@ -16,7 +16,7 @@ const watchedEveryMs = 15_000;
 export const watchedForMs = 45_000;
 /** Keeps a check below 0.5% of a core, for Consul and for Snapkeep. */
 const pausesPerCheck = 200;
-/** More than a check of so many records computes. The rest of its time was spent waiting for a busy host or network. */
+/** The most time that a check spends computing. The rest of its time is spent waiting for a busy host or network. */
 const workMsMax = (records: number): number => 250 + records / 100;
 const pauseMsMax = { done: 30 * minuteMs, failed: 5 * minuteMs };
 /** An open page can skip this much of the pauses, which is 18 seconds of work. Then it has to wait, too. */

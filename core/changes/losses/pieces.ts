@@ -46,7 +46,7 @@ function isSame(old: Piece, piece: NewPiece): boolean {
 }
 
 /**
- * Gives each piece the time when it was first seen, and its mark. It starts anew if it grew by as much as a loss needs
+ * Gives each piece the time when it was first seen, and its mark. It counts as new if it grew by as much as a loss needs
  * to lead, so that an old or intended loss never hides a new one in the same folder.
  */
 export function followPieces(before: readonly Piece[], pieces: readonly NewPiece[], nowMs: number): Piece[] {

@@ -99,7 +99,7 @@ function checkLines({ clusters, destinations, commandLineTokens, keyFile, databa
     ...clusters.flatMap(({ name, isFromEnvironment }) =>
       onlyIf(
         isFromEnvironment,
-        `Cluster ${name}: whoever could read Snapkeep's environment knows its Consul token, if it has one.`,
+        `Cluster ${name}: every user who could read Snapkeep's environment knows its Consul token, if it has one.`,
       ),
     ),
     ...onlyIf(
@@ -108,6 +108,6 @@ function checkLines({ clusters, destinations, commandLineTokens, keyFile, databa
     ),
     "Secrets in Snapkeep's environment, such as those for PostgreSQL and single sign-on, haven't changed.",
     "Passwords and passkeys still work. Disable users who have left.",
-    "The instance key doesn't encrypt archives. Whoever could read one knows the secrets in it.",
+    "The instance key doesn't encrypt archives. Every user who could read one knows the secrets in it.",
   ];
 }
