@@ -1,0 +1,56 @@
+import { type Column, columnId, type Direction } from "./column.ts";
+
+export type Sort<Row> = { column: Column<Row>; direction: Direction };
+
+/** Reads `name` or `-name`. An address can name a column that doesn't exist or doesn't sort. */
+export function readSort<Row>(columns: readonly Column<Row>[], text: string | undefined): Sort<Row> | null {
+  const column = columns.find((one) => one.sortBy && columnId(one) === text?.replace(/^-/, ""));
+  return column ? { column, direction: text?.startsWith("-") ? "descending" : "ascending" } : null;
+}
+
+/** What a click on the heading writes to the address. */
+export function nextSort<Row>(column: Column<Row>, now: Sort<Row> | null): string {
+  const descends = now?.column === column ? now.direction === "ascending" : column.sortFirst === "descending";
+  return `${descends ? "-" : ""}${columnId(column)}`;
+}
+
+/** The language is fixed, so that the server and the browser agree. `dc2` comes before `dc10`. */
+const collator = new Intl.Collator("en", { numeric: true });
+
+/** Equal rows keep their order. */
+export function sortRows<Row>(rows: readonly Row[], sort: Sort<Row> | null): readonly Row[] {
+  const sortBy = sort?.column.sortBy;
+  if (!sortBy) return rows;
+  const sign = sort.direction === "ascending" ? 1 : -1;
+  return rows
+    .map((row) => ({ row, by: sortBy(row) }))
+    .sort(({ by: a }, { by: b }) => {
+      if (a === b) return 0;
+      if (a === null || b === null) return a === null ? 1 : -1;
+      return (
+        sign * (typeof a === "number" && typeof b === "number" ? a - b : collator.compare(`${a}`, `${b}`))
+      );
+    })
+    .map(({ row }) => row);
+}
+
+/** Without case, accents and invisible characters, which pasted text can have. */
+const plain = (text: string): string =>
+  text
+    .normalize("NFKD")
+    .replace(/[\p{Mn}\p{Cf}]/gu, "")
+    .toLowerCase();
+
+/** The rows whose text contains each word of the filter. */
+export function filterRows<Row>(
+  rows: readonly Row[],
+  filter: string,
+  textOf: (row: Row) => string,
+): readonly Row[] {
+  const words = plain(filter).match(/\S+/g);
+  if (words === null) return rows;
+  return rows.filter((row) => {
+    const text = plain(textOf(row));
+    return words.every((word) => text.includes(word));
+  });
+}

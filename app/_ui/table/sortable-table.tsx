@@ -1,0 +1,107 @@
+"use client";
+import { IconSearch } from "@tabler/icons-react";
+import { type ReactNode, useMemo } from "react";
+import { fieldParam } from "#app/_client/url-params.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
+import filterBar from "../filter-bar.module.css";
+import { formatNumber } from "../format.ts";
+import { filterRows, nextSort, readSort, sortRows } from "./arrange.ts";
+import type { Column } from "./column.ts";
+import { DataTable, type TableProps } from "./data-table.tsx";
+import css from "./table.module.css";
+
+type Props<Row> = TableProps<Row> & {
+  /** The order while the address names none: `name` or `-name`. Without it, the rows stay as they arrive. */
+  defaultSort?: string;
+  /** The text that the filter searches, and the label of its field: "Filter by name". */
+  filter?: { label: string; text: (row: Row) => string };
+  /** The page's own filters, in front of the field. */
+  toolbar?: ReactNode;
+  /** For a second table on a page: its parameters are `name.sort` and `name.filter`. */
+  name?: string;
+};
+
+/** A shorter list is read faster than it is filtered. */
+const filterFromRows = 9;
+
+/**
+ * A `DataTable` whose order and filter are in the address. It must get all rows of the list: sorting one page of a longer
+ * list would show a wrong first row.
+ */
+export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...table }: Props<Row>) {
+  const [sortText, setSort] = useTableParam(name, "sort");
+  const [words, setWords] = useTableParam(name, "filter");
+  const sort = useMemo(
+    () => readSort(table.columns, sortText) ?? readSort(table.columns, defaultSort),
+    [table.columns, sortText, defaultSort],
+  );
+  const sorted = useMemo(() => sortRows(table.rows, sort), [table.rows, sort]);
+  const rows = filter ? filterRows(sorted, words, filter.text) : sorted;
+  const heads = table.columns.map((column): Column<Row> => {
+    if (!column.sortBy) return column;
+    const next = nextSort(column, sort);
+    const heading = (
+      <button type="button" className={css.heading} onClick={() => setSort(next === defaultSort ? "" : next)}>
+        {column.head}
+      </button>
+    );
+    return { ...column, heading, sorted: sort?.column === column ? sort.direction : undefined };
+  });
+  const hasBar = toolbar !== undefined || (filter && (table.rows.length >= filterFromRows || words !== ""));
+  return (
+    <>
+      {hasBar && (
+        <div className={css.toolbar}>
+          {toolbar}
+          <span className={css.count} role="status">
+            {rows !== sorted && `${formatNumber(rows.length)} of ${formatNumber(sorted.length)}`}
+          </span>
+          {filter && <FilterField label={filter.label} value={words} onChange={setWords} />}
+        </div>
+      )}
+      <DataTable
+        {...table}
+        rows={rows}
+        heads={heads}
+        empty={sorted.length === 0 ? table.empty : <NoMatch words={words} onClear={() => setWords("")} />}
+      />
+    </>
+  );
+}
+
+function useTableParam(table: string | undefined, param: string): [string, (value: string) => void] {
+  const key = table === undefined ? param : `${table}.${param}`;
+  const [state, change] = useUrlState<Record<string, string>>(useMemo(() => ({ [key]: fieldParam }), [key]));
+  return [state[key] ?? "", (value) => change({ [key]: value })];
+}
+
+type FieldProps = { label: string; value: string; onChange: (value: string) => void };
+
+function FilterField({ label, value, onChange }: FieldProps) {
+  return (
+    <span className={filterBar.search}>
+      <IconSearch size={14} aria-hidden />
+      <input
+        type="search"
+        aria-label={label}
+        placeholder={label}
+        autoComplete="off"
+        spellCheck={false}
+        value={value}
+        onChange={(event) => onChange(event.currentTarget.value)}
+        data-filter-input
+      />
+    </span>
+  );
+}
+
+function NoMatch({ words, onClear }: { words: string; onClear: () => void }) {
+  return (
+    <p className={css.noMatch}>
+      Nothing matches “{words.trim()}”.{" "}
+      <button type="button" className="link" onClick={onClear}>
+        Clear filter
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,81 @@
+import { memo, type ReactNode } from "react";
+import { unknownText } from "../format.ts";
+import type { Column } from "./column.ts";
+import css from "./table.module.css";
+
+export type RowLook = {
+  selected?: boolean;
+  /** `waiting` asks the viewer to act. `muted` is disabled or expired. */
+  tone?: "waiting" | "muted" | undefined;
+  className?: string | undefined;
+};
+
+export const classes = (...names: (string | false | undefined)[]): string | undefined =>
+  names.filter(Boolean).join(" ") || undefined;
+
+export const phonePlace = <Row,>({ phone }: Column<Row>, at: number) =>
+  phone ?? (at === 0 ? "title" : "fact");
+
+type Props<Row> = RowLook & {
+  id: string | number;
+  row: Row;
+  columns: readonly Column<Row>[];
+  actions: ((row: Row) => ReactNode) | undefined;
+  below: ((row: Row) => ReactNode) | undefined;
+};
+
+function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
+  let next = 0;
+  return columns.map((column, at) => {
+    if (at < next) return null;
+    const span = column.span?.(row) ?? 1;
+    next = at + span;
+    const Cell = column.rowHead ? "th" : "td";
+    const content = column.cell(row);
+    const phone = phonePlace(column, at);
+    return (
+      <Cell
+        key={column.id ?? column.head}
+        scope={column.rowHead ? "row" : undefined}
+        colSpan={span > 1 ? span : undefined}
+        className={classes(
+          column.numeric && css.num,
+          column.wraps && css.wraps,
+          column.className,
+          column.columnClass,
+        )}
+        data-phone={phone}
+        data-label={phone === "fact" ? column.head : undefined}
+        data-none={content === null || undefined}
+      >
+        {content === null ? unknownText : content}
+      </Cell>
+    );
+  });
+}
+
+function PlainRow<Row>({ id, row, columns, actions, below, selected, tone, className }: Props<Row>) {
+  const more = below?.(row) ?? null;
+  return (
+    <>
+      <tr
+        className={classes(css.row, className)}
+        data-row-id={id}
+        data-selected={selected}
+        data-tone={tone}
+        tabIndex={selected === undefined ? undefined : -1}
+      >
+        <Cells row={row} columns={columns} />
+        {actions && <td className={css.actions}>{actions(row)}</td>}
+      </tr>
+      {more !== null && (
+        <tr className={css.below}>
+          <td colSpan={columns.length + (actions ? 1 : 0)}>{more}</td>
+        </tr>
+      )}
+    </>
+  );
+}
+
+/** While its columns and functions stay the same, sorting, filtering and selecting don't render a row again. */
+export const TableRow = memo(PlainRow) as typeof PlainRow;
