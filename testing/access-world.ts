@@ -19,6 +19,7 @@ export type ClusterWorld = {
   scheduleId: string;
   retentionId: string;
   removalId: string;
+  silenceId: string;
 };
 
 /** Two similar clusters: one for the tested roles, and one that they must not access. */
@@ -46,8 +47,11 @@ async function buildCluster(snapkeep: TestRuntime, name: string, address: string
   const { id: drillScheduleId } = await snapkeep.execute("drills.saveSchedule", yearly);
   const { id: scheduleId } = await snapkeep.execute("schedules.save", yearly);
   const { id: retentionId } = await snapkeep.execute("retention.save", { ...place, last: 9, enabled: false });
+  const tomorrow = { startsAt: new Date(Date.now() + 86_400_000).toISOString(), minutes: 1, reason: "tests" };
+  const { id: silenceId } = await snapkeep.execute("silences.create", { clusterId, ...tomorrow });
   return {
     ...place,
+    silenceId,
     snapshotId,
     comparisonId,
     drillScheduleId,

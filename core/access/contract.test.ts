@@ -26,6 +26,7 @@ const table: Record<Permission, string> = {
   "snapshot.delete": "  o r   a",
   "schedule.manage": "        a",
   "alert.manage": "        a",
+  "alert.silence": "  o r   a",
   "destination.manage": "        a",
   "restore.read": "v o r u a",
   "restore.run": "    r   a",

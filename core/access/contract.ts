@@ -26,6 +26,7 @@ const operator: Permission[] = [
   "snapshot.pin",
   "snapshot.delete",
   "drill.run",
+  "alert.silence",
 ];
 
 /** The identity provider redirects users to this path below the base URL. */

@@ -6,8 +6,8 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
   const common = {
     input: approvalRef,
     output: approvalRef,
-    // The permission for the change itself is checked when it is made or declined.
-    permission: "restore.approve",
+    // The least that a request needs. The permission for the change itself is checked when it is made or declined.
+    permission: "alert.silence",
     audit: "act",
     seenWith: "snapshot.read",
     target: async (_: ActContext, { id }: { id: string }) => {

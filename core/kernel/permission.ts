@@ -16,6 +16,8 @@ export const permissions = [
   "schedule.manage",
   /** Change notification channels and alerts. */
   "alert.manage",
+  /** Stop the notifications of alerts for a limited time. */
+  "alert.silence",
   /** Change the destinations of copies, which contain all data of the archives. */
   "destination.manage",
   "restore.read",

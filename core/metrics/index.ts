@@ -29,6 +29,7 @@ export type SnapkeepMetrics = {
     clusterName: string;
     datacenter: string | null;
     condition: string;
+    silence: object | null;
     severity: string;
   }[];
   storeFreeBytes: number | null;
@@ -137,8 +138,22 @@ export async function renderMetrics(
     labelNames: [...place, "condition", "severity"],
     registers,
   });
-  for (const { clusterName: cluster, datacenter, condition, severity } of own.conditions)
-    conditions.set({ cluster, datacenter: datacenter ?? "", condition, severity }, 1);
+  const silenced = new Gauge({
+    name: "snapkeep_condition_silenced",
+    help: "1 for each active alert or notice that is silenced",
+    labelNames: [...place, "condition", "severity"],
+    registers,
+  });
+  const labelsOf = ({
+    clusterName: cluster,
+    datacenter,
+    condition,
+    severity,
+  }: (typeof own.conditions)[number]) => ({ cluster, datacenter: datacenter ?? "", condition, severity });
+  for (const alert of own.conditions) conditions.set(labelsOf(alert), 1);
+  for (const alert of own.conditions) if (alert.silence) silenced.set(labelsOf(alert), 1);
+  // Several alerts can have the same labels. One that isn't silenced must still reach Prometheus.
+  for (const alert of own.conditions) if (!alert.silence) silenced.remove(labelsOf(alert));
   const responses = new Counter({
     name: "snapkeep_http_responses_total",
     help: "HTTP responses since startup by status class",

@@ -2,9 +2,11 @@ import { z } from "zod";
 import { channelConfig, channelKinds } from "#core/channels/contract.ts";
 import { severities } from "#core/channels/names.ts";
 import { conditionNames } from "./find-conditions.ts";
+import { silenceOfAlert } from "./silence-contract.ts";
 
 export type { ConditionName } from "./find-conditions.ts";
 export * from "./names.ts";
+export type { SilenceList, SilenceView } from "./silence-contract.ts";
 
 const deliveryStates = ["waiting", "sent", "failed"] as const;
 
@@ -34,6 +36,8 @@ const alarm = z.object({
   endedAt: z.string().nullable(),
   /** The last notifications about an open alert, and their state. Only for users who manage channels. */
   told: z.array(z.object({ channelName: z.string(), at: z.string(), state: z.enum(deliveryStates) })),
+  /** While it is set, channels get neither the alert nor reminders. */
+  silence: silenceOfAlert.nullable(),
 });
 
 /** Whether each datacenter could be restored now, and all alerts. */

@@ -3,6 +3,8 @@ export { createHeartbeats } from "./heartbeats.ts";
 export { createNotificationOperations } from "./operations.ts";
 export { alertsOf } from "./pending-messages.ts";
 export { createNotificationService, type NotificationService } from "./service.ts";
+export { createSilenceOperations } from "./silence-operations.ts";
+export { createSilences } from "./silences.ts";
 export { createSnapshotSummaries } from "./snapshot-summaries.ts";
 export { type ChannelRecord, createNotificationStore } from "./store.ts";
 export { createStatusReader, type DatacenterStatus } from "./system-status.ts";

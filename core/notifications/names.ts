@@ -1,5 +1,7 @@
 // Without zod, because the browser imports this file.
 
+import { everywhere, type Place } from "#core/kernel/permission.ts";
+
 /** The page of a change that waits for approval. */
 export const changeHref = (id: string): string => `/schedules#${id}`;
 
@@ -12,3 +14,13 @@ const onRequest: readonly string[] = ["loss"];
 /** Whether a channel gets an alert. @param only the alerts that it names. Without any, it gets the usual ones. */
 export const isChosen = (only: readonly string[], condition: string): boolean =>
   only.length === 0 ? !onRequest.includes(condition) : only.includes(condition);
+
+/** A silence always ends, so that a forgotten one can't replace a channel's settings. */
+export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;
+
+/** The datacenter or the cluster that contains all these places, otherwise the installation. */
+export function commonPlace([first = everywhere, ...others]: readonly Place[]): Place {
+  const { clusterId, datacenter } = first;
+  if (others.some((one) => one.clusterId !== clusterId)) return everywhere;
+  return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
+}

@@ -227,3 +227,97 @@ it("the checks of the Enterprise agent are there in Consul, and say whether snap
     "Consul Snapshot Agent Saving Snapshots: critical",
   ]);
 });
+
+describe("a silence", () => {
+  const dc1 = { clusterId, datacenter: "dc1" };
+  const operator = personWith("operator", dc1);
+  const silence = (input: object, caller = administrator) =>
+    snapkeep.execute("silences.create", { minutes: 48 * 60, reason: "upgrade", ...input }, caller);
+  const silences = async (caller = administrator) =>
+    (await snapkeep.execute("silences.list", {}, caller)).silences;
+  const openAlert = async () =>
+    (await snapkeep.execute("alerts.list", {})).alarms.find((one) => !one.endedAt);
+
+  it("planned before an alert holds it back across a restart, hides no state, and sends it at its end", async () => {
+    await addHook();
+    await addHook({ name: "heart", config: { kind: "heartbeat", url } });
+    const { id } = await silence({ ...dc1, startsAt: "2027-03-01T15:00:00+01:00" }, operator);
+    expect(await silences()).toMatchObject([{ id, state: "planned", endsAt: "2027-03-03T14:00:00.000Z" }]);
+    expect((await snapkeep.auditRows()).at(-1)).toMatchObject({
+      action: "silence.create",
+      reason: "upgrade",
+    });
+    await snapkeep.stop();
+    nowMs += 25 * hourMs;
+    snapkeep = await startRuntime({
+      consulAddress: consul.server.httpAddress,
+      dataFolder: snapkeep.dataFolder,
+      clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
+    });
+    received = [];
+    await look();
+    expect(received).toEqual([]);
+    expect(await openAlert()).toMatchObject({ condition: "overdue", severity: "critical", silence: { id } });
+    expect((await snapkeep.runtime.metrics(null, {})).text).toMatch(
+      /^snapkeep_condition_silenced\{.*overdue.* 1$/m,
+    );
+    await look(25);
+    expect(received).toEqual(["alarm.raised overdue"]);
+    await look(-2);
+    expect(await silences()).toEqual([]);
+  });
+
+  it("stops reminders, and sends the end only of an alert that the channel got", async () => {
+    await addHook();
+    await look(25);
+    const { id } = await silence(
+      { alerts: [(await openAlert())?.id, "a-resolved"], minutes: 6_000 },
+      operator,
+    );
+    for (const _ of ["the first alert", "its return"]) {
+      await look(25);
+      await snapkeep.take();
+      await look();
+    }
+    await look(25);
+    expect(received).toEqual(["alarm.raised overdue", "alarm.resolved overdue"]);
+    await snapkeep.execute("silences.end", { id }, operator);
+    await look();
+    expect(received.slice(2)).toEqual(["alarm.raised overdue"]);
+  });
+
+  it("needs the role for its whole scope, and is only listed there", async () => {
+    const refused: [object, typeof operator, string][] = [
+      [dc1, personWith("viewer"), "forbidden"],
+      [{ clusterId }, operator, "not_found"],
+      [{ clusterId: null }, personWith("operator"), "forbidden"],
+      [{}, administrator, "invalid_input"],
+      [{ ...dc1, datacenter: "dc-1" }, administrator, "not_found"],
+      [{ ...dc1, startsAt: "2027-02-01T00:00:00Z" }, administrator, "invalid_input"],
+      [{ ...dc1, minutes: 31 * 1_440 }, administrator, "invalid_input"],
+    ];
+    for (const [input, caller, code] of refused)
+      await expect(silence(input, caller)).rejects.toMatchObject({ code });
+    await silence(dc1);
+    expect(await silences(personWith("viewer", dc1))).toMatchObject([
+      { scope: "all alerts of dc1 in default" },
+    ]);
+    expect(await silences(personWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
+  });
+
+  it("of future alerts waits for approval where a cluster requires it, and one of open alerts doesn't", async () => {
+    await look(25);
+    const guarded = {
+      name: "prod",
+      addresses: [consul.server.httpAddress],
+      restoreApproval: "second-person" as const,
+    };
+    const prod = await snapkeep.execute("clusters.create", guarded);
+    expect(await silence({ alerts: [(await openAlert())?.id] })).toMatchObject({ waiting: false });
+    expect(await silence({ clusterId: null })).toMatchObject({ waiting: true });
+    const { id, waiting } = await silence({ clusterId: prod.id }, personWith("operator"));
+    expect([waiting, (await silences()).length]).toEqual([true, 1]);
+    await snapkeep.execute("approvals.agree", { id }, { ...personWith("operator"), userId: "u-bob" });
+    expect((await silences()).map(({ scope }) => scope)).toContain("all alerts of prod");
+  });
+});

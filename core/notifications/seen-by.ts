@@ -10,7 +10,7 @@ export const reachFor = (viewer: Rights | null, permission: Permission): Reach =
 
 export const isSeenBy =
   (viewer: Rights | null) =>
-  (alarm: AlarmView): boolean => {
+  (alarm: Pick<AlarmView, "clusterId" | "condition" | "datacenter">): boolean => {
     const { seenWith = "snapshot.read", isShared } = kindOf(alarm.condition);
     const reach = reachFor(viewer, seenWith);
     return isShared ? reach?.length !== 0 : touches(reach, alarm);

@@ -7,7 +7,7 @@ import type { ClusterService } from "#core/clusters/index.ts";
 import { conditionOf } from "#core/clusters/names.ts";
 import { assertTarget, parseConsulAddress } from "#core/consul/index.ts";
 import type { Tx } from "#core/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
@@ -31,6 +31,7 @@ import { conditionNames, kindOf } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
+import { silenceFinder } from "./silence.ts";
 import type { ChannelRecord, NotificationStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 import { toAlarm, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
@@ -52,7 +53,7 @@ export function createNotificationService(deps: {
   /** The URL of the alerts page. */
   link: string;
   targets: TargetPolicy;
-  clock: Clock;
+  clock: SeenClock;
 }) {
   const { store, deliveries, clusters, box, managed, clock } = deps;
 
@@ -119,7 +120,8 @@ export function createNotificationService(deps: {
       const records = await store.openAlarms();
       const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
       const told = isManager ? await readSentNotifications(store, records) : () => [];
-      const open = records.map((alarm) => toAlarm(alarm, told(alarm))).sort(worstFirst);
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const open = records.map((alarm) => toAlarm(alarm, told(alarm), silenceOf(alarm))).sort(worstFirst);
       const alarms = [...open, ...(await store.endedAlarms()).map((alarm) => toAlarm(alarm))];
       return {
         datacenters: datacenters
@@ -142,11 +144,11 @@ export function createNotificationService(deps: {
       };
     },
     /** The open alerts, worst first, without their notifications. */
-    open: async (viewer: Rights | null): Promise<AlarmView[]> =>
-      (await store.openAlarms())
-        .map((alarm) => toAlarm(alarm))
-        .filter(isSeenBy(viewer))
-        .sort(worstFirst),
+    async open(viewer: Rights | null): Promise<AlarmView[]> {
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const seen = (await store.openAlarms()).filter(isSeenBy(viewer));
+      return seen.map((alarm) => toAlarm(alarm, [], silenceOf(alarm))).sort(worstFirst);
+    },
 
     async conditions(): Promise<ChannelList["conditions"]> {
       const latest = await store.latestAlarms();

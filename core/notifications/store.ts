@@ -1,6 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/db/generated/client.ts";
-import type { Database, Tx } from "#core/db/index.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { Silence } from "./silence.ts";
 
 export type AlarmRecord = Alarm;
 export type ChannelRecord = Channel;
@@ -8,6 +9,7 @@ export type DeliveryRecord = Delivery;
 export type NotificationStore = ReturnType<typeof createNotificationStore>;
 
 const endedShown = 30;
+const silencesKey = "alerts.silences";
 
 export function createNotificationStore({ prisma, transaction }: Database) {
   return {
@@ -33,6 +35,10 @@ export function createNotificationStore({ prisma, transaction }: Database) {
       });
     },
     removeAlarmsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
+
+    silences: async (tx: Tx = prisma) =>
+      JSON.parse((await readSetting(tx, silencesKey)) ?? "[]") as Silence[],
+    putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),
 
     channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),

@@ -3,6 +3,7 @@ import { titleOf } from "#core/channels/index.ts";
 import { toJson } from "#core/db/index.ts";
 import { type AlarmView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
+import type { Silence } from "./silence.ts";
 import type { AlarmRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 const lostText = "encrypted with an instance key that is lost. Edit the channel and enter its settings again";
@@ -76,6 +77,7 @@ export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
 export function toAlarm(
   { key: _, toldJson: __, actionJson, ...alarm }: AlarmRecord,
   told: AlarmView["told"] = [],
+  silence?: Silence,
 ): AlarmView {
   return {
     ...alarm,
@@ -84,5 +86,14 @@ export function toAlarm(
     since: alarm.since.toISOString(),
     endedAt: alarm.endedAt?.toISOString() ?? null,
     told,
+    silence:
+      silence === undefined
+        ? null
+        : {
+            id: silence.id,
+            endsAt: new Date(silence.endsMs).toISOString(),
+            reason: silence.reason,
+            byName: silence.byName,
+          },
   };
 }

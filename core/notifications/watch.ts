@@ -9,6 +9,7 @@ import type { Deliveries } from "./deliveries.ts";
 import { type Condition, type FoundConditions, findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
+import { silenceFinder, stateOf } from "./silence.ts";
 import type { AlarmRecord, ChannelRecord, NotificationStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
@@ -61,8 +62,10 @@ export function createWatch(deps: WatchDeps) {
       (condition, error) => log.warn({ err: error, condition }, failure),
     );
     await store.transaction(async (tx) => {
-      const changed = await note(found, now, tx);
-      for (const channel of await store.channels(tx)) await plan(channel, changed, now, tx);
+      const { open, ended } = await note(found, now, tx);
+      // The end of an alert is never held back: a channel that got its start would keep the incident open.
+      const alarms = { open: await withoutSilenced(open, tx), ended };
+      for (const channel of await store.channels(tx)) await plan(channel, alarms, now, tx);
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -103,6 +106,15 @@ export function createWatch(deps: WatchDeps) {
       ended.push(await store.updateAlarm(alarm.id, { endedAt: now }, tx));
     }
     return { open: still, ended };
+  }
+
+  /** Also removes the silences that have ended, so that none returns if the clock is set back. */
+  async function withoutSilenced(open: readonly AlarmRecord[], tx: Tx): Promise<AlarmRecord[]> {
+    const stored = await store.silences(tx);
+    const current = stored.filter((one) => stateOf(one, clock) !== "ended");
+    if (current.length < stored.length) await store.putSilences(current, tx);
+    const silenceOf = silenceFinder(current, clock);
+    return open.filter((alarm) => silenceOf(alarm) === undefined);
   }
 
   async function plan(

@@ -20,7 +20,7 @@ const sections: Record<string, readonly string[]> = {
   snapshots: ["snapshots", "audit.custody", "changes", "removals"],
   schedules: ["schedules", "approvals", "retention"],
   copies: ["copies"],
-  alerts: ["alerts"],
+  alerts: ["alerts", "silences"],
   contents: ["contents", "changes.findKeys"],
   comparisons: ["comparisons"],
   restores: ["restores"],

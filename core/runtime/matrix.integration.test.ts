@@ -154,6 +154,7 @@ describe("a role for one cluster", () => {
         scheduleId: "h-nothing",
         retentionId: "g-nothing",
         removalId: "m-nothing",
+        silenceId: "q-nothing",
       };
       const foreign = await verdict(name, person, inputsFor(world.foreign)[name], "route");
       expect(foreign).toBe(await verdict(name, person, inputsFor(nothing)[name], "route"));

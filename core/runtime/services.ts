@@ -29,6 +29,7 @@ import {
   createHeartbeats,
   createNotificationService,
   createNotificationStore,
+  createSilences,
   createSnapshotSummaries,
   createStatusReader,
 } from "#core/notifications/index.ts";
@@ -301,6 +302,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     deliveries,
     heartbeats,
     notifications,
+    silences: createSilences({ ...notifying, facts: facts.recent }),
     datacenters,
     link,
     removalCheckMs,

@@ -1,2 +1,5 @@
 export { ConditionAct } from "./_components/condition-act.tsx";
 export { OpenPanel } from "./_components/open-panel.tsx";
+export { SilenceButton } from "./_components/silence-button.tsx";
+export { SilenceNotes } from "./_components/silence-notes.tsx";
+export { silencesQuery } from "./queries.ts";

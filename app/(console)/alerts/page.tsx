@@ -6,7 +6,7 @@ import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
 import { AlertsView } from "./_components/alerts-view.tsx";
-import { channelsQuery } from "./queries.ts";
+import { channelsQuery, silencesQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Alerts" };
 
@@ -15,7 +15,7 @@ export default async function AlertsPage(props: Search) {
   // Old links: the notifications were on this page before they had their own.
   if (cursor !== null) redirect(`/alerts/history?${new URLSearchParams({ cursor })}`);
   return (
-    <Prefetch queries={[alertsQuery, channelsQuery, approvalsQuery]}>
+    <Prefetch queries={[alertsQuery, channelsQuery, approvalsQuery, silencesQuery]}>
       <AlertsView />
     </Prefetch>
   );

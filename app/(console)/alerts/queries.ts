@@ -1,8 +1,14 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
-import type { ChannelList, DeliveryListInput, DeliveryPage } from "#core/notifications/contract.ts";
+import type {
+  ChannelList,
+  DeliveryListInput,
+  DeliveryPage,
+  SilenceList,
+} from "#core/notifications/contract.ts";
 
 const every = 15_000;
 
 export const channelsQuery = apiQuery<ChannelList>("alerts", "/alerts/channels", { every });
 export const deliveriesQuery = (input: DeliveryListInput) =>
   apiListQuery<DeliveryPage>("alerts", "/alerts/deliveries", { input, every });
+export const silencesQuery = apiQuery<SilenceList>("alerts", "/alerts/silences", { every });

@@ -1,6 +1,7 @@
 import "server-only";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { prefetched, prefetchedPage } from "#app/_server/prefetch.tsx";
+import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { pickedIdOf } from "./_lib/picked-id.ts";
 import { pageQuery, pickQuery, timelineQuery } from "./queries.ts";
@@ -9,5 +10,5 @@ import { pageQuery, pickQuery, timelineQuery } from "./queries.ts";
 export async function datacenterQueries(place: Datacenter, url: DatacenterUrl) {
   const [page, timeline] = [pageQuery(place), timelineQuery(place, url)];
   const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
-  return [page, timeline, ...(id === null ? [] : [pickQuery(place, id, url.key)])];
+  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(place, id, url.key)])];
 }

@@ -46,6 +46,11 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
     does: "Manage notification channels",
     note: "For all clusters only.",
   },
+  "alert.silence": {
+    group: "Snapshots",
+    does: "Silence alerts",
+    note: "Only administrators can silence all alerts at once.",
+  },
   "destination.manage": {
     group: "Snapshots",
     does: "Manage destinations",

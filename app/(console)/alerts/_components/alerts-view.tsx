@@ -14,6 +14,8 @@ import { everywhere } from "#core/kernel/permission.ts";
 import css from "./alerts.module.css";
 import { type Asked, ChannelsPanel } from "./channels-panel.tsx";
 import { OpenPanel } from "./open-panel.tsx";
+import { SilenceButton } from "./silence-button.tsx";
+import { SilenceNotes } from "./silence-notes.tsx";
 import { WatchedPanel } from "./watched-panel.tsx";
 
 /** The current alerts, all conditions that can raise one, and the notification channels. */
@@ -26,22 +28,26 @@ export function AlertsView() {
       <PageHead
         title="Alerts"
         actions={
-          mayManage ? (
-            <Button
-              variant="primary"
-              leftSection={<IconPlus size={16} aria-hidden />}
-              onClick={() => dialog.open({ act: "add" })}
-            >
-              Add notification channel…
-            </Button>
-          ) : (
-            <Button component={Link} href="/alerts/history">
-              Past alerts
-            </Button>
-          )
+          <>
+            <SilenceButton />
+            {mayManage ? (
+              <Button
+                variant="primary"
+                leftSection={<IconPlus size={16} aria-hidden />}
+                onClick={() => dialog.open({ act: "add" })}
+              >
+                Add notification channel…
+              </Button>
+            ) : (
+              <Button component={Link} href="/alerts/history">
+                Past alerts
+              </Button>
+            )}
+          </>
         }
       />
-      {mayManage && <PendingApprovals />}
+      <PendingApprovals />
+      <SilenceNotes />
       <ListFrame
         list={alerts}
         failed="Could not load alerts"

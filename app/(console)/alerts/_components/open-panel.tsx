@@ -1,5 +1,4 @@
 "use client";
-import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -8,43 +7,29 @@ import { formatCount } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import { Utc, useNow } from "#app/_ui/time.tsx";
+import { Utc } from "#app/_ui/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
-import { useSnoozed } from "../_lib/snoozed.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ConditionAct } from "./condition-act.tsx";
-import { SnoozeButton } from "./snooze-button.tsx";
+import { SilenceButton } from "./silence-button.tsx";
 
 /** The open alerts: when they started, who was notified, and the action that helps. */
 export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
-  const { isSnoozed, snooze, clear } = useSnoozed(useNow(60_000));
   const open = alarms.filter(({ endedAt }) => endedAt === null);
-  const shown = open.filter(({ id }) => !isSnoozed(id));
   // The count in the navigation leaves notices out, too.
   const notices = open.filter(({ severity }) => severity === "notice").length;
   if (open.length === 0) return <NothingOpen />;
   return (
     <Panel>
-      <PanelHeader
-        title="Open alerts"
-        actions={
-          shown.length === open.length ? (
-            <span className="t3 fs12">checked every minute</span>
-          ) : (
-            <Button size="xs" variant="ghost" onClick={clear}>
-              Show {open.length - shown.length} snoozed
-            </Button>
-          )
-        }
-      >
+      <PanelHeader title="Open alerts" actions={<span className="t3 fs12">checked every minute</span>}>
         <Tag>{open.length - notices}</Tag>
         {notices > 0 && <span className="t3 fs12">and {formatCount(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
-        {shown.map((alarm, place) => (
+        {open.map((alarm, place) => (
           <li key={alarm.id}>
             <StateText state={alarm.severity} />
             <div>
@@ -54,12 +39,18 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
             <div>
               since <Utc at={alarm.since} as="short" />
               <small>
-                <Told alarm={alarm} />
+                {alarm.silence === null ? (
+                  <Told alarm={alarm} />
+                ) : (
+                  <>
+                    silenced until <Utc at={alarm.silence.endsAt} as="short" />
+                  </>
+                )}
               </small>
             </div>
             <div className={css.act}>
               <ConditionAct alarm={alarm} primary={place === 0 && alarm.severity === "critical"} />
-              <SnoozeButton alarm={alarm} onSnooze={snooze} />
+              {alarm.silence === null && <SilenceButton alerts={[alarm]} />}
             </div>
           </li>
         ))}
@@ -78,7 +69,7 @@ function Told({ alarm: { told } }: { alarm: AlarmView }) {
     .map(({ at }) => at)
     .sort()
     .at(-1);
-  if (told.length === 0) return "nobody notified";
+  if (told.length === 0) return "no channel notified";
   return (
     <>
       {latest !== undefined && (

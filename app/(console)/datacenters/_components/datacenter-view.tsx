@@ -3,6 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { StaleBanner } from "#app/_ui/stale-banner.tsx";
+import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { useChecks } from "../_lib/use-checks.ts";
@@ -43,9 +44,11 @@ export function DatacenterView({ place, demo }: { place: Datacenter; demo: strin
             look={at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"}
           />
         ))}
+        <SilenceButton place={{ ...place, clusterName: page.clusterName }} />
       </VerdictHead>
       {demo !== null && place.datacenter === demoDatacenter && <TryIt demo={demo} place={place} />}
       <Approvals />
+      <SilenceNotes place={place} />
       <FiveFacts row={page} />
       <TimelineAndPick page={page} place={place} />
       <TakeHost />

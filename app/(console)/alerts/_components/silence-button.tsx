@@ -1,0 +1,28 @@
+"use client";
+import { Button } from "@mantine/core";
+import { IconBellOff } from "@tabler/icons-react";
+import { lazy } from "react";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/use-dialog.ts";
+import type { SilenceSubject } from "./silence-dialog.tsx";
+
+const SilenceDialog = lazy(() =>
+  import("./silence-dialog.tsx").then((all) => ({ default: all.SilenceDialog })),
+);
+
+/** Small beside alerts, and of the usual size in the head of a page. Only for users with the permission. */
+export function SilenceButton(subject: SilenceSubject) {
+  const { alerts, place } = subject;
+  const dialog = useDialog<SilenceSubject>();
+  if (!useCanAll("alert.silence", alerts ?? (place && [place])).allowed) return null;
+  const look = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
+  return (
+    <>
+      <Button variant="ghost" {...look} onClick={() => dialog.open(subject)}>
+        Silence…
+      </Button>
+      <DialogSlot dialog={dialog}>{(common, what) => <SilenceDialog {...common} {...what} />}</DialogSlot>
+    </>
+  );
+}

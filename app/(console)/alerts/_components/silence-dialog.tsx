@@ -1,0 +1,129 @@
+"use client";
+import { Select, TextInput } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { useAction } from "#app/_client/use-action.ts";
+import { useMay } from "#app/_client/viewer.tsx";
+import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
+import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
+import { Utc, useNow } from "#app/_ui/time.tsx";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { utcDayKey } from "#core/kernel/time-words.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { silenceLimits } from "#core/notifications/names.ts";
+import {
+  type AlertRef,
+  type NamedPlace,
+  placeChoices,
+  placeOfAlerts,
+  type SilenceChoice,
+} from "../_lib/silence-choices.ts";
+import { parseStart } from "../_lib/silence-start.ts";
+import { createSilence } from "../actions.ts";
+import css from "./alerts.module.css";
+
+/** Without both, it offers every cluster and datacenter. */
+export type SilenceSubject = { alerts?: readonly AlertRef[]; place?: NamedPlace };
+type Props = SilenceSubject & { opened: boolean; onClose: () => void };
+
+const durations = [
+  { value: "30", label: "30 minutes" },
+  ...[1, 2, 4, 8, 12].map((hours) => ({ value: String(hours * 60), label: countOf(hours, "hour") })),
+  ...[1, 3, 7, silenceLimits.days].map((days) => ({
+    value: String(days * 1_440),
+    label: countOf(days, "day"),
+  })),
+];
+
+export function SilenceDialog({ opened, onClose, ...subject }: Props) {
+  const choices = useChoices(subject);
+  const isOpenEnded = subject.alerts === undefined && subject.place === undefined;
+  const [label, setLabel] = useState(isOpenEnded ? null : (choices[0]?.label ?? null));
+  const [minutes, setMinutes] = useState(120);
+  const [start, setStart] = useState("");
+  const [reason, setReason] = useState("");
+  const nowMs = useNow(10_000);
+  const save = useAction(createSilence, (output) => {
+    sayIfWaiting(output);
+    onClose();
+  });
+  const scope = choices.find((one) => one.label === label)?.scope;
+  const startsAt = start.trim() === "" ? undefined : parseStart(start);
+  const example = `${utcDayKey(nowMs)} 22:00`;
+  const lacks = [
+    scope === undefined && "Select what to silence",
+    startsAt === null && `Enter a start like ${example}`,
+    reason.trim() === "" && "Enter a reason",
+  ];
+  return (
+    <ActionDialog
+      opened={opened}
+      onClose={onClose}
+      title="Silence notifications"
+      act={save}
+      verb="Silence"
+      failed="Could not create the silence."
+      blocked={lacks.find((text) => text !== false) ?? null}
+      hint={
+        <>
+          Until{" "}
+          <Utc
+            at={new Date((startsAt ? Date.parse(startsAt) : nowMs) + minutes * minuteMs).toISOString()}
+            as="short"
+          />{" "}
+          UTC
+        </>
+      }
+      onAct={() => save.mutate({ ...scope, ...(startsAt ? { startsAt } : {}), minutes, reason })}
+    >
+      <Select
+        label="What to silence"
+        placeholder="Select a cluster or a datacenter"
+        searchable={isOpenEnded}
+        allowDeselect={false}
+        data={choices.map((one) => one.label)}
+        value={label}
+        onChange={setLabel}
+      />
+      <div className={css.two}>
+        <TextInput
+          label="Start (UTC)"
+          placeholder={`Now, or ${example}`}
+          maxLength={40}
+          value={start}
+          onChange={(event) => setStart(event.currentTarget.value)}
+        />
+        <Select
+          label="Duration"
+          allowDeselect={false}
+          data={durations}
+          value={String(minutes)}
+          onChange={(next) => setMinutes(Number(next))}
+        />
+      </div>
+      <ReasonField value={reason} onChange={setReason} />
+      <p className="t2">
+        Notifications stop for everyone. Pages still show the alerts, and a new alert that is still open at
+        the end is sent then. Heartbeats aren't silenced.
+      </p>
+    </ActionDialog>
+  );
+}
+
+/** The narrowest choice first, and only those that the user has the permission for. */
+function useChoices({ alerts, place }: SilenceSubject): SilenceChoice[] {
+  const may = useMay();
+  const named = alerts === undefined ? place : placeOfAlerts(alerts);
+  const { data } = useQuery({ ...datacentersQuery, enabled: named === undefined });
+  const places = named ? [named] : [...(data?.datacenters ?? []), { ...everywhere, clusterName: "" }];
+  const ofPlaces = places
+    .flatMap(placeChoices)
+    .filter(({ scope }) => may(scope.clusterId === null ? "alert.manage" : "alert.silence", scope));
+  const distinct = [...new Map(ofPlaces.map((one) => [one.label, one])).values()];
+  if (alerts === undefined) return distinct;
+  const label = alerts.length === 1 ? "Only this alert" : `Only these ${countOf(alerts.length, "alert")}`;
+  return [{ label, scope: { alerts: alerts.map(({ id }) => id) } }, ...distinct];
+}

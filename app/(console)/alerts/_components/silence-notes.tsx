@@ -1,0 +1,57 @@
+"use client";
+import { Button } from "@mantine/core";
+import { IconBellOff } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import { useAction } from "#app/_client/use-action.ts";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { Note } from "#app/_ui/note.tsx";
+import { Utc } from "#app/_ui/time.tsx";
+import { covers, type Place } from "#core/kernel/permission.ts";
+import type { SilenceView } from "#core/notifications/contract.ts";
+import { endSilence } from "../actions.ts";
+import { silencesQuery } from "../queries.ts";
+
+/** The active and planned silences, or those that concern one datacenter. */
+export function SilenceNotes({ place }: { place?: Place }) {
+  const { data } = useQuery(silencesQuery);
+  const concerns = ({ places }: SilenceView): boolean =>
+    place === undefined ||
+    places.some((one) => covers(one, place) && (one.clusterId !== null || one.condition === null));
+  return data?.silences.filter(concerns).map((one) => <SilenceNote key={one.id} silence={one} />);
+}
+
+function SilenceNote({ silence }: { silence: SilenceView }) {
+  const { id, state, scope, startsAt, endsAt, byName, reason, places } = silence;
+  const end = useAction(endSilence);
+  const isPlanned = state === "planned";
+  const button = (
+    <Button size="xs" loading={end.isPending} onClick={() => end.mutate({ id })}>
+      {isPlanned ? "Cancel silence" : "End silence"}
+    </Button>
+  );
+  const mayEnd = useCanAll("alert.silence", places).allowed;
+  return (
+    <>
+      <Note
+        icon={IconBellOff}
+        title={
+          <>
+            {isPlanned ? (
+              <>
+                Silence planned from <Utc at={startsAt} as="short" />
+              </>
+            ) : (
+              "Silenced"
+            )}{" "}
+            until <Utc at={endsAt} as="short" />: {scope}.
+          </>
+        }
+        action={mayEnd ? button : undefined}
+      >
+        {byName}: <bdi>{reason}</bdi>
+      </Note>
+      {end.error !== null && <ErrorNote title="Could not end the silence." error={end.error} />}
+    </>
+  );
+}
