@@ -33,6 +33,7 @@ const alarm = (datacenter: string, severity: AlarmView["severity"], title: strin
   since: "",
   endedAt: null,
   told: [],
+  silence: null,
 });
 const answer = (places: ScheduledPlace[], alarms: AlarmView[] = [], enabled = true) => {
   const schedules = [{ id: "d-1", enabled }] as ScheduleList["schedules"];
