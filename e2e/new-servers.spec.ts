@@ -42,7 +42,7 @@ test("a rebuilt cluster is restored with only its bootstrap token, and two actio
   const confirm = page.getByLabel(/^Type .* to confirm$/);
   await expect(page.getByText(/no blockers/).first()).toBeVisible();
   await expect(page.getByText("4 nodes have the same name but a new ID")).toBeVisible();
-  await expect(page.getByRole("region", { name: "Impact" })).toBeVisible();
+  await expect(page.getByRole("table", { name: "Impact" })).toBeVisible();
   for (const box of await page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox").all())
     await box.check();
   await page.getByLabel("Reason").fill("the cluster was lost");

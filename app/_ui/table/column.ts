@@ -6,7 +6,7 @@ export type Direction = "ascending" | "descending";
  * Where a cell goes when its row becomes a card. `title` and `side` share the first line. A `fact` follows its heading,
  * a `value` needs none, and a `line` has the whole width.
  */
-type PhonePlace = "title" | "side" | "fact" | "value" | "line" | "hidden";
+export type PhonePlace = "title" | "side" | "fact" | "value" | "line" | "hidden";
 
 export type Column<Row> = {
   head: string;

@@ -41,7 +41,12 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
     if (!column.sortBy) return column;
     const next = nextSort(column, sort);
     const heading = (
-      <button type="button" className={css.heading} onClick={() => setSort(next === defaultSort ? "" : next)}>
+      <button
+        key="sort"
+        type="button"
+        className={css.heading}
+        onClick={() => setSort(next === defaultSort ? "" : next)}
+      >
         {column.head}
       </button>
     );

@@ -32,7 +32,7 @@ function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
     next = at + span;
     const Cell = column.rowHead ? "th" : "td";
     const content = column.cell(row);
-    const phone = phonePlace(column, at);
+    const phone = span > 1 && at > 0 ? "line" : phonePlace(column, at);
     return (
       <Cell
         key={column.id ?? column.head}

@@ -1,9 +1,10 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
-import table from "#app/_ui/data-table.module.css";
 import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { ContentsSummary } from "#core/contents/contract.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
@@ -29,93 +30,57 @@ export function ContentsPanel({ records: counted, summary, onOpen }: Props) {
         title="Contents"
         sub={`${formatCount(records.length, "record type")}, ${formatCount(count, "record")}`}
       />
-      <div className={css.scroll}>
-        <table className={`${table.table} ${table.compact}`} aria-label="Contents">
-          <thead>
-            <tr>
-              <th>Record type</th>
-              <th className={table.num}>Count</th>
-              <th className={table.num}>Bytes</th>
-              <th className={`from-768 ${css.share}`}>Share</th>
-            </tr>
-          </thead>
-          <tbody>
-            {records.map((record) => (
-              <TypeRows
-                key={`${record.type}-${record.name}`}
-                record={record}
-                whole={bytes}
-                kinds={summary?.kinds ?? []}
-                onOpen={onOpen}
-              />
-            ))}
-          </tbody>
-          <tfoot>
-            <tr className={css.total}>
-              <td>
-                <b className="med">Total</b>
-              </td>
-              <td className={table.num}>{formatNumber(count)}</td>
-              <td className={table.num}>{formatBytes(bytes)}</td>
-              <td className="from-768" />
-            </tr>
-          </tfoot>
-        </table>
-      </div>
+      <DataTable
+        label="Contents"
+        density="compact"
+        narrow
+        columns={columnsOf({ count, bytes }, onOpen)}
+        rows={records.flatMap((record) => rowsOf(record, summary?.kinds ?? []))}
+        rowKey={({ key }) => key}
+        look={({ isPart }) => ({ className: isPart ? css.part : undefined })}
+      />
     </Panel>
   );
 }
 
-type RowProps = {
-  record: Line;
-  whole: number;
-  kinds: ContentsSummary["kinds"];
-  onOpen: (kind: TableKind) => void;
-};
+type Size = { count: number; bytes: number };
+type Row = Size & { key: string; name: string; kind: TableKind | undefined; isPart: boolean };
 
-function TypeRows({ record, whole, kinds, onOpen }: RowProps) {
-  const tables = kindsOfType(record.name).flatMap((kind) => {
+/** A Register record is a node, a service or a check, and each has its own table. */
+function rowsOf(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
+  const parts = kindsOfType(record.name).flatMap((kind) => {
     const found = kinds.find((one) => one.kind === kind);
-    return found === undefined ? [] : [{ ...found, kind }];
+    return found === undefined ? [] : [{ ...found, key: kind, name: kindWords[kind], kind, isPart: true }];
   });
-  const only = tables.length === 1 ? tables[0] : undefined;
-  return (
-    <>
-      <tr className={only === undefined ? undefined : table.row}>
-        <td className="mono">
-          {only === undefined ? (
-            record.name
-          ) : (
-            <OpenButton kind={only.kind} onOpen={onOpen}>
-              {record.name}
-            </OpenButton>
-          )}
-        </td>
-        <td className={table.num}>{formatNumber(record.count)}</td>
-        <td className={table.num}>{formatBytes(record.bytes)}</td>
-        <td className="from-768">
-          <Share part={record.bytes} whole={whole} />
-        </td>
-      </tr>
-      {/* A Register record is a node, a service or a check, and each has its own table. */}
-      {tables.length > 1 &&
-        tables.map((one) => (
-          <tr key={one.kind} className={`${table.row} ${css.part}`}>
-            <td>
-              <OpenButton kind={one.kind} onOpen={onOpen}>
-                {kindWords[one.kind]}
-              </OpenButton>
-            </td>
-            <td className={table.num}>{formatNumber(one.count)}</td>
-            <td className={table.num}>{formatBytes(one.bytes)}</td>
-            <td className="from-768">
-              <Share part={one.bytes} whole={whole} />
-            </td>
-          </tr>
-        ))}
-    </>
-  );
+  const row = { ...record, key: `${record.type}-${record.name}`, kind: undefined, isPart: false };
+  return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
 }
+
+const columnsOf = (total: Size, onOpen: Props["onOpen"]): Column<Row>[] => [
+  {
+    head: "Record type",
+    foot: "Total",
+    cell: ({ name, kind, isPart }) => (
+      <span className={isPart ? undefined : "mono"}>
+        {kind === undefined ? (
+          name
+        ) : (
+          <OpenButton kind={kind} onOpen={onOpen}>
+            {name}
+          </OpenButton>
+        )}
+      </span>
+    ),
+  },
+  { head: "Count", numeric: true, cell: ({ count }) => formatNumber(count), foot: formatNumber(total.count) },
+  { head: "Bytes", numeric: true, cell: ({ bytes }) => formatBytes(bytes), foot: formatBytes(total.bytes) },
+  {
+    head: "Share",
+    phone: "hidden",
+    columnClass: css.share,
+    cell: ({ bytes }) => <Share part={bytes} whole={total.bytes} />,
+  },
+];
 
 type OpenProps = { kind: TableKind; onOpen: (kind: TableKind) => void; children: string };
 
@@ -126,6 +91,7 @@ function OpenButton({ kind, onOpen, children }: OpenProps) {
       className={css.open}
       aria-label={`${children}, show ${inSentence(kindWords[kind])}`}
       onClick={() => onOpen(kind)}
+      data-opens
     >
       {children}
       <IconChevronRight size={12} aria-hidden />

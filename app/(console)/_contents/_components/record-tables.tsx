@@ -1,11 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
-import { IconArrowLeft, IconLoader2, IconLock } from "@tabler/icons-react";
+import { IconArrowLeft, IconLoader2 } from "@tabler/icons-react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import { type KeyboardEvent, type RefObject, useEffect, useRef } from "react";
-import table from "#app/_ui/data-table.module.css";
+import { type RefObject, useEffect, useRef } from "react";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/format.ts";
+import { formatCount, formatNumber, inSentence } from "#app/_ui/format.ts";
 import pageFill from "#app/_ui/page-fill.module.css";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PatternField } from "#app/_ui/pattern-field.tsx";
@@ -14,8 +13,8 @@ import type { RecordRow } from "#core/contents/contract.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { kindWords, type TableKind, tableKinds } from "./kinds.ts";
-import { columnsOf } from "./record-columns.tsx";
 import { RecordPane } from "./record-pane.tsx";
+import { RecordTable } from "./record-table.tsx";
 import css from "./records.module.css";
 import type { ContentsUrl } from "./use-contents-url.ts";
 
@@ -113,10 +112,7 @@ function Records({ id, kind, url }: Props) {
             </p>
           )}
           {rows.length > 0 && (
-            <>
-              <Table kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
-              <List kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
-            </>
+            <RecordTable kind={kind} rows={rows} current={url.record} onOpen={url.showRecord} />
           )}
           {hasNextPage && (
             <div ref={more} className={css.more}>
@@ -194,87 +190,4 @@ function useOnSight(target: RefObject<HTMLElement | null>, active: boolean, act:
     watcher.observe(current);
     return () => watcher.disconnect();
   }, [active, target]);
-}
-
-type TableProps = {
-  kind: TableKind;
-  rows: readonly RecordRow[];
-  current: string | null;
-  onOpen: (identity: string) => void;
-};
-
-function Table({ kind, rows, current, onOpen }: TableProps) {
-  const columns = columnsOf(kind);
-  const open = (row: RecordRow) => onOpen(row.identity);
-  const onKey = (event: KeyboardEvent, row: RecordRow) => {
-    if (event.key !== "Enter" || event.target !== event.currentTarget) return;
-    event.preventDefault();
-    open(row);
-  };
-  return (
-    <table className={`from-768 ${table.table} ${table.compact}`} aria-label={kindWords[kind]}>
-      <thead>
-        <tr>
-          {columns.map((column) => (
-            <th key={column.head} className={column.num ? table.num : undefined}>
-              {column.head}
-            </th>
-          ))}
-          <th className={table.num}>Bytes</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <tr
-            key={row.identity}
-            className={table.row}
-            data-opens
-            data-selected={row.identity === current}
-            tabIndex={0}
-            onClick={() => open(row)}
-            onKeyDown={(event) => onKey(event, row)}
-          >
-            {columns.map((column, at) => (
-              <td key={column.head} className={`${css.cell} ${column.num ? table.num : ""}`}>
-                <span className={css.words}>
-                  {column.cell(row.fields, row)}
-                  {at === 0 && row.hasSecrets && (
-                    <IconLock size={12} className="t3" role="img" aria-label="contains secrets" />
-                  )}
-                </span>
-              </td>
-            ))}
-            <td className={`${table.num} t2`}>{formatBytes(row.bytes)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
-/** Below 768 px: the record's name, followed by its most important fields. */
-function List({ kind, rows, onOpen }: TableProps) {
-  const [title, ...rest] = columnsOf(kind);
-  return (
-    <ul className={`below-768 ${table.list}`} aria-label={kindWords[kind]}>
-      {rows.map((row) => (
-        <li key={row.identity} className={css.item}>
-          <button type="button" onClick={() => onOpen(row.identity)}>
-            <span className={css.words}>
-              {title?.cell(row.fields, row)}
-              {row.hasSecrets && (
-                <IconLock size={14} className="t3" role="img" aria-label="contains secrets" />
-              )}
-            </span>
-            {rest.slice(0, 3).map((column) => (
-              <span key={column.head} className={css.itemFact}>
-                <span className="t3">{column.head}</span>
-                {column.cell(row.fields, row)}
-              </span>
-            ))}
-          </button>
-        </li>
-      ))}
-    </ul>
-  );
 }

@@ -1,10 +1,10 @@
 "use client";
 import { IconBan, IconKey } from "@tabler/icons-react";
-import table from "#app/_ui/data-table.module.css";
-import { formatCount, unknownText } from "#app/_ui/format.ts";
+import { unknownText } from "#app/_ui/format.ts";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago } from "#app/_ui/time.tsx";
 import type { PersonView } from "#core/access/contract.ts";
 import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/person-words.ts";
@@ -17,101 +17,63 @@ type Props = {
   onAct: (act: PersonMenuAct, person: PersonView) => void;
 };
 
-/** All users. Below 768 px, each row is a list item. */
+const rolesOf = ({ grants }: PersonView): string => grants.map(({ role }) => role).join(" ");
+
+const columns: readonly Column<PersonView>[] = [
+  { head: "Name", cell: (person) => <PersonName person={person} />, sortBy: ({ name }) => name },
+  {
+    head: "Roles",
+    wraps: true,
+    phone: "value",
+    cell: ({ grants }) => <GrantList grants={grants} />,
+    sortBy: (person) => rolesOf(person) || null,
+  },
+  {
+    head: "Sign-in method",
+    className: "t2",
+    phone: "value",
+    cell: ({ ways }) => waysWords(ways),
+    sortBy: ({ ways }) => waysWords(ways),
+  },
+  {
+    head: "Two-factor",
+    cell: (person) => <SecondFactor person={person} />,
+    sortBy: ({ ways }) => secondFactorWords(ways) ?? "",
+  },
+  {
+    head: "Last sign-in",
+    className: "tn",
+    cell: ({ lastSignInAt: at }) =>
+      at === null ? <span className="t3">never</span> : <Ago at={at} suffix=" ago" />,
+    sortBy: ({ lastSignInAt }) => lastSignInAt ?? "",
+    sortFirst: "descending",
+  },
+  {
+    head: "Sessions",
+    numeric: true,
+    cell: ({ sessions }) => sessions,
+    sortBy: ({ sessions }) => sessions,
+    sortFirst: "descending",
+  },
+  {
+    head: "State",
+    columnClass: css.behindNumber,
+    phone: "side",
+    cell: (person) => <PersonState person={person} />,
+  },
+];
+
 export function PeopleTable({ people, onAct }: Props) {
   return (
-    <>
-      <TableScroll className="from-768" label="Users">
-        <table className={`${table.table} ${css.table}`}>
-          <thead>
-            <tr>
-              <th>Name</th>
-              <th>Roles</th>
-              <th>Sign-in method</th>
-              <th>Two-factor</th>
-              <th>Last sign-in</th>
-              <th className={table.num}>Sessions</th>
-              <th className={css.behindNumber}>State</th>
-              <th>
-                <span className="sr-only">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {people.map((person) => (
-              <PersonRow key={person.id} person={person} onAct={onAct} />
-            ))}
-          </tbody>
-        </table>
-      </TableScroll>
-      <ul className={`${table.list} below-768`}>
-        {people.map((person) => (
-          <PersonItem key={person.id} person={person} onAct={onAct} />
-        ))}
-      </ul>
-    </>
-  );
-}
-
-type RowProps = { person: PersonView; onAct: Props["onAct"] };
-
-function PersonRow({ person, onAct }: RowProps) {
-  return (
-    <tr className={person.disabledAt === null ? table.row : `${table.row} ${css.muted}`}>
-      <td>
-        <PersonName person={person} />
-      </td>
-      <td className={css.wraps}>
-        <GrantList grants={person.grants} />
-      </td>
-      <td className="t2">{waysWords(person.ways)}</td>
-      <td>
-        <SecondFactor person={person} />
-      </td>
-      <td className="tn">
-        {person.lastSignInAt === null ? (
-          <span className="t3">never</span>
-        ) : (
-          <Ago at={person.lastSignInAt} suffix=" ago" />
-        )}
-      </td>
-      <td className={table.num}>{person.sessions}</td>
-      <td className={css.behindNumber}>
-        <PersonState person={person} />
-      </td>
-      <td>
-        <PersonMenu person={person} onAct={onAct} />
-      </td>
-    </tr>
-  );
-}
-
-function PersonItem({ person, onAct }: RowProps) {
-  return (
-    <li className={table.item}>
-      <div className="grow">
-        <div className={table.itemLine}>
-          <PersonName person={person} />
-          <PersonState person={person} />
-        </div>
-        <GrantList grants={person.grants} />
-        <div className={`${table.itemSmall} ${css.facts}`}>
-          <span>{waysWords(person.ways)}</span>
-          <SecondFactor person={person} />
-          <span className="t3">
-            {person.lastSignInAt === null ? (
-              "Never signed in"
-            ) : (
-              <>
-                signed in <Ago at={person.lastSignInAt} suffix=" ago" />
-              </>
-            )}
-          </span>
-          {person.sessions > 0 && <span className="t3">{formatCount(person.sessions, "session")}</span>}
-        </div>
-      </div>
-      <PersonMenu person={person} onAct={onAct} />
-    </li>
+    <SortableTable
+      label="Users"
+      columns={columns}
+      rows={people}
+      rowKey={({ id }) => id}
+      filter={{ label: "Filter users", text: (person) => `${person.name} ${rolesOf(person)}` }}
+      look={({ disabledAt }) => ({ tone: disabledAt === null ? undefined : "muted" })}
+      actions={(person) => <PersonMenu person={person} onAct={onAct} />}
+    />
   );
 }
 

@@ -1,5 +1,7 @@
 import { IconCheck } from "@tabler/icons-react";
 import { Panel, PanelFooter } from "#app/_ui/panel.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { permissionsOfRole, type Role, roles } from "#core/access/contract.ts";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
 import { permissionGroups } from "../_lib/permission-words.ts";
@@ -7,55 +9,49 @@ import { roleWords } from "../_lib/role-names.ts";
 import { AccessFrame } from "./access-frame.tsx";
 import css from "./roles-matrix.module.css";
 
+type Line = ReturnType<typeof permissionGroups>[number]["permissions"][number];
+
+const what: Column<Line> = {
+  head: "Permission",
+  rowHead: true,
+  wraps: true,
+  columnClass: css.what,
+  cell: ({ permission, does, note }) => (
+    <>
+      <span className={css.does}>
+        <span>{does}</span>
+        <span className="mono t3">{permission}</span>
+      </span>
+      {note !== undefined && <span className={css.note}>{note}</span>}
+    </>
+  ),
+};
+
+const roleColumn = (role: Role, isMine: boolean): Column<Line> => ({
+  head: role,
+  afterHead: isMine && <span className={css.note}>yours</span>,
+  columnClass: css.role,
+  className: isMine ? css.mine : undefined,
+  cell: ({ permission }) => <Holds role={role} permission={permission} />,
+});
+
 /** The permissions of each role, as the server checks them. Rendered on the server, so browsers load no code for it. */
 export function RolesMatrix({ grants }: { grants: readonly Grant[] }) {
   const mine = new Set(grants.map((grant) => grant.role));
   return (
     <AccessFrame tab="roles" sub="assigned for all clusters, one cluster or one datacenter">
       <Panel aria-label="Role permissions">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
-        <section className={css.scroll} tabIndex={0} aria-label="Permissions by role">
-          <table className={css.table}>
-            <thead>
-              <tr>
-                <th scope="col" className={css.what}>
-                  Permission
-                </th>
-                {roles.map((role) => (
-                  <th key={role} scope="col" className={mine.has(role) ? css.mine : undefined}>
-                    {role}
-                    {mine.has(role) && <span className={css.note}>yours</span>}
-                  </th>
-                ))}
-              </tr>
-            </thead>
-            {permissionGroups().map(({ title, permissions }) => (
-              <tbody key={title}>
-                <tr className={css.group}>
-                  <th scope="rowgroup" colSpan={roles.length + 1}>
-                    {title}
-                  </th>
-                </tr>
-                {permissions.map(({ permission, does, note }) => (
-                  <tr key={permission}>
-                    <th scope="row" className={css.what}>
-                      <span className={css.does}>
-                        <span>{does}</span>
-                        <span className="mono t3">{permission}</span>
-                      </span>
-                      {note !== undefined && <span className={css.note}>{note}</span>}
-                    </th>
-                    {roles.map((role) => (
-                      <td key={role} className={mine.has(role) ? css.mine : undefined}>
-                        <Holds role={role} permission={permission} />
-                      </td>
-                    ))}
-                  </tr>
-                ))}
-              </tbody>
-            ))}
-          </table>
-        </section>
+        <DataTable
+          label="Permissions by role"
+          narrow
+          columns={[what, ...roles.map((role) => roleColumn(role, mine.has(role)))]}
+          groups={permissionGroups().map(({ title, permissions }) => ({
+            key: title,
+            head: title,
+            rows: permissions,
+          }))}
+          rowKey={({ permission }) => permission}
+        />
         <PanelFooter>
           <span>
             An auditor {roleWords.auditor}. Roles are additive: a user can be auditor for all clusters and

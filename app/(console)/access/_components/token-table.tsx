@@ -2,104 +2,75 @@
 import { IconTrash } from "@tabler/icons-react";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
-import table from "#app/_ui/data-table.module.css";
 import { StateText } from "#app/_ui/state-text.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Utc, useNow } from "#app/_ui/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/tokens/contract.ts";
 import { endsSoon, isOver } from "../_lib/token-words.ts";
-import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
 
 type Props = { tokens: readonly TokenView[]; onRevoke: (token: TokenView) => void };
 
+const rolesOf = ({ grants }: TokenView): string => grants.map(({ role }) => role).join(" ");
+
+const columns: readonly Column<TokenView>[] = [
+  { head: "Name", className: "med", cell: ({ name }) => name, sortBy: ({ name }) => name },
+  { head: "Prefix", className: "mono", phone: "value", cell: ({ prefix }) => `${prefix}…` },
+  {
+    head: "Roles",
+    wraps: true,
+    phone: "value",
+    cell: (token) => (
+      <>
+        <GrantList grants={token.grants} />
+        <Unserved token={token} />
+      </>
+    ),
+    sortBy: rolesOf,
+  },
+  {
+    head: "Created by",
+    className: "t2",
+    cell: ({ makerName }) => makerName,
+    sortBy: ({ makerName }) => makerName,
+  },
+  {
+    head: "Expires",
+    className: "tn",
+    cell: (token) => <Expires token={token} />,
+    sortBy: ({ expiresAt }) => (expiresAt === null ? Number.POSITIVE_INFINITY : Date.parse(expiresAt)),
+  },
+  {
+    head: "Last used",
+    className: "tn",
+    cell: (token) => <LastUsed token={token} />,
+    sortBy: ({ lastUsedAt }) => lastUsedAt ?? "",
+    sortFirst: "descending",
+  },
+  {
+    head: "State",
+    phone: "side",
+    cell: (token) => <TokenState token={token} />,
+    sortBy: ({ state }) => state,
+  },
+];
+
 export function TokenTable({ tokens, onRevoke }: Props) {
   return (
-    <>
-      <TableScroll className="from-768" label="API tokens">
-        <table className={`${table.table} ${css.table}`}>
-          <thead>
-            <tr>
-              <th>Name</th>
-              <th>Prefix</th>
-              <th>Roles</th>
-              <th>Created by</th>
-              <th>Expires</th>
-              <th>Last used</th>
-              <th>State</th>
-              <th>
-                <span className="sr-only">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {tokens.map((token) => (
-              <TokenRow key={token.id} token={token} onRevoke={onRevoke} />
-            ))}
-          </tbody>
-        </table>
-      </TableScroll>
-      <ul className={`${table.list} below-768`}>
-        {tokens.map((token) => (
-          <TokenItem key={token.id} token={token} onRevoke={onRevoke} />
-        ))}
-      </ul>
-    </>
-  );
-}
-
-type RowProps = { token: TokenView; onRevoke: Props["onRevoke"] };
-
-function TokenRow({ token, onRevoke }: RowProps) {
-  return (
-    <tr className={isOver(token) ? `${table.row} ${css.muted}` : table.row}>
-      <td className="med">{token.name}</td>
-      <td className="mono">{token.prefix}…</td>
-      <td className={css.wraps}>
-        <GrantList grants={token.grants} />
-        <Unserved token={token} />
-      </td>
-      <td className="t2">{token.makerName}</td>
-      <td className="tn">
-        <Expires token={token} />
-      </td>
-      <td className="tn">
-        <LastUsed token={token} />
-      </td>
-      <td>
-        <TokenState token={token} />
-      </td>
-      <td>
-        <TokenMenu token={token} onRevoke={onRevoke} />
-      </td>
-    </tr>
-  );
-}
-
-function TokenItem({ token, onRevoke }: RowProps) {
-  return (
-    <li className={table.item}>
-      <div className="grow">
-        <div className={table.itemLine}>
-          <span className="med trunc">{token.name}</span>
-          <TokenState token={token} />
-        </div>
-        <GrantList grants={token.grants} />
-        <div className={`${table.itemSmall} ${css.facts}`}>
-          <span className="mono">{token.prefix}…</span>
-          <span>
-            expires <Expires token={token} />
-          </span>
-          <span>
-            used <LastUsed token={token} />
-          </span>
-          <span className="t3">by {token.makerName}</span>
-        </div>
-        <Unserved token={token} />
-      </div>
-      <TokenMenu token={token} onRevoke={onRevoke} />
-    </li>
+    <SortableTable
+      label="API tokens"
+      columns={columns}
+      rows={tokens}
+      rowKey={({ id }) => id}
+      filter={{
+        label: "Filter tokens",
+        text: (token) => `${token.name} ${token.prefix} ${token.makerName} ${rolesOf(token)}`,
+      }}
+      look={(token) => ({ tone: isOver(token) ? "muted" : undefined })}
+      actions={(token) => <TokenMenu token={token} onRevoke={onRevoke} />}
+    />
   );
 }
 
@@ -149,7 +120,7 @@ function TokenState({ token }: { token: TokenView }) {
   }
 }
 
-function TokenMenu({ token, onRevoke }: RowProps) {
+function TokenMenu({ token, onRevoke }: { token: TokenView; onRevoke: Props["onRevoke"] }) {
   const viewer = useViewer();
   const can = useCan("access.manage", everywhere);
   const refusal = token.makerId === viewer.userId || can.allowed ? null : can.reason;

@@ -3,14 +3,14 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import table from "#app/_ui/data-table.module.css";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { ErrorNote, ErrorPanel } from "#app/_ui/error-panel.tsx";
-import { formatCount, unknownText } from "#app/_ui/format.ts";
+import { formatCount } from "#app/_ui/format.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import type { SessionView } from "#core/access/contract.ts";
@@ -65,98 +65,60 @@ export function SessionsPanel() {
 
 type Acts = { onEnd: (id: string) => void; ending: string | null };
 
+const columns: readonly Column<SessionView>[] = [
+  {
+    head: "Browser",
+    cell: (session) => <BrowserName session={session} />,
+    sortBy: ({ userAgent }) => agentWords(userAgent),
+  },
+  {
+    head: "Address",
+    className: "mono",
+    phone: "value",
+    cell: ({ address }) => address,
+    sortBy: ({ address }) => address,
+  },
+  { head: "Signed in with", className: "t2", cell: ({ signedInWith }) => signedInWith },
+  {
+    head: "Since",
+    className: "tn",
+    cell: ({ startedAt }) => <Utc at={startedAt} as="short" />,
+    sortBy: ({ startedAt }) => startedAt,
+    sortFirst: "descending",
+  },
+  {
+    head: "Last seen",
+    className: "tn",
+    cell: ({ current, lastSeenAt }) => (current ? "now" : <Ago at={lastSeenAt} suffix=" ago" />),
+    sortBy: ({ current, lastSeenAt }) => (current ? Number.POSITIVE_INFINITY : Date.parse(lastSeenAt)),
+    sortFirst: "descending",
+  },
+  { head: "Expires", className: "tn t2", cell: ({ expiresAt }) => <Utc at={expiresAt} as="short" /> },
+];
+
 function Sessions({ rows, ...acts }: Acts & { rows: readonly SessionView[] }) {
   return (
-    <>
-      <TableScroll className="from-768" label="Sessions">
-        <table className={table.table}>
-          <thead>
-            <tr>
-              <th>Browser</th>
-              <th>Address</th>
-              <th>Signed in with</th>
-              <th>Since</th>
-              <th>Last seen</th>
-              <th>Expires</th>
-              <th>
-                <span className="sr-only">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((session) => (
-              <SessionRow key={session.id} session={session} {...acts} />
-            ))}
-          </tbody>
-        </table>
-      </TableScroll>
-      <ul className={`${table.list} below-768`}>
-        {rows.map((session) => (
-          <SessionItem key={session.id} session={session} {...acts} />
-        ))}
-      </ul>
-    </>
-  );
-}
-
-type RowProps = Acts & { session: SessionView };
-
-function SessionRow({ session, ...acts }: RowProps) {
-  return (
-    <tr className={table.row}>
-      <td title={session.userAgent ?? undefined}>
-        <BrowserName session={session} />
-      </td>
-      <td className="mono">{session.address ?? unknownText}</td>
-      <td className="t2">{session.signedInWith}</td>
-      <td className="tn">
-        <Utc at={session.startedAt} as="short" />
-      </td>
-      <td className="tn">
-        <LastSeen session={session} />
-      </td>
-      <td className="tn t2">
-        <Utc at={session.expiresAt} as="short" />
-      </td>
-      <td className={table.num}>
-        <EndButton session={session} {...acts} />
-      </td>
-    </tr>
-  );
-}
-
-function SessionItem({ session, ...acts }: RowProps) {
-  return (
-    <li className={table.item}>
-      <div className="grow">
-        <BrowserName session={session} />
-        <div className={table.itemSmall}>
-          <span className="mono">{session.address ?? unknownText}</span>, {session.signedInWith}
-        </div>
-        <div className={`${table.itemSmall} t3`}>
-          since <Utc at={session.startedAt} as="short" />, seen <LastSeen session={session} />
-        </div>
-      </div>
-      <EndButton session={session} {...acts} />
-    </li>
+    <SortableTable
+      label="Sessions"
+      columns={columns}
+      rows={rows}
+      rowKey={({ id }) => id}
+      actions={(session) => <EndButton session={session} {...acts} />}
+    />
   );
 }
 
 function BrowserName({ session }: { session: SessionView }) {
   return (
-    <span className="row" style={{ gap: 6 }}>
+    <span className="row" style={{ gap: 6 }} title={session.userAgent ?? undefined}>
       <span className="med trunc">{agentWords(session.userAgent)}</span>
       {session.current && <Tag>this session</Tag>}
     </span>
   );
 }
 
-function LastSeen({ session }: { session: SessionView }) {
-  return session.current ? "now" : <Ago at={session.lastSeenAt} suffix=" ago" />;
-}
-
 /** The current session is ended by signing out. */
-function EndButton({ session, onEnd, ending }: RowProps) {
+function EndButton({ session, onEnd, ending }: Acts & { session: SessionView }) {
   if (session.current) return null;
   return (
     <Button

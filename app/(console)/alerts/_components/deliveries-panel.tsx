@@ -1,11 +1,10 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount } from "#app/_ui/format.ts";
-import { ListPanel } from "#app/_ui/lists/list-panel.tsx";
-import { Card, Cards } from "#app/_ui/lists/list-row.tsx";
+import { stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
-import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Utc } from "#app/_ui/time.tsx";
 import type { DeliveryPage } from "#core/notifications/contract.ts";
 import { deliveryState } from "../_lib/channel-words.ts";
@@ -17,16 +16,9 @@ type Delivery = DeliveryPage["rows"][number];
 export function DeliveriesPanel() {
   const { cursor, toCursor } = useListPlace();
   const { data } = useQuery(deliveriesQuery(cursor === null ? {} : { cursor }));
-  if (data === undefined || (data.rows.length === 0 && cursor === null)) return null;
+  if (data === undefined) return null;
   return (
-    <ListPanel
-      label="Notifications"
-      nextCursor={data.nextCursor}
-      cursor={cursor}
-      onCursor={toCursor}
-      table={<Table rows={data.rows} />}
-      cards={<Narrow rows={data.rows} />}
-    />
+    <PagedTable label="Notifications" page={data} cursor={cursor} onCursor={toCursor} columns={columns} />
   );
 }
 
@@ -41,60 +33,20 @@ const titleOf = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
 const saidOf = ({ attempts, text }: Delivery): string =>
   [attempts > 1 ? `${formatCount(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
 
-function Table({ rows }: { rows: readonly Delivery[] }) {
-  return (
-    <div className={table.scroll}>
-      <table className={table.table} aria-label="Notifications">
-        <thead>
-          <tr>
-            <th>State</th>
-            <th aria-sort="descending" className={table.sorted}>
-              Sent
-            </th>
-            <th>Channel</th>
-            <th>Alert</th>
-            <th>Details</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={row.id} className={table.row}>
-              <td>
-                <StateText state={deliveryState(row).name} word={deliveryState(row).word} />
-              </td>
-              <td className="tn">
-                <Utc at={row.at} as="short" /> <Ago at={row.at} className="t3" />
-              </td>
-              <td>{row.channelName}</td>
-              <td style={{ whiteSpace: "normal" }}>{titleOf(row)}</td>
-              <td className="t2" style={{ whiteSpace: "normal" }}>
-                {saidOf(row)}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
-  );
-}
-
-function Narrow({ rows }: { rows: readonly Delivery[] }) {
-  return (
-    <Cards>
-      {rows.map((row) => (
-        <Card
-          key={row.id}
-          href="/alerts"
-          shown={deliveryState(row)}
-          datacenter={row.channelName}
-          clusterName=""
-          at={row.at}
-          words={deliveryState(row).word}
-          side=""
-        >
-          {titleOf(row)} {saidOf(row)}
-        </Card>
-      ))}
-    </Cards>
-  );
-}
+const columns: readonly Column<Delivery>[] = [
+  stateColumn(deliveryState),
+  {
+    head: "Sent",
+    sorted: "descending",
+    className: "tn",
+    phone: "side",
+    cell: ({ at }) => (
+      <>
+        <Utc at={at} as="short" /> <Ago at={at} className="t3" />
+      </>
+    ),
+  },
+  { head: "Channel", phone: "title", cell: ({ channelName }) => channelName },
+  { head: "Alert", wraps: true, phone: "line", cell: titleOf },
+  { head: "Details", className: "t2", wraps: true, phone: "line", cell: saidOf },
+];

@@ -1,94 +1,75 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import table from "#app/_ui/data-table.module.css";
 import { formatObjective, unknownText } from "#app/_ui/format.ts";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import type { ClusterView, DatacenterHealth } from "#core/clusters/contract.ts";
 import { type ClusterAct, ClusterMenu } from "./cluster-menu.tsx";
 
 type Act = (act: ClusterAct) => void;
 
-/** The clusters with their settings. Secrets are only shown as set or not. Below 768 px, each row is a list item. */
+type Row = ClusterView & { health: readonly DatacenterHealth[] };
+
+const versionOf = ({ health }: Row): string | null =>
+  health.find((each) => each.consulVersion !== null)?.consulVersion ?? null;
+const textOf = ({ name, addresses, health }: Row): string =>
+  [name, ...addresses, ...health.map(({ datacenter }) => datacenter)].join(" ");
+
+const columns: readonly Column<Row>[] = [
+  { head: "Cluster", cell: (row) => <ClusterName cluster={row} />, sortBy: ({ name }) => name },
+  { head: "Datacenters", phone: "line", cell: ({ health }) => <Datacenters health={health} /> },
+  {
+    head: "Addresses",
+    className: "mono",
+    phone: "value",
+    cell: ({ addresses }) => <Addresses addresses={addresses} />,
+  },
+  { head: "Consul", cell: versionOf, sortBy: versionOf },
+  { head: "TLS", cell: (row) => <TlsText cluster={row} /> },
+  { head: "Token", className: "t2", cell: ({ hasToken }) => (hasToken ? "stored" : "none") },
+  {
+    head: "Objective",
+    numeric: true,
+    cell: ({ objectiveMinutes }) => formatObjective(objectiveMinutes),
+    sortBy: ({ objectiveMinutes }) => objectiveMinutes,
+  },
+];
+
+/** The clusters with their settings. Secrets are only shown as set or not. */
 export function ClusterTable({ clusters, onAct }: { clusters: readonly ClusterView[]; onAct: Act }) {
   const { data } = useQuery(datacentersQuery);
-  const healthOf = (cluster: ClusterView) =>
-    data?.datacenters.filter((each) => each.clusterId === cluster.id) ?? [];
+  const rows = clusters.map((cluster) => ({
+    ...cluster,
+    health: data?.datacenters.filter((each) => each.clusterId === cluster.id) ?? [],
+  }));
   return (
-    <>
-      <div className={`${table.scroll} from-768`}>
-        <table className={table.table}>
-          <thead>
-            <tr>
-              <th>Cluster</th>
-              <th>Datacenters</th>
-              <th>Addresses</th>
-              <th>Consul</th>
-              <th>TLS</th>
-              <th>Token</th>
-              <th className={table.num}>Objective</th>
-              <th>
-                <span className="sr-only">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {clusters.map((cluster) => (
-              <ClusterRow key={cluster.id} cluster={cluster} health={healthOf(cluster)} onAct={onAct} />
-            ))}
-          </tbody>
-        </table>
-      </div>
-      <ul className={`${table.list} below-768`}>
-        {clusters.map((cluster) => (
-          <ClusterItem key={cluster.id} cluster={cluster} health={healthOf(cluster)} onAct={onAct} />
-        ))}
-      </ul>
-    </>
+    <SortableTable
+      label="Clusters"
+      columns={columns}
+      rows={rows}
+      rowKey={({ id }) => id}
+      filter={{ label: "Filter clusters", text: textOf }}
+      actions={({ health, ...cluster }) => <ClusterMenu cluster={cluster} health={health} onAct={onAct} />}
+    />
   );
 }
 
-type RowProps = { cluster: ClusterView; health: readonly DatacenterHealth[]; onAct: Act };
-
-function ClusterRow({ cluster, health, onAct }: RowProps) {
+/** Phones have no tooltip, so they list all addresses. */
+function Addresses({ addresses }: { addresses: readonly string[] }) {
+  const [first = unknownText, ...others] = addresses;
   return (
-    <tr className={table.row}>
-      <td>
-        <ClusterName cluster={cluster} />
-      </td>
-      <td>
-        <Datacenters health={health} />
-      </td>
-      <td className="mono" title={cluster.addresses.join("\n")}>
-        {cluster.addresses[0] ?? unknownText}
-        {cluster.addresses.length > 1 && <span className="t3"> +{cluster.addresses.length - 1}</span>}
-      </td>
-      <td>{health.find((each) => each.consulVersion !== null)?.consulVersion ?? unknownText}</td>
-      <td>
-        <TlsText cluster={cluster} />
-      </td>
-      <td className="t2">{cluster.hasToken ? "stored" : "none"}</td>
-      <td className={table.num}>{formatObjective(cluster.objectiveMinutes)}</td>
-      <td>
-        <ClusterMenu cluster={cluster} health={health} onAct={onAct} />
-      </td>
-    </tr>
-  );
-}
-
-function ClusterItem({ cluster, health, onAct }: RowProps) {
-  return (
-    <li className={table.item}>
-      <div className="grow">
-        <ClusterName cluster={cluster} />
-        <div className="mono t2 trunc">{cluster.addresses.join(", ")}</div>
-        <div className={table.itemSmall}>
-          <Datacenters health={health} />
-        </div>
-      </div>
-      <ClusterMenu cluster={cluster} health={health} onAct={onAct} />
-    </li>
+    <span title={addresses.join("\n")}>
+      {first}
+      {others.length > 0 && (
+        <>
+          <span className="t3 from-768"> +{others.length}</span>
+          <span className="below-768">, {others.join(", ")}</span>
+        </>
+      )}
+    </span>
   );
 }
 
@@ -109,7 +90,7 @@ function ClusterName({ cluster }: { cluster: ClusterView }) {
 function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   return (
-    <span className="row" style={{ gap: 12 }}>
+    <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
       {health.map((each) => (
         <DatacenterState key={each.datacenter} health={each} />
       ))}

@@ -1,10 +1,10 @@
 "use client";
 
 import type { KeyboardEvent } from "react";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { KindDifference } from "#core/comparisons/contract.ts";
 import { byConsulWords, differing, hiddenChurn, kindSuffix } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
@@ -19,114 +19,106 @@ type Props = {
 
 /** The number of differences per record type. Types without any are grey at the end. */
 export function KindsPanel({ kinds, chosen, params, onChange }: Props) {
-  const changed = kinds.filter((kind) => differing(kind) + kind.churn > 0);
   const byConsul = byConsulWords(kinds);
-  const most = Math.max(1, ...kinds.map(differing));
+  const choose = ({ kind }: KindDifference) =>
+    onChange({ kind, key: null, pattern: null, changes: null }, "push");
   return (
     <Panel className={classes.panel}>
       <PanelHeader title="Record types" actions={<span className="t3 fs12">A to B</span>} />
-      <TableScroll label="Record types">
-        <table className={`${table.table} ${table.compact} ${classes.table}`} aria-label="Record types">
-          <thead>
-            <tr>
-              <th>Type</th>
-              <th className={table.num}>Added</th>
-              <th className={table.num}>Changed</th>
-              <th className={table.num}>Removed</th>
-            </tr>
-          </thead>
-          <tbody>
-            {changed.map((kind) => (
-              <KindRow
-                key={`${kind.kind} ${kind.typeName}`}
-                kind={kind}
-                most={most}
-                selected={kind === chosen}
-                onChoose={() =>
-                  onChange({ kind: kind.kind, key: null, pattern: null, changes: null }, "push")
-                }
-              />
-            ))}
-            <SameRows kinds={kinds.filter((kind) => differing(kind) + kind.churn === 0)} />
-          </tbody>
-          <Total kinds={kinds} />
-        </table>
-      </TableScroll>
+      <DataTable
+        label="Record types"
+        density="compact"
+        narrow
+        className={classes.table}
+        columns={columnsOf(kinds, chosen, choose)}
+        rows={rowsOf(kinds)}
+        rowKey={(row) => (typeof row === "number" ? "others" : `${row.kind} ${row.typeName}`)}
+        look={(row) => {
+          if (typeof row === "number") return { className: "below-768" };
+          return isSame(row)
+            ? { className: "from-768" }
+            : { className: classes.kind, selected: row === chosen };
+        }}
+      />
       {byConsul !== "" && <p className={`t2 ${classes.byConsul}`}>{byConsul}</p>}
       <Churn kinds={kinds} params={params} onChange={onChange} />
     </Panel>
   );
 }
 
-/** One line each. On phones, a single line for all, to avoid scrolling. */
-function SameRows({ kinds }: { kinds: readonly KindDifference[] }) {
+/** A record type, or the number of identical types, which replaces them on phones to avoid scrolling. */
+type Row = KindDifference | number;
+
+const isSame = (kind: KindDifference): boolean => differing(kind) + kind.churn === 0;
+
+function rowsOf(kinds: readonly KindDifference[]): Row[] {
+  const same = kinds.filter(isSame);
+  return [...kinds.filter((kind) => !isSame(kind)), ...same, ...(same.length > 0 ? [same.length] : [])];
+}
+
+function columnsOf(
+  kinds: readonly KindDifference[],
+  chosen: KindDifference,
+  onChoose: (kind: KindDifference) => void,
+): Column<Row>[] {
+  const most = Math.max(1, ...kinds.map(differing));
+  const name = (row: Row) => {
+    if (typeof row === "number") return <span className="t2">{formatCount(row, "other type")}</span>;
+    if (isSame(row))
+      return (
+        <span className="mono t2">
+          <Name kind={row} />
+        </span>
+      );
+    return <Choice kind={row} most={most} selected={row === chosen} onChoose={() => onChoose(row)} />;
+  };
+  const count = (
+    head: string,
+    of: "added" | "changed" | "removed",
+    sign: string,
+    tone: string,
+  ): Column<Row> => ({
+    head,
+    numeric: true,
+    span: (row) => (typeof row !== "number" && row.churn > 0 && differing(row) === 0 ? 2 : 1),
+    cell: (row) => {
+      if (typeof row === "number" || isSame(row)) return <span className="t3">identical</span>;
+      if (differing(row) === 0) return <span className="t3">{formatNumber(row.churn)} churn</span>;
+      return <Count sign={sign} tone={tone} value={row[of]} />;
+    },
+    foot: <Count sign={sign} tone={tone} value={kinds.reduce((all, kind) => all + kind[of], 0)} />,
+  });
+  return [
+    { head: "Type", cell: name, span: nameSpan, foot: "Total" },
+    count("Added", "added", "+", "c-good"),
+    count("Changed", "changed", "~", "c-warn"),
+    count("Removed", "removed", "−", "c-bad"),
+  ];
+}
+
+/** A name takes the room of counts that the row doesn't have. */
+function nameSpan(row: Row): number {
+  if (typeof row === "number" || isSame(row)) return 3;
+  return differing(row) === 0 ? 2 : 1;
+}
+
+type ChoiceProps = { kind: KindDifference; most: number; selected: boolean; onChoose: () => void };
+
+function Choice({ kind, most, selected, onChoose }: ChoiceProps) {
   return (
     <>
-      {kinds.map((kind) => (
-        <tr key={`${kind.kind} ${kind.typeName}`} className="from-768">
-          <td colSpan={3} className="mono t2">
-            <Name kind={kind} />
-          </td>
-          <td className={`${table.num} t3`}>identical</td>
-        </tr>
-      ))}
-      {kinds.length > 0 && (
-        <tr className="below-768">
-          <td colSpan={3} className="t2">
-            {formatCount(kinds.length, "other type")}
-          </td>
-          <td className={`${table.num} t3`}>identical</td>
-        </tr>
-      )}
+      <button
+        type="button"
+        className={`mono ${selected ? "med" : ""} ${classes.name}`}
+        aria-pressed={selected}
+        onClick={onChoose}
+        onKeyDown={onArrows}
+        data-opens
+      >
+        <Name kind={kind} />
+      </button>
+      {differing(kind) > 0 && <Bar kind={kind} most={most} />}
     </>
-  );
-}
-
-function Total({ kinds }: { kinds: readonly KindDifference[] }) {
-  const sum = (of: "added" | "changed" | "removed") => kinds.reduce((all, kind) => all + kind[of], 0);
-  return (
-    <tfoot>
-      <tr className={classes.total}>
-        <td>
-          <b className="med">Total</b>
-        </td>
-        <Count sign="+" tone="c-good" value={sum("added")} strong />
-        <Count sign="~" tone="c-warn" value={sum("changed")} strong />
-        <Count sign="−" tone="c-bad" value={sum("removed")} strong />
-      </tr>
-    </tfoot>
-  );
-}
-
-type RowProps = { kind: KindDifference; most: number; selected: boolean; onChoose: () => void };
-
-function KindRow({ kind, most, selected, onChoose }: RowProps) {
-  const count = differing(kind);
-  return (
-    <tr className={`${table.row} ${classes.kind}`} data-opens data-selected={selected} onClick={onChoose}>
-      <td colSpan={count === 0 ? 2 : 1}>
-        <button
-          type="button"
-          className={`mono ${selected ? "med" : ""} ${classes.name}`}
-          aria-pressed={selected}
-          onKeyDown={onArrows}
-        >
-          <Name kind={kind} />
-        </button>
-        {count > 0 && <Bar kind={kind} most={most} />}
-      </td>
-      {count === 0 ? (
-        <td colSpan={2} className={`${table.num} t3`}>
-          {formatNumber(kind.churn)} churn
-        </td>
-      ) : (
-        <>
-          <Count sign="+" tone="c-good" value={kind.added} />
-          <Count sign="~" tone="c-warn" value={kind.changed} />
-          <Count sign="−" tone="c-bad" value={kind.removed} />
-        </>
-      )}
-    </tr>
   );
 }
 
@@ -151,13 +143,11 @@ function onArrows(event: KeyboardEvent<HTMLButtonElement>) {
   next?.click();
 }
 
-type CountProps = { sign: string; tone: string; value: number; strong?: boolean };
-
-function Count({ sign, tone, value, strong = false }: CountProps) {
-  return (
-    <td className={`${table.num} ${value === 0 ? "t3" : tone} ${strong ? "med" : ""}`}>
-      {value === 0 ? "0" : `${sign}${formatNumber(value)}`}
-    </td>
+function Count({ sign, tone, value }: { sign: string; tone: string; value: number }) {
+  return value === 0 ? (
+    <span className="t3">0</span>
+  ) : (
+    <span className={tone}>{`${sign}${formatNumber(value)}`}</span>
   );
 }
 

@@ -4,13 +4,14 @@ import { Button } from "@mantine/core";
 import { IconBroadcast } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { isRestorable } from "#app/_client/snapshot-facts.ts";
-import table from "#app/_ui/data-table.module.css";
 import { Empty } from "#app/_ui/empty.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Ago, useNow } from "#app/_ui/time.tsx";
 import type { SnapshotRow } from "#core/snapshots/contract.ts";
 import { live } from "../_lib/params.ts";
@@ -56,15 +57,18 @@ export function OtherSide({ a, b, known, onPick }: Props) {
         </Empty>
       )}
       {rows.length > 0 && (
-        <div className={table.scroll}>
-          <table className={table.table} aria-label="Snapshots to compare with">
-            <tbody>
-              {rows.slice(0, shownRows).map((row) => (
-                <OtherRow key={row.id} row={row} now={now} onChoose={() => pick(row)} />
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <DataTable
+          label="Snapshots to compare with"
+          columns={columnsOf(now)}
+          rows={rows.slice(0, shownRows)}
+          rowKey={({ id }) => id}
+          narrow
+          actions={(row) => (
+            <Button size="xs" variant="ghost" onClick={() => pick(row)}>
+              Choose
+            </Button>
+          )}
+        />
       )}
     </Panel>
   );
@@ -84,25 +88,19 @@ function LiveButton({ known, onClick }: { known: Side | null; onClick: () => voi
   );
 }
 
-function OtherRow({ row, now, onChoose }: { row: SnapshotRow; now: number; onChoose: () => void }) {
-  return (
-    <tr className={table.row}>
-      <td className="from-768">
-        <StateText state={row.state} />
-      </td>
-      <td className="tn">
+const columnsOf = (now: number): Column<SnapshotRow>[] => [
+  { head: "State", phone: "hidden", cell: ({ state }) => <StateText state={state} /> },
+  {
+    head: "Snapshot",
+    sorted: "descending",
+    className: "tn",
+    cell: (row) => (
+      <>
         <b className="med">{sideName(toSide(row), now)}</b>{" "}
         <Ago at={row.takenAt} className="t3" suffix=" ago" />
-      </td>
-      <td className={`from-768 ${table.num}`}>
-        <span className="t3">index</span> {formatNumber(row.raftIndex)}
-      </td>
-      <td className="from-768 t3 fs12">{sideFacts(toSide(row), null)}</td>
-      <td className={table.num}>
-        <Button size="xs" variant="ghost" onClick={onChoose}>
-          Choose
-        </Button>
-      </td>
-    </tr>
-  );
-}
+      </>
+    ),
+  },
+  { head: "Raft index", numeric: true, phone: "hidden", cell: ({ raftIndex }) => formatNumber(raftIndex) },
+  { head: "Details", className: "t3 fs12", phone: "hidden", cell: (row) => sideFacts(toSide(row), null) },
+];

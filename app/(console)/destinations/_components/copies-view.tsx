@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/list-panel.tsx";
+import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { copiesQuery } from "../queries.ts";

@@ -1,33 +1,20 @@
 "use client";
 import { Button } from "@mantine/core";
-import {
-  IconBucket,
-  IconDeviceFloppy,
-  IconFolder,
-  IconHistory,
-  IconLock,
-  IconPencil,
-  IconSend,
-  IconTrash,
-} from "@tabler/icons-react";
+import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { summaryQuery } from "#app/_client/snapshot-queries.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
 import { Empty } from "#app/_ui/empty.tsx";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import table from "#app/_ui/fact-table.module.css";
-import { formatBytes, formatCount, formatNumber, unknownText } from "#app/_ui/format.ts";
+import { formatCount } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { Utc, useNow } from "#app/_ui/time.tsx";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
 import type { Destination } from "#core/copies/contract.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import { lostWithWords } from "../_lib/copy-words.ts";
 import { destinationsQuery } from "../queries.ts";
+import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
 import type { Act, Asked } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";
 
@@ -36,6 +23,15 @@ type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess
 /** Lists the destinations with the number of copies, their protection, and problems. */
 export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; test: Test }) {
   const query = useQuery(destinationsQuery);
+  const summary = useQuery(summaryQuery).data;
+  const host = (folder: string): Host => ({
+    id: "host",
+    folder,
+    count: summary?.storedCount ?? 0,
+    bytes: summary?.storedBytes,
+    freeBytes: summary?.store.freeBytes ?? null,
+  });
+  const ask = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
   const error = test.error ?? query.error;
   return (
     <Panel aria-busy={query.isPending}>
@@ -50,33 +46,17 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; tes
       )}
       {query.isPending && <SkeletonList rows={2} height={52} />}
       {query.data !== undefined && (
-        <table className={table.table} aria-label="Destinations">
-          <thead>
-            <tr>
-              <th>Destination</th>
-              <th>Copies of</th>
-              <th>Good copies</th>
-              <th>Size</th>
-              <th>Protection</th>
-              <th>Latest copy</th>
-              <th>Read back</th>
-              <th>
-                <span className="sr-only">Actions</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            <OwnRow folder={query.data.archivesFolder} />
-            {query.data.destinations.map((destination) => (
-              <Row
-                key={destination.id}
-                destination={destination}
-                onTest={() => test.mutate(destination.id)}
-                onAsk={(act) => dialog.open({ act, destination })}
-              />
-            ))}
-          </tbody>
-        </table>
+        <DataTable
+          label="Destinations"
+          density="tall"
+          columns={destinationColumns}
+          rows={[host(query.data.archivesFolder), ...query.data.destinations]}
+          rowKey={({ id }) => id}
+          below={(row) => (isHost(row) ? null : problemsOf(row, ask(row)))}
+          actions={(row) =>
+            !isHost(row) && <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={ask(row)} />
+          }
+        />
       )}
       {query.data?.destinations.length === 0 && (
         <Empty title="No destinations yet" picture={false}>
@@ -88,147 +68,8 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; tes
   );
 }
 
-type NameProps = { icon: ReactNode; name: ReactNode; place: string };
-
-function NameCell({ icon, name, place }: NameProps) {
-  return (
-    <th scope="row">
-      <div className={css.name}>
-        {icon}
-        <div className="grow">
-          {name}
-          <small className="t3 mono">{place}</small>
-        </div>
-      </div>
-    </th>
-  );
-}
-
-/** The row for the local archives. */
-function OwnRow({ folder }: { folder: string }) {
-  const { data } = useQuery(summaryQuery);
-  const free = data?.store.freeBytes ?? null;
-  return (
-    <tr>
-      <NameCell
-        icon={<IconDeviceFloppy aria-hidden />}
-        name={<b className="med">This host</b>}
-        place={folder}
-      />
-      <td data-label="Copies of">every datacenter</td>
-      <td data-label="Archives">{formatCount(data?.storedCount ?? 0, "archive")}</td>
-      <td data-label="Size">
-        {formatBytes(data?.storedBytes)}
-        {free !== null && <small>{formatBytes(free, { digits: 0 })} free</small>}
-      </td>
-      <td data-label="Protection">disk encryption unknown</td>
-      <td colSpan={3} />
-    </tr>
-  );
-}
-
-type RowProps = { destination: Destination; onTest: () => void; onAsk: (act: Act) => void };
-
-function Row({ destination, onTest, onAsk }: RowProps) {
-  const { name, kind, place, lostWith, counts, bytes, enabled, hold, copiedAt } = destination;
-  const all = counts.good + counts.waiting + counts.bad;
-  const Icon = kind === "folder" ? IconFolder : IconBucket;
-  return (
-    <>
-      <tr>
-        <NameCell
-          icon={<Icon aria-hidden />}
-          name={
-            <>
-              <b className="med">{name}</b>
-              {!enabled && <b className="c-warn med"> Disabled</b>}
-              {hold !== null && <b className="c-warn med"> On hold</b>}
-              {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
-            </>
-          }
-          place={place}
-        />
-        <td data-label="Copies of">
-          <Scope destination={destination} />
-        </td>
-        <td data-label="Good copies" className="tn">
-          {formatNumber(counts.good)} of {formatNumber(all)}
-          <span className={css.bar} aria-hidden>
-            <i style={{ width: `${all === 0 ? 0 : (100 * counts.good) / all}%` }} />
-          </span>
-        </td>
-        <td data-label="Size">
-          {formatBytes(bytes)}
-          {counts.bad > 0 && <small className="c-bad">{formatNumber(counts.bad)} unusable</small>}
-          {counts.waiting > 0 && <small className="t3">{formatNumber(counts.waiting)} waiting</small>}
-        </td>
-        <td data-label="Protection">
-          <Protection destination={destination} />
-        </td>
-        <td data-label="Latest copy" className="tn">
-          {copiedAt === null || hold !== null ? (
-            <span className="t3">{hold === null ? "none yet" : unknownText}</span>
-          ) : (
-            <Utc at={copiedAt} as="short" />
-          )}
-        </td>
-        <td data-label="Read back">
-          <ReadBack destination={destination} />
-        </td>
-        <td className={table.menu}>
-          <Menu destination={destination} onTest={onTest} onAsk={onAsk} />
-        </td>
-      </tr>
-      <More destination={destination} onAsk={onAsk} />
-    </>
-  );
-}
-
-function Scope({ destination: { clusterId, datacenter } }: Pick<RowProps, "destination">) {
-  const { data } = useQuery(datacentersQuery);
-  if (clusterId === null) return datacenter ?? "every datacenter";
-  const clusterName = data?.datacenters.find((one) => one.clusterId === clusterId)?.clusterName ?? clusterId;
-  return datacenter === null ? clusterName : `${datacenter} in ${clusterName}`;
-}
-
-/** Whether the copies are encrypted, and until when they are locked. */
-function Protection({ destination }: Pick<RowProps, "destination">) {
-  const { isSealed, placeFields, lockedUntil, unencrypted } = destination;
-  const readable = unencrypted.copies + unencrypted.backupFiles;
-  const { lockBy, lockDays = "0" } = placeFields;
-  return (
-    <>
-      {isSealed ? "encrypted" : "not encrypted"}
-      {readable > 0 && <small className="c-warn">except for {formatCount(readable, "file")}</small>}
-      {lockBy === "rules" && (
-        <small>
-          {lockedUntil === null ? (
-            "locked while retained"
-          ) : (
-            <>
-              locked until <Utc at={lockedUntil} as="day" />
-            </>
-          )}
-        </small>
-      )}
-      {lockBy !== "rules" && Number(lockDays) > 0 && (
-        <small>locked for {formatCount(Number(lockDays), "day")}</small>
-      )}
-    </>
-  );
-}
-
-function ReadBack({ destination: { checkedAt, checkDays, hold } }: Pick<RowProps, "destination">) {
-  const now = useNow(3_600_000);
-  if (hold !== null) return <span className="t3">{unknownText}</span>;
-  if (checkedAt === null) return <span className="t3">nothing yet</span>;
-  const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>all within {formatCount(checkDays, "day")}</>;
-  return <span className="c-warn">oldest {days} days ago</span>;
-}
-
-/** Shows why copies are missing, and what waits for a decision. */
-function More({ destination, onAsk }: Pick<RowProps, "destination" | "onAsk">) {
+/** Why copies are missing, and what waits for a decision. */
+function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
   const { hold, fault, searchText, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: Act; label?: string }[] = [];
@@ -245,23 +86,22 @@ function More({ destination, onAsk }: Pick<RowProps, "destination" | "onAsk">) {
     const text = `${formatCount(unaccepted, "unknown snapshot")} found here. No rule applies until you accept what was found.`;
     lines.push({ text, act: "accept", label: "Accept…" });
   }
+  if (lines.length === 0) return null;
   return lines.map(({ text, act, label }) => (
-    <tr key={text} className={table.more}>
-      <td colSpan={8} className={table.whole}>
-        <div className={css.more}>
-          <span className="t2">{text}</span>
-          {act !== undefined && (
-            <Button size="xs" onClick={() => onAsk(act)}>
-              {label}
-            </Button>
-          )}
-        </div>
-      </td>
-    </tr>
+    <div key={text} className={css.more}>
+      <span className="t2">{text}</span>
+      {act !== undefined && (
+        <Button size="xs" onClick={() => onAsk(act)}>
+          {label}
+        </Button>
+      )}
+    </div>
   ));
 }
 
-function Menu({ destination: { name, isSealed, fixed, older }, onTest, onAsk }: RowProps) {
+type MenuProps = { destination: Destination; onTest: () => void; onAsk: (act: Act) => void };
+
+function Menu({ destination: { name, isSealed, fixed, older }, onTest, onAsk }: MenuProps) {
   return (
     <ActionMenu
       label={`Actions for ${name}`}

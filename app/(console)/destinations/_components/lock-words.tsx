@@ -1,18 +1,12 @@
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import type { CopyPage } from "#core/copies/contract.ts";
 
-type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal">; short?: boolean };
+type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal"> };
 
 /** Until when a copy can't be deleted, and who can still override the lock. */
-export function LockWords({ copy: { lockedUntil, isLockFinal }, short = false }: Props) {
+export function LockWords({ copy: { lockedUntil, isLockFinal } }: Props) {
   const now = useNow(3_600_000);
   if (lockedUntil === null || Date.parse(lockedUntil) <= now) return null;
-  if (short)
-    return (
-      <>
-        locked until <Utc at={lockedUntil} as="day" />
-      </>
-    );
   return (
     <>
       Can't be deleted before <Utc at={lockedUntil} as="day" />, not even by Snapkeep.

@@ -1,14 +1,14 @@
 "use client";
-import table from "#app/_ui/fact-table.module.css";
 import { formatCount, unknownText } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { Coverage } from "#core/copies/contract.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
-import css from "./destinations.module.css";
 
 type Datacenter = Coverage["datacenters"][number];
 type Destination = Coverage["destinations"][number];
@@ -22,47 +22,53 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
         title="If this host is lost"
         sub={<span className="from-768">latest good snapshot of each datacenter in each place</span>}
       />
-      <div className={css.wide}>
-        <table className={table.table} aria-label="If this host is lost">
-          <thead>
-            <tr>
-              <th>Datacenter</th>
-              <th>This host</th>
-              {destinations.map(({ id, name, lostWith }) => (
-                <th key={id}>{headOf({ name, lostWith })}</th>
-              ))}
-              <th>Lost with this host</th>
-            </tr>
-          </thead>
-          <tbody>
-            {datacenters.map((one) => (
-              <tr key={`${one.clusterId}/${one.datacenter}`}>
-                <th scope="row">
-                  <b className="med">{datacenterName(one)}</b> <span className="t3">{one.clusterName}</span>
-                </th>
-                <td data-label="This host">
-                  {one.latestAt === null ? (
-                    <span className="t3">only stale snapshots</span>
-                  ) : (
-                    <StateText state="stored" word={<Utc at={one.latestAt} as="short" />} />
-                  )}
-                </td>
-                {destinations.map((destination) => (
-                  <td key={destination.id} data-label={headOf(destination)}>
-                    <Copies datacenter={one} destination={destination} />
-                  </td>
-                ))}
-                <td data-label="Lost with this host">
-                  <Lost datacenter={one} />
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <SortableTable
+        label="If this host is lost"
+        density="tall"
+        columns={columnsOf(destinations)}
+        rows={datacenters}
+        rowKey={({ clusterId, datacenter }) => `${clusterId}/${datacenter}`}
+        filter={{ label: "Filter datacenters", text: nameOf }}
+      />
     </Panel>
   );
 }
+
+const nameOf = (one: Datacenter): string => `${datacenterName(one)} ${one.clusterName}`;
+
+const columnsOf = (destinations: readonly Destination[]): Column<Datacenter>[] => [
+  {
+    head: "Datacenter",
+    rowHead: true,
+    cell: (one) => (
+      <>
+        <b className="med">{datacenterName(one)}</b> <span className="t3">{one.clusterName}</span>
+      </>
+    ),
+    sortBy: nameOf,
+  },
+  {
+    head: "This host",
+    cell: ({ latestAt }) =>
+      latestAt === null ? (
+        <span className="t3">only stale snapshots</span>
+      ) : (
+        <StateText state="stored" word={<Utc at={latestAt} as="short" />} />
+      ),
+  },
+  ...destinations.map((destination) => ({
+    id: destination.id,
+    head: headOf(destination),
+    cell: (one: Datacenter) => <Copies datacenter={one} destination={destination} />,
+  })),
+  {
+    head: "Lost with this host",
+    id: "lost",
+    cell: (one) => <Lost datacenter={one} />,
+    sortBy: ({ onlyHere }) => onlyHere,
+    sortFirst: "descending",
+  },
+];
 
 const headOf = ({ name, lostWith }: Pick<Destination, "lostWith" | "name">): string =>
   lostWith === null ? name : `${name}, ${lostWithWords[lostWith]}`;

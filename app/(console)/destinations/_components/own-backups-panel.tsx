@@ -1,9 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import table from "#app/_ui/fact-table.module.css";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
 import type { Destination } from "#core/copies/contract.ts";
@@ -47,20 +48,14 @@ export function OwnBackupsPanel({ dialog }: { dialog: Dialog<Asked> }) {
           </span>
         }
       />
-      <table className={table.table} aria-label="Backups of Snapkeep's database">
-        <thead>
-          <tr>
-            <th>Destination</th>
-            <th>Latest backup</th>
-            <th>To restore it, you need</th>
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map((destination) => (
-            <Row key={destination.id} destination={destination} dialog={dialog} />
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        label="Backups of Snapkeep's database"
+        density="tall"
+        columns={columnsOf(dialog)}
+        rows={shown}
+        rowKey={({ id }) => id}
+        below={(destination) => reasonOf(destination, dialog)}
+      />
     </Panel>
   );
 }
@@ -76,47 +71,42 @@ const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
   none: "It isn't for all clusters, so it doesn't get the database.",
 };
 
-function Row({ destination, dialog }: { destination: Destination; dialog: Dialog<Asked> }) {
-  const { name, fixed, backup, databaseUse } = destination;
-  const why = reasons[databaseUse];
-  return (
-    <>
-      <tr>
-        <th scope="row">
-          <b className="med">{name}</b>
-        </th>
-        <td data-label="Latest backup">
-          {backup === null ? <span className="t3">off</span> : <Latest backup={backup} />}
-        </td>
-        <td data-label={backup === null ? undefined : "To restore it, you need"}>
-          {backup !== null && needsWords[backup.needs]}
-          {backup?.needs === "key" && fixed === null && (
-            <>
-              {" "}
-              <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
-                Encrypt…
-              </Button>
-            </>
+const columnsOf = (dialog: Dialog<Asked>): Column<Destination>[] => [
+  { head: "Destination", rowHead: true, className: "med", cell: ({ name }) => name },
+  {
+    head: "Latest backup",
+    cell: ({ backup }) => (backup === null ? <span className="t3">off</span> : <Latest backup={backup} />),
+  },
+  {
+    head: "To restore it, you need",
+    cell: (destination) =>
+      destination.backup && (
+        <>
+          {needsWords[destination.backup.needs]}{" "}
+          {destination.backup.needs === "key" && destination.fixed === null && (
+            <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
+              Encrypt…
+            </Button>
           )}
-        </td>
-      </tr>
-      {why !== null && (
-        <tr className={table.more}>
-          <td colSpan={3} className={table.whole}>
-            <div className={css.more}>
-              <span className={isUndecided(destination) ? "c-warn" : "t2"}>{why}</span>
-              <Button
-                size="xs"
-                aria-label={`Decide whether ${name} gets the database`}
-                onClick={() => dialog.open({ act: "database", destination })}
-              >
-                Decide…
-              </Button>
-            </div>
-          </td>
-        </tr>
-      )}
-    </>
+        </>
+      ),
+  },
+];
+
+function reasonOf(destination: Destination, dialog: Dialog<Asked>) {
+  const why = reasons[destination.databaseUse];
+  if (why === null) return null;
+  return (
+    <div className={css.more}>
+      <span className={isUndecided(destination) ? "c-warn" : "t2"}>{why}</span>
+      <Button
+        size="xs"
+        aria-label={`Decide whether ${destination.name} gets the database`}
+        onClick={() => dialog.open({ act: "database", destination })}
+      >
+        Decide…
+      </Button>
+    </div>
   );
 }
 

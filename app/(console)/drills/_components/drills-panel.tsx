@@ -1,10 +1,11 @@
 "use client";
 
-import table from "#app/_ui/data-table.module.css";
 import { formatDuration } from "#app/_ui/format.ts";
-import { NothingYet } from "#app/_ui/lists/list-panel.tsx";
-import { type Column, placeOf, RowList } from "#app/_ui/lists/row-list.tsx";
+import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
+import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
 import type { DrillPage, DrillRow } from "#core/drills/contract.ts";
 import { drillPhaseWords, drillState } from "../_lib/drill-words.ts";
 
@@ -13,39 +14,36 @@ type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string
 const triggerWords = { manual: "Manual", schedule: "Schedule" } as const;
 
 const columns: readonly Column<DrillRow>[] = [
-  { head: "Snapshot", className: "mono", phone: "more", cell: ({ snapshotId }) => snapshotId },
-  { head: "Datacenter", cell: placeOf },
+  { head: "State", phone: "value", cell: (row) => <State row={row} /> },
+  startColumn("Started", (row) => ({
+    at: row.startedAt,
+    href: `/drills/${row.id}`,
+    name: `drill of snapshot ${row.snapshotId}`,
+  })),
+  { head: "Snapshot", className: "mono", cell: ({ snapshotId }) => snapshotId },
+  datacenterColumn,
   {
     head: "Duration",
-    className: table.num,
-    phone: "side",
+    numeric: true,
     cell: ({ durationMs }) => (durationMs === null ? null : formatDuration(durationMs)),
   },
   { head: "Consul", cell: versionOf },
-  { head: "Trigger", className: "t2", phone: "more", cell: ({ trigger }) => triggerWords[trigger] },
-  { head: "Started by", className: "t2", phone: "more", cell: ({ byName }) => byName },
+  { head: "Trigger", className: "t2", cell: ({ trigger }) => triggerWords[trigger] },
+  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
 ];
 
-export function DrillsPanel({ page, ...place }: Props) {
-  if (page.rows.length === 0 && place.cursor === null) {
-    return (
-      <NothingYet title="No restore drills yet">
-        A drill proves that a snapshot can be restored. Open a snapshot and choose Run drill, or add a
-        schedule.
-      </NothingYet>
-    );
-  }
+export function DrillsPanel(props: Props) {
   return (
-    <RowList
+    <PagedTable
       label="Drills"
-      page={page}
-      {...place}
+      {...props}
       columns={columns}
-      time={["Started", ({ startedAt }) => startedAt]}
-      href={({ id }) => `/drills/${id}`}
-      name={({ snapshotId }) => `drill of snapshot ${snapshotId}`}
-      shown={({ state }) => drillState(state)}
-      state={(row) => <State row={row} />}
+      empty={
+        <NothingYet title="No restore drills yet">
+          A drill proves that a snapshot can be restored. Open a snapshot and choose Run drill, or add a
+          schedule.
+        </NothingYet>
+      }
     />
   );
 }

@@ -1,9 +1,10 @@
-import table from "#app/_ui/data-table.module.css";
+import type { ReactNode } from "react";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { DrillReport } from "#core/drills/contract.ts";
 import classes from "./drills.module.css";
 
@@ -18,34 +19,14 @@ export function KindsPanel({ report }: { report: DrillReport }) {
   return (
     <Panel>
       <PanelHeader title="Records by type" sub={`${formatCount(report.wanted, "record")} in the archive`} />
-      <TableScroll label="Records by type" className={classes.kinds ?? ""}>
-        <table className={`${table.table} ${table.compact}`} aria-label="Records by type">
-          <thead>
-            <tr>
-              <th>Type</th>
-              <th className={table.num}>In archive</th>
-              <th className={`${table.num} from-768`}>Restored</th>
-              <th className={`${table.num} from-768`}>Identical</th>
-              <th className={table.num}>Changed by Consul</th>
-              <th className={table.num}>Different</th>
-            </tr>
-          </thead>
-          <tbody>
-            {kinds.map((kind) => (
-              <tr key={`${kind.kind}-${kind.typeName}`}>
-                <td className="mono">{kindWords(kind)}</td>
-                <Numbers counts={kind} />
-              </tr>
-            ))}
-          </tbody>
-          <tfoot>
-            <tr className={classes.total}>
-              <td>Total</td>
-              <Numbers counts={report} />
-            </tr>
-          </tfoot>
-        </table>
-      </TableScroll>
+      <DataTable
+        label="Records by type"
+        density="compact"
+        narrow
+        columns={columnsOf(report)}
+        rows={kinds}
+        rowKey={({ kind, typeName }) => `${kind}-${typeName}`}
+      />
       {report.examples.length > 0 && (
         <ul className={`${classes.examples} mono`} aria-label="Examples of differences">
           {report.examples.map((example) => (
@@ -67,16 +48,26 @@ export function KindsPanel({ report }: { report: DrillReport }) {
 const movedOf = ({ moved, writtenSince, migrated, lost }: Counts): number =>
   moved + writtenSince + migrated + lost;
 
-function Numbers({ counts }: { counts: Counts }) {
-  return (
-    <>
-      <td className={table.num}>{formatNumber(counts.wanted)}</td>
-      <td className={`${table.num} from-768`}>{formatNumber(counts.found)}</td>
-      <td className={`${table.num} from-768`}>{formatNumber(counts.equal)}</td>
-      <td className={`${table.num} t3`}>{formatNumber(movedOf(counts))}</td>
-      <td className={`${table.num} ${counts.unexplained > 0 ? "c-bad med" : ""}`}>
-        {formatNumber(counts.unexplained)}
-      </td>
-    </>
-  );
+function columnsOf(report: DrillReport): Column<DrillReport["kinds"][number]>[] {
+  const count = (head: string, cell: (counts: Counts) => ReactNode) => ({
+    head,
+    numeric: true,
+    cell,
+    foot: cell(report),
+  });
+  return [
+    {
+      head: "Type",
+      cell: (kind) => <span className="mono">{kindWords(kind)}</span>,
+      className: classes.kind,
+      foot: "Total",
+    },
+    count("In archive", ({ wanted }) => formatNumber(wanted)),
+    { ...count("Restored", ({ found }) => formatNumber(found)), phone: "hidden" },
+    { ...count("Identical", ({ equal }) => formatNumber(equal)), phone: "hidden" },
+    count("Changed by Consul", (counts) => <span className="t3">{formatNumber(movedOf(counts))}</span>),
+    count("Different", ({ unexplained }) => (
+      <span className={unexplained > 0 ? "c-bad med" : undefined}>{formatNumber(unexplained)}</span>
+    )),
+  ];
 }

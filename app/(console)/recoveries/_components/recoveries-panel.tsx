@@ -1,7 +1,9 @@
 "use client";
 
-import { NothingYet } from "#app/_ui/lists/list-panel.tsx";
-import { type Column, placeOf, RowList } from "#app/_ui/lists/row-list.tsx";
+import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
+import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
 import type { Recovery, RecoveryPage } from "#core/recoveries/contract.ts";
 import { keyTextOf, recoveryState, recoveryVerdict, selectionWords } from "../_lib/recovery-words.ts";
 
@@ -14,10 +16,16 @@ function partWords({ selections }: Recovery): string {
 }
 
 const columns: readonly Column<Recovery>[] = [
-  { head: "Target", cell: placeOf },
+  stateColumn(({ state }) => recoveryState(state)),
+  startColumn("Planned", (row) => ({
+    at: row.plannedAt,
+    href: `/recoveries/${row.id}`,
+    name: `partial restore of ${row.datacenter}`,
+  })),
+  { ...datacenterColumn, head: "Target" },
   {
     head: "Selection",
-    phone: "more",
+    phone: "line",
     cell: (row) => (
       <bdi
         className="mono"
@@ -27,32 +35,25 @@ const columns: readonly Column<Recovery>[] = [
       </bdi>
     ),
   },
-  { head: "Result", className: "t2", cell: recoveryVerdict },
+  { head: "Result", className: "t2", phone: "line", cell: recoveryVerdict },
   { head: "Snapshot", className: "mono", cell: ({ snapshotId }) => snapshotId },
-  { head: "Started by", className: "t2", phone: "side", cell: ({ byName }) => byName },
+  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
 ];
 
 type Props = { page: RecoveryPage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
-export function RecoveriesPanel({ page, ...place }: Props) {
-  if (page.rows.length === 0 && place.cursor === null) {
-    return (
-      <NothingYet title="No partial restores yet">
-        To restore a single key, folder or record without changing anything else, open a snapshot, find it and
-        choose Restore.
-      </NothingYet>
-    );
-  }
+export function RecoveriesPanel(props: Props) {
   return (
-    <RowList
+    <PagedTable
       label="Partial restores"
-      page={page}
-      {...place}
+      {...props}
       columns={columns}
-      time={["Planned", ({ plannedAt }) => plannedAt]}
-      href={({ id }) => `/recoveries/${id}`}
-      name={({ datacenter }) => `partial restore of ${datacenter}`}
-      shown={({ state }) => recoveryState(state)}
+      empty={
+        <NothingYet title="No partial restores yet">
+          To restore a single key, folder or record without changing anything else, open a snapshot, find it
+          and choose Restore.
+        </NothingYet>
+      }
     />
   );
 }

@@ -1,14 +1,14 @@
 "use client";
 
 import { placeName } from "#app/_client/place-name.ts";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { IdentityView, RestoreDetail } from "#core/restore/contract.ts";
 import classes from "./restores.module.css";
@@ -18,6 +18,10 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
   const { againstSnapshot, againstSafety } = row;
   if (againstSnapshot === null && againstSafety === null) return null;
   const examples = againstSnapshot?.examples ?? [];
+  const rows = [
+    ...(againstSnapshot === null ? [] : [{ ...againstSnapshot, name: "the snapshot" }]),
+    ...(againstSafety === null ? [] : [{ ...againstSafety, name: "the safety snapshot" }]),
+  ];
   return (
     <Panel>
       <PanelHeader
@@ -30,23 +34,14 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
           )
         }
       />
-      <TableScroll label="Data comparison">
-        <table className={`${table.table} ${table.compact}`}>
-          <thead>
-            <tr>
-              <th>{placeName(row)} compared with</th>
-              <th>Result</th>
-              <th className={`${table.num} from-768`}>Equal</th>
-              <th className={`${table.num} from-768`}>Written after restore</th>
-              <th className={table.num}>Differs</th>
-            </tr>
-          </thead>
-          <tbody>
-            {againstSnapshot !== null && <Row name="the snapshot" found={againstSnapshot} />}
-            {againstSafety !== null && <Row name="the safety snapshot" found={againstSafety} />}
-          </tbody>
-        </table>
-      </TableScroll>
+      <DataTable
+        label="Data comparison"
+        density="compact"
+        narrow
+        rows={rows}
+        rowKey={({ name }) => name}
+        columns={[{ head: `${placeName(row)} compared with`, cell: ({ name }) => name }, ...results]}
+      />
       {againstSnapshot?.matches === false && <Kinds found={againstSnapshot} />}
       <DoneByConsul done={againstSnapshot?.byConsul ?? []} className={classes.examples} />
       {examples.length > 0 && againstSnapshot?.matches === false && (
@@ -62,26 +57,36 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
   );
 }
 
-function Row({ name, found }: { name: string; found: IdentityView }) {
-  const differs = found.unexplained;
-  return (
-    <tr>
-      <td>{name}</td>
-      <td>
-        {found.matches ? (
-          <StateText state="ok" word="Match" />
-        ) : (
-          <StateText state="warning" word="No match" />
-        )}
-      </td>
-      <td className={`${table.num} from-768`}>
-        {formatNumber(found.equal)} <span className="t3">of {formatNumber(found.wanted)}</span>
-      </td>
-      <td className={`${table.num} from-768`}>{formatNumber(found.writtenSince)}</td>
-      <td className={`${table.num} ${differs === 0 ? "t3" : "c-warn"}`}>{formatNumber(differs)}</td>
-    </tr>
-  );
-}
+const results: readonly Column<IdentityView>[] = [
+  {
+    head: "Result",
+    cell: ({ matches }) =>
+      matches ? <StateText state="ok" word="Match" /> : <StateText state="warning" word="No match" />,
+  },
+  {
+    head: "Equal",
+    numeric: true,
+    phone: "hidden",
+    cell: ({ equal, wanted }) => (
+      <>
+        {formatNumber(equal)} <span className="t3">of {formatNumber(wanted)}</span>
+      </>
+    ),
+  },
+  {
+    head: "Written after restore",
+    numeric: true,
+    phone: "hidden",
+    cell: ({ writtenSince }) => formatNumber(writtenSince),
+  },
+  {
+    head: "Differs",
+    numeric: true,
+    cell: ({ unexplained }) => (
+      <span className={unexplained === 0 ? "t3" : "c-warn"}>{formatNumber(unexplained)}</span>
+    ),
+  },
+];
 
 function Kinds({ found }: { found: IdentityView }) {
   const words = found.kinds

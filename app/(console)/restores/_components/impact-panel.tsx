@@ -4,7 +4,6 @@ import { Button } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
 import { ChangeSymbol } from "#app/_ui/change-symbol.tsx";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { KeyName } from "#app/_ui/key-name.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -13,7 +12,8 @@ import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { Impact, Preflight } from "#core/restore/contract.ts";
 import {
@@ -58,7 +58,14 @@ export function ImpactPanel({ preflight, name }: Props) {
           </>
         }
       />
-      <ImpactTable impact={impact} byType={byType} />
+      <DataTable
+        label="Impact"
+        density="compact"
+        narrow
+        columns={columns}
+        rows={rowsOf(impact, byType)}
+        rowKey={({ key }) => key}
+      />
       <Keys impact={impact} />
     </Panel>
   );
@@ -88,36 +95,19 @@ function rowsOf(impact: Impact, byType: boolean): Row[] {
     : impact.groups.map((group) => ({ ...group, key: group.group, label: groupNames[group.group] }));
 }
 
-function ImpactTable({ impact, byType }: { impact: Impact; byType: boolean }) {
-  return (
-    <TableScroll label="Impact">
-      <table className={`${table.table} ${table.compact} ${classes.impact}`}>
-        <thead>
-          <tr>
-            <th>Records</th>
-            <th className={table.num}>Restored</th>
-            <th className={table.num}>Reverted</th>
-            <th className={table.num}>Removed</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rowsOf(impact, byType).map((row) => (
-            <tr key={row.key}>
-              <td>{row.label}</td>
-              <Count value={row.comesBack} tone="c-good" />
-              <Count value={row.reverts} tone="c-warn" />
-              <Count value={row.disappears} tone="c-bad" />
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </TableScroll>
-  );
-}
+const count = (head: string, of: "comesBack" | "reverts" | "disappears", tone: string): Column<Row> => ({
+  head,
+  numeric: true,
+  columnClass: classes.count,
+  cell: (row) => <span className={row[of] === 0 ? "t3" : tone}>{formatNumber(row[of])}</span>,
+});
 
-function Count({ value, tone }: { value: number; tone: string }) {
-  return <td className={`${table.num} ${value === 0 ? "t3" : tone}`}>{formatNumber(value)}</td>;
-}
+const columns: readonly Column<Row>[] = [
+  { head: "Records", cell: ({ label }) => label },
+  count("Restored", "comesBack", "c-good"),
+  count("Reverted", "reverts", "c-warn"),
+  count("Removed", "disappears", "c-bad"),
+];
 
 function Keys({ impact }: { impact: Impact }) {
   const more = impact.keysTotal - impact.keys.length;

@@ -7,11 +7,10 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { placeName } from "#app/_client/place-name.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { someOf } from "#core/kernel/words.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/contract.ts";
 import { reasonCharsMin } from "#core/restore/names.ts";
@@ -89,26 +88,17 @@ function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
         </Note>
       )}
       <div className={classes.repairList}>
-        <TableScroll label="Nodes to repair">
-          <table className={`${table.table} ${table.compact}`}>
-            <thead>
-              <tr>
-                <th>Node</th>
-                <th>Old address</th>
-                <th>New address</th>
-              </tr>
-            </thead>
-            <tbody>
-              {nodes.map(({ name, oldAddress, address }) => (
-                <tr key={name}>
-                  <td className="mono">{name}</td>
-                  <td className="mono t3">{oldAddress}</td>
-                  <td className="mono">{address}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </TableScroll>
+        <DataTable
+          label="Nodes to repair"
+          density="compact"
+          rows={nodes}
+          rowKey={({ name }) => name}
+          columns={[
+            { head: "Node", className: "mono", cell: ({ name }) => name },
+            { head: "Old address", className: "mono t3", cell: ({ oldAddress }) => oldAddress },
+            { head: "New address", className: "mono", cell: ({ address }) => address },
+          ]}
+        />
       </div>
     </>
   );

@@ -4,17 +4,17 @@ import { IconRestore } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { placeName } from "#app/_client/place-name.ts";
 import { restoresQuery } from "#app/_client/restore-queries.ts";
-import table from "#app/_ui/data-table.module.css";
 import { formatCount, formatDuration } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/list-panel.tsx";
-import { type Column, placeOf, RowList } from "#app/_ui/lists/row-list.tsx";
+import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
+import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
-import { restoreState } from "#app/_ui/restores/restore-words.ts";
+import type { Column } from "#app/_ui/table/column.ts";
 import type { RestorePage, RestoreRow } from "#core/restore/contract.ts";
 import { BackTo, RowState, WaitingAct } from "./restore-row-parts.tsx";
 import classes from "./restores.module.css";
@@ -42,39 +42,37 @@ export function RestoreList() {
 }
 
 const columns: readonly Column<RestoreRow>[] = [
-  { head: "Datacenter", cell: placeOf },
-  { head: "Snapshot", className: "tn", phone: "words", cell: (row) => <BackTo row={row} /> },
+  { head: "State", phone: "value", cell: (row) => <RowState row={row} /> },
+  startColumn("Started", (row) => ({
+    at: row.startedAt,
+    href: `/restores/${row.id}`,
+    name: `restore of ${placeName(row)}`,
+  })),
+  datacenterColumn,
+  { head: "Snapshot", className: "tn", cell: (row) => <BackTo row={row} /> },
   {
     head: "Took",
-    className: table.num,
+    numeric: true,
     cell: ({ startedAt, finishedAt }) =>
       finishedAt === null ? null : formatDuration(Date.parse(finishedAt) - Date.parse(startedAt)),
   },
   {
     head: "Reason",
     className: classes.reasonCell,
-    phone: "more",
+    phone: "line",
     cell: ({ reason }) => (
       <span className={`t2 trunc ${classes.reason}`} title={reason}>
         {reason}
       </span>
     ),
   },
-  { head: "Started by", className: "t2", phone: "side", cell: ({ byName }) => byName },
+  { head: "Started by", className: "t2", cell: ({ byName }) => byName },
 ];
 
 type PageProps = { page: RestorePage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
 function Page({ page, cursor, onCursor }: PageProps) {
   const waiting = page.rows.filter((row) => row.state === "waiting").length;
-  if (page.rows.length === 0 && cursor === null) {
-    return (
-      <NothingYet title="No restores yet">
-        To restore a datacenter, open a snapshot and choose Restore. To test a snapshot without touching a
-        cluster, run a drill.
-      </NothingYet>
-    );
-  }
   return (
     <>
       {waiting > 0 && (
@@ -85,18 +83,20 @@ function Page({ page, cursor, onCursor }: PageProps) {
           Nothing is sent to Consul until someone else approves.
         </Note>
       )}
-      <RowList
+      <PagedTable
         label="Restores"
         page={page}
         cursor={cursor}
         onCursor={onCursor}
         columns={columns}
-        time={["Started", ({ startedAt }) => startedAt]}
-        href={({ id }) => `/restores/${id}`}
-        name={(row) => `restore of ${placeName(row)}`}
-        shown={({ state }) => restoreState(state)}
-        state={(row) => <RowState row={row} />}
-        act={(row) => (row.state === "waiting" ? <WaitingAct row={row} /> : null)}
+        actions={waiting === 0 ? undefined : (row) => <WaitingAct row={row} />}
+        look={({ state }) => ({ tone: state === "waiting" ? "waiting" : undefined })}
+        empty={
+          <NothingYet title="No restores yet">
+            To restore a datacenter, open a snapshot and choose Restore. To test a snapshot without touching a
+            cluster, run a drill.
+          </NothingYet>
+        }
       />
     </>
   );

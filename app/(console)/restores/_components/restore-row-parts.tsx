@@ -61,7 +61,6 @@ export function WaitingAct({ row }: { row: RestoreRow }) {
       component={Link}
       href={`/restores/${row.id}`}
       aria-label={`Review the restore of ${placeName(row)}`}
-      onClick={(event) => event.stopPropagation()}
     >
       Review…
     </Button>

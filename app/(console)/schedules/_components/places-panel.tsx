@@ -1,111 +1,89 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
 import { placeName } from "#app/_client/place-name.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
-import table from "#app/_ui/fact-table.module.css";
 import { formatBytes, formatCount, formatDuration } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { OutcomeStrip } from "#app/_ui/outcome-strip.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Until, Utc, useNow } from "#app/_ui/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
-import type { RecentRuns, Schedule, ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
+import type { Schedule, ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./places.module.css";
 
+type RowProps = { place: ScheduledPlace; schedule: Schedule | null };
+/** A schedule without a place applies to no datacenter: none is known yet, or each has its own. */
+type Row = RowProps | { place: null; schedule: Schedule };
+
+const nameOf = ({ place, schedule }: Row): string =>
+  place === null ? (schedule.datacenter ?? "all others") : placeName(place);
+const clusterOf = ({ place, schedule }: Row): string => (place ?? schedule).clusterName;
+const textOf = (row: Row): string => `${nameOf(row)} ${clusterOf(row)}`;
+
+const ofPlace = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.place && <Cell {...row} />;
+
+const columns: readonly Column<Row>[] = [
+  {
+    head: "Datacenter",
+    rowHead: true,
+    cell: (row) => (
+      <>
+        <b className="med">{nameOf(row)}</b>
+        <small>{clusterOf(row)}</small>
+      </>
+    ),
+    sortBy: textOf,
+  },
+  {
+    head: "Schedule",
+    cell: (row) => <Timing {...row} />,
+    sortBy: ({ schedule }) => (schedule === null ? "" : repeatWords(schedule.cron, schedule.words)),
+  },
+  { head: "Last 30 runs", phone: "line", className: css.strip, cell: ofPlace(Strip) },
+  {
+    head: "Latest run",
+    cell: ofPlace(Latest),
+    sortBy: ({ place }) => place?.lastRun?.dueAt ?? null,
+    sortFirst: "descending",
+  },
+  { head: "Next run", cell: ofPlace(Next), sortBy: ({ place }) => place?.nextAt ?? null },
+  { head: "Retention keeps", cell: ofPlace(Kept) },
+  { head: "Restore drills", cell: ({ place }) => place && <DrillScheduleCell place={place} /> },
+];
+
 /** The schedule and the latest runs of each datacenter. */
 export function PlacesPanel({ list: { schedules, places } }: { list: ScheduleList }) {
+  const rows: Row[] = [
+    ...places.map((place) => ({
+      place,
+      schedule: schedules.find(({ id }) => id === place.scheduleId) ?? null,
+    })),
+    ...schedules
+      .filter(({ id }) => !places.some(({ scheduleId }) => scheduleId === id))
+      .map((schedule) => ({ place: null, schedule })),
+  ];
   return (
     <Panel>
-      <table className={table.table} aria-label="Schedules">
-        <thead>
-          <tr>
-            <th>Datacenter</th>
-            <th>Schedule</th>
-            <th>Last 30 runs</th>
-            <th>Latest run</th>
-            <th>Next run</th>
-            <th>Retention keeps</th>
-            <th>Restore drills</th>
-            <th>
-              <span className="sr-only">Actions</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {places.map((place) => (
-            <Row
-              key={`${place.clusterId}/${place.datacenter}`}
-              place={place}
-              schedule={schedules.find(({ id }) => id === place.scheduleId) ?? null}
-            />
-          ))}
-          {schedules
-            .filter(({ id }) => !places.some(({ scheduleId }) => scheduleId === id))
-            .map((schedule) => (
-              <Unused key={schedule.id} schedule={schedule} />
-            ))}
-        </tbody>
-      </table>
+      <SortableTable
+        label="Schedules"
+        density="tall"
+        columns={columns}
+        rows={rows}
+        rowKey={({ place, schedule }) =>
+          place === null ? schedule.id : `${place.clusterId}/${place.datacenter}`
+        }
+        filter={{ label: "Filter datacenters", text: textOf }}
+        actions={ofPlace(Menu)}
+      />
     </Panel>
-  );
-}
-
-/** A schedule that applies to no datacenter: none is known yet, or each has its own. */
-function Unused({ schedule }: { schedule: Schedule }) {
-  return (
-    <tr>
-      <th scope="row">
-        <b className="med">{schedule.datacenter ?? "all others"}</b>
-        <small>{schedule.clusterName}</small>
-      </th>
-      <td data-label="Schedule">
-        <Link href={`/schedules/${schedule.id}`} prefetch={false}>
-          {repeatWords(schedule.cron, schedule.words)}
-        </Link>
-        <small>applies to no datacenter yet</small>
-      </td>
-      <td colSpan={6} className={`${table.whole} ${css.strip}`} />
-    </tr>
-  );
-}
-
-type RowProps = { place: ScheduledPlace; schedule: Schedule | null };
-
-function Row({ place, schedule }: RowProps) {
-  const recent = useQuery(recentQuery).data?.places.find((one) => isAt(one, place));
-  return (
-    <tr>
-      <th scope="row">
-        <b className="med">{placeName(place)}</b>
-        <small>{place.clusterName}</small>
-      </th>
-      <td data-label="Schedule">
-        <Timing place={place} schedule={schedule} />
-      </td>
-      <td className={`${table.whole} ${css.strip}`}>
-        {recent !== undefined && recent.runs.length > 0 && <Strip place={place} recent={recent} />}
-      </td>
-      <td data-label="Latest run">
-        <Latest place={place} recent={recent} />
-      </td>
-      <td data-label="Next run">
-        <Next place={place} schedule={schedule} />
-      </td>
-      <td data-label="Retention keeps">
-        <Kept place={place} />
-      </td>
-      <td data-label="Restore drills">
-        <DrillScheduleCell place={place} />
-      </td>
-      <td className={table.menu}>
-        <Menu place={place} schedule={schedule} />
-      </td>
-    </tr>
   );
 }
 
@@ -116,7 +94,10 @@ const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
 const newHref = ({ clusterId, datacenter }: Somewhere): string =>
   `/schedules/new?${new URLSearchParams({ clusterId, datacenter })}`;
 
-function Timing({ place, schedule }: RowProps) {
+const useRecent = (place: ScheduledPlace) =>
+  useQuery(recentQuery).data?.places.find((one) => isAt(one, place));
+
+function Timing({ place, schedule }: Row) {
   if (schedule === null) {
     return (
       <>
@@ -125,6 +106,7 @@ function Timing({ place, schedule }: RowProps) {
       </>
     );
   }
+  const whose = schedule.datacenter === null ? `schedule of ${place?.clusterName}` : "own schedule";
   const zone = schedule.timeZone === "UTC" ? "" : ` ${schedule.timeZone}`;
   return (
     <>
@@ -132,26 +114,22 @@ function Timing({ place, schedule }: RowProps) {
         {repeatWords(schedule.cron, schedule.words)}
         {zone}
       </Link>
-      <small>{schedule.datacenter === null ? `schedule of ${place.clusterName}` : "own schedule"}</small>
+      <small>{place === null ? "applies to no datacenter yet" : whose}</small>
     </>
   );
 }
 
-function Strip({ place, recent }: { place: ScheduledPlace; recent: RecentRuns["places"][number] }) {
+function Strip({ place }: RowProps) {
   const now = useNow(86_400_000);
-  const cells = runCells(recent.runs, now);
+  const cells = runCells(useRecent(place)?.runs ?? [], now);
+  if (cells.length === 0) return null;
   return (
     <OutcomeStrip cells={cells} label={`${placeName(place)}, last ${formatCount(cells.length, "run")}`} />
   );
 }
 
-function Latest({
-  place,
-  recent,
-}: {
-  place: ScheduledPlace;
-  recent: RecentRuns["places"][number] | undefined;
-}) {
+function Latest({ place }: RowProps) {
+  const recent = useRecent(place);
   const { lastRun } = place;
   if (lastRun === null) return <span className="t3">none yet</span>;
   const { name, word, tone } = runState(lastRun.state);

@@ -4,7 +4,7 @@ import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { NothingYet } from "#app/_ui/lists/list-panel.tsx";
+import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { runsPlace, toRunsInput } from "../_lib/runs-place.ts";
 import { runsQuery } from "../queries.ts";

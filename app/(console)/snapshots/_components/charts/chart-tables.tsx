@@ -1,9 +1,9 @@
 "use client";
 
 import type { Bucket } from "#app/_ui/chart-math.ts";
-import table from "#app/_ui/data-table.module.css";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { utcDate, utcMinute } from "#app/_ui/format-time.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { useNow } from "#app/_ui/time.tsx";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Lane } from "./lanes.ts";
@@ -15,26 +15,23 @@ export function SizesTable({ lanes }: { lanes: readonly Lane[] }) {
     .flatMap((lane) => lane.points.map((point) => ({ name: lane.name, ...point })))
     .sort((a, b) => b.atMs - a.atMs);
   return (
-    <table className={`${table.table} ${table.compact}`} aria-label="Archive size">
-      <thead>
-        <tr>
-          <th>Taken</th>
-          <th>Datacenter</th>
-          <th className={table.num}>Size</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => (
-          <tr key={`${row.name}-${row.atMs}`}>
-            <td className="tn">
-              {utcDate(row.atMs, now)} {utcMinute(row.atMs)}
-            </td>
-            <td>{row.name}</td>
-            <td className={table.num}>{formatBytes(row.value)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <DataTable
+      label="Archive size"
+      density="compact"
+      narrow
+      rows={rows}
+      rowKey={({ name, atMs }) => `${name}-${atMs}`}
+      columns={[
+        {
+          head: "Taken",
+          sorted: "descending",
+          className: "tn",
+          cell: ({ atMs }) => `${utcDate(atMs, now)} ${utcMinute(atMs)}`,
+        },
+        { head: "Datacenter", cell: ({ name }) => name },
+        { head: "Size", numeric: true, cell: ({ value }) => formatBytes(value) },
+      ]}
+    />
   );
 }
 
@@ -42,25 +39,22 @@ export function SizesTable({ lanes }: { lanes: readonly Lane[] }) {
 export function AdvanceTable({ buckets, widthMs }: { buckets: readonly Bucket[]; widthMs: number }) {
   const now = useNow(dayMs);
   return (
-    <table className={`${table.table} ${table.compact}`} aria-label="Raft index growth">
-      <thead>
-        <tr>
-          <th>From</th>
-          <th>To</th>
-          <th className={table.num}>Entries</th>
-        </tr>
-      </thead>
-      <tbody>
-        {[...buckets].reverse().map((bucket) => (
-          <tr key={bucket.fromMs}>
-            <td className="tn">
-              {utcDate(bucket.fromMs, now)} {utcMinute(bucket.fromMs)}
-            </td>
-            <td className="tn">{utcMinute(bucket.fromMs + widthMs)}</td>
-            <td className={table.num}>{formatNumber(Math.round(bucket.advance))}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <DataTable
+      label="Raft index growth"
+      density="compact"
+      narrow
+      rows={[...buckets].reverse()}
+      rowKey={({ fromMs }) => fromMs}
+      columns={[
+        {
+          head: "From",
+          sorted: "descending",
+          className: "tn",
+          cell: ({ fromMs }) => `${utcDate(fromMs, now)} ${utcMinute(fromMs)}`,
+        },
+        { head: "To", className: "tn", cell: ({ fromMs }) => utcMinute(fromMs + widthMs) },
+        { head: "Entries", numeric: true, cell: ({ advance }) => formatNumber(Math.round(advance)) },
+      ]}
+    />
   );
 }

@@ -2,12 +2,13 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { snapshotChangeQuery } from "#app/_client/snapshot-queries.ts";
-import table from "#app/_ui/data-table.module.css";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { kindWords } from "#core/archive/names.ts";
 import type { ChangePlace, SnapshotChange } from "#core/changes/contract.ts";
@@ -52,6 +53,19 @@ export function ChangesPanel({ id }: { id: string }) {
   );
 }
 
+const columns: readonly Column<SnapshotChange["kinds"][number]>[] = [
+  { head: "Records", cell: ({ kind }) => kindWords(kind, kind).title },
+  { head: "Added", numeric: true, cell: ({ added }) => formatNumber(added) },
+  { head: "Changed", numeric: true, cell: ({ changed }) => formatNumber(changed) },
+  {
+    head: "Removed",
+    numeric: true,
+    cell: ({ removed }) => (
+      <span className={removed > 0 ? "c-bad med" : undefined}>{formatNumber(removed)}</span>
+    ),
+  },
+];
+
 function Changes({ change }: { change: SnapshotChange }) {
   if (change.before === null)
     return <p className={classes.message}>This is the first snapshot of {change.datacenter}.</p>;
@@ -59,28 +73,14 @@ function Changes({ change }: { change: SnapshotChange }) {
   if (kinds.length === 0) return <p className={classes.message}>No records were changed.</p>;
   return (
     <>
-      <table className={`${table.table} ${table.compact}`} aria-label="Changes by record type">
-        <thead>
-          <tr>
-            <th>Records</th>
-            <th className={table.num}>Added</th>
-            <th className={table.num}>Changed</th>
-            <th className={table.num}>Removed</th>
-          </tr>
-        </thead>
-        <tbody>
-          {kinds.map(({ kind, added, changed, removed }) => (
-            <tr key={kind}>
-              <td>{kindWords(kind, kind).title}</td>
-              <td className={table.num}>{formatNumber(added)}</td>
-              <td className={table.num}>{formatNumber(changed)}</td>
-              <td className={table.num}>
-                <span className={removed > 0 ? "c-bad med" : undefined}>{formatNumber(removed)}</span>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        label="Changes by record type"
+        density="compact"
+        narrow
+        columns={columns}
+        rows={kinds}
+        rowKey={({ kind }) => kind}
+      />
       {/* Otherwise the list below contains the same. */}
       {change.mostlyIn.some(({ added, changed }) => added + changed > 0) && (
         <Places title="Most keys changed in" places={change.mostlyIn} />

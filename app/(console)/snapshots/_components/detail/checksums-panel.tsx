@@ -2,10 +2,11 @@
 
 import { IconCheck } from "@tabler/icons-react";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
-import table from "#app/_ui/data-table.module.css";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { type StateName, snapshotState } from "#app/_ui/states.ts";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import classes from "./detail.module.css";
@@ -38,48 +39,35 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
           )
         }
       />
-      <table className={`${table.table} ${table.compact}`} aria-label="Checksums">
-        <thead>
-          <tr>
-            <th>File</th>
-            <th>Digest</th>
-            <th className={table.num}>Match</th>
-          </tr>
-        </thead>
-        <tbody>
-          {files.map((file) => (
-            <FileRow
-              key={file.name}
-              file={file}
-              fault={row.state === "corrupt" ? snapshotState(row) : null}
-            />
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        label="Checksums"
+        density="compact"
+        narrow
+        columns={columnsOf(row.state === "corrupt" ? snapshotState(row) : null)}
+        rows={files}
+        rowKey={({ name }) => name}
+      />
     </Panel>
   );
 }
 
-type FileProps = { file: { name: string; digest: string; inList: boolean }; fault: StateName | null };
+type File = { name: string; digest: string; inList: boolean };
 
-function FileRow({ file, fault }: FileProps) {
-  return (
-    <tr>
-      <td className="mono">{file.name}</td>
-      <td>
-        <span className={classes.digest}>
-          <code className="t2" title={file.digest}>
-            {grouped(file.digest)}
-          </code>
-          <CopyButton text={file.digest} label={`Copy digest of ${file.name}`} />
-        </span>
-      </td>
-      <td className={table.num}>
-        <Match inList={file.inList} fault={fault} />
-      </td>
-    </tr>
-  );
-}
+const columnsOf = (fault: StateName | null): Column<File>[] => [
+  { head: "File", className: "mono", cell: ({ name }) => name },
+  {
+    head: "Digest",
+    cell: ({ name, digest }) => (
+      <span className={classes.digest}>
+        <code className="t2" title={digest}>
+          {grouped(digest)}
+        </code>
+        <CopyButton text={digest} label={`Copy digest of ${name}`} />
+      </span>
+    ),
+  },
+  { head: "Match", numeric: true, cell: ({ inList }) => <Match inList={inList} fault={fault} /> },
+];
 
 /** SHA256SUMS lists only the two files inside, so the checksum of the archive itself can only be recorded. */
 function Match({ inList, fault }: { inList: boolean; fault: StateName | null }) {

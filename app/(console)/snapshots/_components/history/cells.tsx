@@ -10,15 +10,10 @@ import {
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
-import {
-  formatBytes,
-  formatBytesChange,
-  formatDuration,
-  formatNumber,
-  unknownText,
-} from "#app/_ui/format.ts";
+import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/format.ts";
 import { utcTitle } from "#app/_ui/format-time.ts";
 import { Link } from "#app/_ui/link.tsx";
+import { datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
 import { datacenterOf, sourceWords } from "#app/_ui/snapshot-name.ts";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
@@ -35,8 +30,6 @@ import { RemoteArchiveMark } from "../remote-archive-mark.tsx";
 import type { ColumnKey } from "./columns.ts";
 import classes from "./history-table.module.css";
 
-const none = <span className="t3">{unknownText}</span>;
-
 const sourceIcons: Record<SnapshotSource, IconType> = {
   manual: IconUser,
   upload: IconUpload,
@@ -45,7 +38,7 @@ const sourceIcons: Record<SnapshotSource, IconType> = {
   safety: IconShieldCheck,
 };
 
-/** The content of a cell: a dash for unknown, 0 for zero. */
+/** The content of a cell: null for unknown, 0 for zero. */
 export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
   switch (key) {
     case "state":
@@ -53,17 +46,17 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "taken":
       return <TakenCell row={row} />;
     case "datacenter":
-      return <DatacenterCell row={row} />;
+      return datacenterColumn.cell(row);
     case "raftIndex":
-      return row.raftIndex === null ? none : formatNumber(row.raftIndex);
+      return row.raftIndex === null ? null : formatNumber(row.raftIndex);
     case "mode":
       return modeWords[row.mode];
     case "leader":
-      return row.leader === null ? none : <span className="mono">{row.leader}</span>;
+      return row.leader === null ? null : <span className="mono">{row.leader}</span>;
     case "lastContact":
-      return <ContactCell row={row} />;
+      return contactOf(row);
     case "size":
-      return row.archiveBytes === null ? none : formatBytes(row.archiveBytes);
+      return row.archiveBytes === null ? null : formatBytes(row.archiveBytes);
     case "change":
       return <ChangeCell row={row} />;
     case "records":
@@ -71,14 +64,16 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
     case "source":
       return <SourceCell source={row.source} />;
     case "verified":
-      return <VerifiedCell row={row} />;
+      return verifiedOf(row);
     case "by":
       return <span className={`t2 ${classes.by}`}>{row.byName}</span>;
     case "note":
       return (
-        <span className={`t2 ${classes.note}`} title={row.note}>
-          {row.note}
-        </span>
+        row.note !== "" && (
+          <span className={`t2 ${classes.note}`} title={row.note}>
+            {row.note}
+          </span>
+        )
       );
     default:
       return key satisfies never;
@@ -100,7 +95,13 @@ function TakenCell({ row }: { row: SnapshotRow }) {
   const name = `Open snapshot of ${datacenterOf(row)}, ${utcTitle(row.takenAt, now)}`;
   return (
     <>
-      <Link className={classes.open} href={`/snapshots/${row.id}`} prefetch={false} aria-label={name}>
+      <Link
+        className={classes.open}
+        href={`/snapshots/${row.id}`}
+        prefetch={false}
+        aria-label={name}
+        data-opens
+      >
         <Utc at={row.takenAt} />
       </Link>
       <Ago at={row.takenAt} className={`t3 ${classes.age}`} />
@@ -108,19 +109,11 @@ function TakenCell({ row }: { row: SnapshotRow }) {
   );
 }
 
-function DatacenterCell({ row }: { row: SnapshotRow }) {
-  return (
-    <>
-      {row.datacenter ?? <span className="t3">unknown</span>}
-      {row.clusterName !== "" && <span className="t3"> · {row.clusterName}</span>}
-    </>
-  );
-}
-
-function ContactCell({ row }: { row: SnapshotRow }) {
+/** Phones only show a contact that is too old. */
+function contactOf(row: SnapshotRow): ReactNode {
   if (isContactLoud(row)) return <StateBadge state="stale" word={contactWords(row)} />;
-  if (row.lastContactMs === null) return none;
-  return <span className="t2">{formatDuration(row.lastContactMs)}</span>;
+  if (row.lastContactMs === null) return null;
+  return <span className="t2 from-768">{formatDuration(row.lastContactMs)}</span>;
 }
 
 function ChangeCell({ row }: { row: SnapshotRow }) {
@@ -138,9 +131,9 @@ function SourceCell({ source }: { source: SnapshotSource }) {
   );
 }
 
-function VerifiedCell({ row }: { row: SnapshotRow }) {
-  if (isMissing(row)) return none;
+function verifiedOf(row: SnapshotRow): ReactNode {
+  if (isMissing(row)) return null;
   if (row.state === "corrupt") return <StateText state="failed" word="mismatch" />;
-  if (row.verifiedAt === null) return none;
+  if (row.verifiedAt === null) return null;
   return <StateText state="verified" word={<Utc at={row.verifiedAt} as="minute" />} />;
 }

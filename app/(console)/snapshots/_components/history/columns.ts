@@ -1,25 +1,28 @@
+import type { PhonePlace } from "#app/_ui/table/column.ts";
+
 /** The columns of the history in order. `from` is the minimum width of the table in px for the column. */
 export const columns = [
-  { key: "state", label: "State", from: 0, fixed: true },
-  { key: "taken", label: "Taken", from: 0, fixed: true },
-  { key: "datacenter", label: "Datacenter", from: 0, fixed: true },
-  { key: "raftIndex", label: "Raft index", from: 640, numeric: true },
-  { key: "mode", label: "Mode", from: 0 },
-  { key: "leader", label: "Leader", from: 1_080 },
-  { key: "lastContact", label: "Last contact", from: 720, numeric: true },
-  { key: "size", label: "Size", from: 0, numeric: true },
-  { key: "change", label: "Growth", from: 960, numeric: true },
-  { key: "records", label: "Changes", from: 700, numeric: true },
-  { key: "source", label: "Source", from: 840 },
-  { key: "verified", label: "Verified", from: 1_240 },
-  { key: "by", label: "Created by", from: 900 },
-  { key: "note", label: "Note", from: 1_000 },
+  { key: "state", label: "State", from: 0, fixed: true, phone: "value" },
+  { key: "taken", label: "Taken", from: 0, fixed: true, phone: "side" },
+  { key: "datacenter", label: "Datacenter", from: 0, fixed: true, phone: "title" },
+  { key: "raftIndex", label: "Raft index", from: 640, numeric: true, phone: "fact" },
+  { key: "mode", label: "Mode", from: 0, phone: "hidden" },
+  { key: "leader", label: "Leader", from: 1_080, phone: "hidden" },
+  { key: "lastContact", label: "Last contact", from: 720, numeric: true, phone: "value" },
+  { key: "size", label: "Size", from: 0, numeric: true, phone: "value" },
+  { key: "change", label: "Growth", from: 960, numeric: true, phone: "value" },
+  { key: "records", label: "Changes", from: 700, numeric: true, phone: "value" },
+  { key: "source", label: "Source", from: 840, phone: "value" },
+  { key: "verified", label: "Verified", from: 1_240, phone: "hidden" },
+  { key: "by", label: "Created by", from: 900, phone: "value" },
+  { key: "note", label: "Note", from: 1_000, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 
 type ColumnSpec = {
   key: string;
   label: string;
   from: number;
+  phone: PhonePlace;
   numeric?: boolean;
   /** Can't be hidden, because it identifies the row. */
   fixed?: boolean;

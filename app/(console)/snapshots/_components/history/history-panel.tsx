@@ -7,7 +7,6 @@ import { pageFill } from "#app/_ui/page-fill.ts";
 import { Panel } from "#app/_ui/panel.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/snapshots/contract.ts";
 import type { ColumnChoices } from "./columns.ts";
-import { HistoryList } from "./history-list.tsx";
 import classes from "./history-panel.module.css";
 import { HistoryTable } from "./history-table.tsx";
 import { Pager } from "./pager.tsx";
@@ -45,19 +44,15 @@ export function HistoryPanel({ list, wide, choices, selection, acts, onOpen, onP
           <BulkBar selection={selection} acts={acts} />
         </Suspense>
       )}
-      {wide ? (
-        <HistoryTable
-          rows={rows}
-          edges={edges}
-          choices={choices}
-          selection={selection}
-          acts={acts}
-          onOpen={onOpen}
-          stale={list.isPlaceholderData}
-        />
-      ) : (
-        <HistoryList rows={rows} edges={edges} stale={list.isPlaceholderData} />
-      )}
+      <HistoryTable
+        rows={rows}
+        edges={edges}
+        choices={choices}
+        selection={selection}
+        acts={acts}
+        wide={wide}
+        stale={list.isPlaceholderData}
+      />
       <Pager page={page} onPage={onPage} />
     </Panel>
   );

@@ -1,19 +1,21 @@
 "use client";
 
-import { IconArrowDown } from "@tabler/icons-react";
-import { useMemo, useRef } from "react";
+import { IconPinned } from "@tabler/icons-react";
+import { useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
-import table from "#app/_ui/data-table.module.css";
 import { utcDayHeading } from "#app/_ui/format-time.ts";
 import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { useNow } from "#app/_ui/time.tsx";
 import type { SnapshotRow } from "#core/snapshots/contract.ts";
-import { type DayGroup, dayWords, groupByDay } from "../../_lib/day-groups.ts";
-import { type Column, type ColumnChoices, visibleColumns } from "./columns.ts";
-import { HistoryRow } from "./history-row.tsx";
+import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
+import { cellContent } from "./cells.tsx";
+import { type ColumnChoices, columns, type Column as HistoryColumn, visibleColumns } from "./columns.ts";
 import classes from "./history-table.module.css";
-import type { RowActs } from "./row-menu.tsx";
+import { type RowActs, RowMenu } from "./row-menu.tsx";
 import type { Selection } from "./use-selection.ts";
+import { wideCell } from "./wide-cell.tsx";
 
 type Props = {
   rows: SnapshotRow[];
@@ -21,7 +23,8 @@ type Props = {
   choices: ColumnChoices;
   selection: Selection;
   acts: RowActs;
-  onOpen: (row: SnapshotRow) => void;
+  /** The cards of a phone have their own choice of columns. */
+  wide: boolean;
   /** The rows belong to another filter or page while the new ones load. */
   stale: boolean;
 };
@@ -29,93 +32,88 @@ type Props = {
 /** The width of the table before it is measured. */
 const assumedWidth = 1_198;
 
-export function HistoryTable({ rows, edges, choices, selection, acts, onOpen, stale }: Props) {
+export function HistoryTable({ rows, edges, choices, selection, acts, wide, stale }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useWidth(ref);
-  const shown = useMemo(() => visibleColumns(choices, width || assumedWidth), [choices, width]);
-  const groups = useMemo(() => groupByDay(rows, edges), [rows, edges]);
+  const now = useNow(60_000);
+  const shown = wide ? visibleColumns(choices, width || assumedWidth) : columns;
+  const groups = groupByDay(rows, edges).map((group) => ({
+    key: group.day,
+    rows: group.rows,
+    head: (
+      <>
+        <b>{utcDayHeading(`${group.day}T00:00:00Z`, now)}</b>
+        {dayWords(group)}
+      </>
+    ),
+  }));
   return (
-    <div ref={ref} className={table.scroll}>
-      <table
-        className={`${table.table} ${classes.table} ${stale ? table.fetching : ""}`}
-        aria-label="Snapshots"
-        aria-busy={stale}
-      >
-        <Head rows={rows} shown={shown} selection={selection} />
-        {groups.map((group) => (
-          <tbody key={group.day}>
-            <GroupRow group={group} span={shown.length + 3} />
-            {group.rows.map((row) => (
-              <HistoryRow
-                key={row.id}
-                row={row}
-                shown={shown}
-                selected={selection.has(row.id)}
-                onToggle={selection.toggle}
-                onOpen={onOpen}
-                acts={acts}
-              />
-            ))}
-          </tbody>
-        ))}
-      </table>
+    <div ref={ref} className={classes.measured}>
+      <DataTable
+        label="Snapshots"
+        className={classes.table}
+        stale={stale}
+        columns={[
+          selectColumn(rows, selection),
+          ...shown.map((column) => toColumn(column, shown)),
+          pinColumn,
+        ]}
+        groups={groups}
+        rowKey={({ id }) => id}
+        look={({ id }) => ({ selected: selection.has(id) })}
+        actions={(row) => <RowMenu row={row} acts={acts} />}
+      />
     </div>
   );
 }
 
-type HeadProps = { rows: readonly SnapshotRow[]; shown: readonly Column[]; selection: Selection };
+function toColumn(
+  { key, label, numeric = false, phone }: HistoryColumn,
+  shown: readonly HistoryColumn[],
+): Column<SnapshotRow> {
+  const wideAt = (row: SnapshotRow) => {
+    const wide = wideCell(row);
+    return wide?.keys.includes(key) ? wide : null;
+  };
+  return {
+    head: label,
+    numeric,
+    phone,
+    sorted: key === "taken" ? "descending" : undefined,
+    span: (row) => wideAt(row)?.keys.filter((one) => shown.some((column) => column.key === one)).length ?? 1,
+    cell: (row) => wideAt(row)?.content ?? cellContent(key, row),
+  };
+}
 
-function Head({ rows, shown, selection }: HeadProps) {
+function selectColumn(rows: readonly SnapshotRow[], selection: Selection): Column<SnapshotRow> {
   const all = rows.length > 0 && rows.every((row) => selection.has(row.id));
   const some = rows.some((row) => selection.has(row.id));
-  return (
-    <thead>
-      <tr>
-        <th className={classes.check}>
-          <PlainCheckbox
-            label="Select all on this page"
-            checked={all}
-            some={some && !all}
-            onToggle={() => selection.setAll(rows, !all)}
-          />
-        </th>
-        {shown.map((column) => (
-          <HeadCell key={column.key} column={column} />
-        ))}
-        <th className={classes.pin}>
-          <span className="sr-only">Pinned</span>
-        </th>
-        <th className={classes.menu}>
-          <span className="sr-only">Actions</span>
-        </th>
-      </tr>
-    </thead>
-  );
+  return {
+    head: "Selected",
+    heading: (
+      <PlainCheckbox
+        label="Select all on this page"
+        checked={all}
+        some={some && !all}
+        onToggle={() => selection.setAll(rows, !all)}
+      />
+    ),
+    columnClass: classes.check,
+    phone: "hidden",
+    cell: (row) => (
+      <PlainCheckbox
+        label={`Select snapshot of ${row.datacenter ?? "unknown datacenter"} taken ${row.takenAt.slice(11, 19)}`}
+        checked={selection.has(row.id)}
+        onToggle={(event) => selection.toggle(row, event.shiftKey)}
+      />
+    ),
+  };
 }
 
-function HeadCell({ column }: { column: Column }) {
-  const sorted = column.key === "taken";
-  return (
-    <th
-      scope="col"
-      data-col={column.key}
-      className={[column.numeric ? table.num : "", sorted ? table.sorted : ""].join(" ")}
-      {...(sorted ? { "aria-sort": "descending" as const } : {})}
-    >
-      {column.label}
-      {sorted && <IconArrowDown aria-hidden />}
-    </th>
-  );
-}
-
-function GroupRow({ group, span }: { group: DayGroup; span: number }) {
-  const now = useNow(60_000);
-  return (
-    <tr className={`${table.group} ${classes.group}`}>
-      <td colSpan={span}>
-        <b>{utcDayHeading(`${group.day}T00:00:00Z`, now)}</b>
-        {dayWords(group)}
-      </td>
-    </tr>
-  );
-}
+const pinColumn: Column<SnapshotRow> = {
+  head: "Pinned",
+  heading: <span className="sr-only">Pinned</span>,
+  columnClass: classes.pin,
+  phone: "value",
+  cell: ({ pinned }) => pinned && <IconPinned size={14} role="img" aria-label="Pinned" />,
+};

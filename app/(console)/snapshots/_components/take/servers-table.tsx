@@ -1,10 +1,11 @@
 "use client";
 
 import { Radio } from "@mantine/core";
-import table from "#app/_ui/data-table.module.css";
-import { formatDuration, formatNumber, unknownText } from "#app/_ui/format.ts";
+import { formatDuration, formatNumber } from "#app/_ui/format.ts";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { ServerAnswer } from "#core/clusters/contract.ts";
 import { lastContactQuietMs } from "#core/snapshots/names.ts";
 import classes from "./take.module.css";
@@ -15,73 +16,61 @@ type Props = {
   onPick: (server: ServerAnswer) => void;
 };
 
-const none = <span className="t3">{unknownText}</span>;
+const facts: readonly Column<ServerAnswer>[] = [
+  { head: "Server", className: "mono", cell: (server) => nameOf(server) },
+  {
+    head: "Response",
+    cell: ({ answers, answerText }) => <StateText state={answers ? "ok" : "failed"} word={answerText} />,
+  },
+  {
+    head: "X-Consul-Index",
+    numeric: true,
+    phone: "hidden",
+    cell: ({ index }) => (index === null ? null : formatNumber(index)),
+  },
+  {
+    head: "KnownLeader",
+    className: "mono",
+    phone: "hidden",
+    cell: ({ knownLeader }) => (knownLeader === null ? null : String(knownLeader)),
+  },
+  { head: "LastContact", numeric: true, cell: contactOf },
+];
 
 /** Every server of the datacenter with its state. Those that respond can be selected. */
 export function ServersTable({ servers, picked, onPick }: Props) {
+  const choice: Column<ServerAnswer> = {
+    head: "Take from",
+    heading: <span className="sr-only">Take from</span>,
+    cell: (server) => (
+      <Radio
+        name="server"
+        checked={server === picked}
+        disabled={!server.answers || server.httpAddress === null}
+        aria-label={`Take from ${nameOf(server)}`}
+        onChange={() => onPick(server)}
+      />
+    ),
+  };
   return (
     <div className={classes.servers}>
-      <table className={`${table.table} ${table.compact}`} aria-label="Servers">
-        <thead>
-          <tr>
-            <th>
-              <span className="sr-only">Take from</span>
-            </th>
-            <th>Server</th>
-            <th>Response</th>
-            <th className={`from-768 ${table.num}`}>X-Consul-Index</th>
-            <th className="from-768">KnownLeader</th>
-            <th className={table.num}>LastContact</th>
-          </tr>
-        </thead>
-        <tbody>
-          {servers.map((server) => (
-            <ServerRow
-              key={`${server.serverAddress}-${server.httpAddress}`}
-              server={server}
-              picked={server === picked}
-              onPick={() => onPick(server)}
-            />
-          ))}
-        </tbody>
-      </table>
+      <DataTable
+        label="Servers"
+        density="compact"
+        narrow
+        columns={[choice, ...facts]}
+        rows={servers}
+        rowKey={({ serverAddress, httpAddress }) => `${serverAddress}-${httpAddress}`}
+        look={(server) => ({ selected: server === picked })}
+      />
     </div>
-  );
-}
-
-type RowProps = { server: ServerAnswer; picked: boolean; onPick: () => void };
-
-function ServerRow({ server, picked, onPick }: RowProps) {
-  return (
-    <tr className={table.row} data-selected={picked}>
-      <td>
-        <Radio
-          name="server"
-          checked={picked}
-          disabled={!server.answers || server.httpAddress === null}
-          aria-label={`Take from ${nameOf(server)}`}
-          onChange={onPick}
-        />
-      </td>
-      <td className="mono">{nameOf(server)}</td>
-      <td>
-        <StateText state={server.answers ? "ok" : "failed"} word={server.answerText} />
-      </td>
-      <td className={`from-768 ${table.num}`}>{server.index === null ? none : formatNumber(server.index)}</td>
-      <td className="from-768">
-        {server.knownLeader === null ? none : <span className="mono">{String(server.knownLeader)}</span>}
-      </td>
-      <td className={table.num}>
-        <Contact server={server} />
-      </td>
-    </tr>
   );
 }
 
 const nameOf = (server: ServerAnswer): string => server.serverAddress ?? server.httpAddress ?? "unknown";
 
-function Contact({ server }: { server: ServerAnswer }) {
-  if (server.lastContactMs === null) return none;
+function contactOf(server: ServerAnswer) {
+  if (server.lastContactMs === null) return null;
   const words = formatDuration(server.lastContactMs);
   if (server.lastContactMs <= lastContactQuietMs) return words;
   return <StateBadge state="stale" word={words} />;

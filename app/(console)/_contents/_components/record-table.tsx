@@ -1,0 +1,58 @@
+import { IconLock } from "@tabler/icons-react";
+import { formatBytes } from "#app/_ui/format.ts";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
+import type { RecordRow } from "#core/contents/contract.ts";
+import { kindWords, type TableKind } from "./kinds.ts";
+import { columnsOf } from "./record-columns.tsx";
+import css from "./records.module.css";
+
+type Props = {
+  kind: TableKind;
+  rows: readonly RecordRow[];
+  current: string | null;
+  onOpen: (identity: string) => void;
+};
+
+/** Phones show the record's name and its most important fields. */
+const phoneColumns = 4;
+
+/** The records that are loaded so far, in the server's order. */
+export function RecordTable({ kind, rows, current, onOpen }: Props) {
+  const columns = columnsOf(kind).map(
+    ({ head, num = false, cell }, at): Column<RecordRow> => ({
+      head,
+      numeric: num,
+      className: css.cell,
+      ...(at >= phoneColumns && { phone: "hidden" }),
+      cell: (row) =>
+        at > 0 ? (
+          <span className={css.words}>{cell(row.fields, row)}</span>
+        ) : (
+          <button type="button" className={css.words} onClick={() => onOpen(row.identity)} data-opens>
+            {cell(row.fields, row)}
+            {row.hasSecrets && <IconLock size={12} className="t3" role="img" aria-label="contains secrets" />}
+          </button>
+        ),
+    }),
+  );
+  return (
+    <DataTable
+      label={kindWords[kind]}
+      density="compact"
+      columns={[
+        ...columns,
+        {
+          head: "Bytes",
+          numeric: true,
+          className: "t2",
+          phone: "hidden",
+          cell: ({ bytes }) => formatBytes(bytes),
+        },
+      ]}
+      rows={rows}
+      rowKey={({ identity }) => identity}
+      look={({ identity }) => ({ selected: identity === current })}
+    />
+  );
+}

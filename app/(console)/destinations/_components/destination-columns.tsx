@@ -1,0 +1,154 @@
+import { IconBucket, IconDeviceFloppy, IconFolder } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { formatBytes, formatCount, formatNumber, unknownText } from "#app/_ui/format.ts";
+import type { Column } from "#app/_ui/table/column.ts";
+import { Utc, useNow } from "#app/_ui/time.tsx";
+import type { Destination } from "#core/copies/contract.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { lostWithWords } from "../_lib/copy-words.ts";
+import css from "./destinations.module.css";
+
+/** The first row, for the local archives. */
+export type Host = {
+  id: "host";
+  folder: string;
+  count: number;
+  bytes: number | undefined;
+  freeBytes: number | null;
+};
+
+export const isHost = (row: Destination | Host): row is Host => "folder" in row;
+
+type Props = { destination: Destination };
+
+function column(
+  head: string,
+  Cell: (props: Props) => ReactNode,
+  ofHost: (host: Host) => ReactNode = () => null,
+): Column<Destination | Host> {
+  return { head, cell: (row) => (isHost(row) ? ofHost(row) : <Cell destination={row} />) };
+}
+
+export const destinationColumns: readonly Column<Destination | Host>[] = [
+  {
+    ...column("Destination", DestinationName, ({ folder }) => (
+      <Name icon={<IconDeviceFloppy aria-hidden />} place={folder}>
+        <b className="med">This host</b>
+      </Name>
+    )),
+    rowHead: true,
+  },
+  column("Copies of", Scope, () => "every datacenter"),
+  column("Good copies", GoodCopies, ({ count }) => formatCount(count, "archive")),
+  column("Size", Size, ({ bytes, freeBytes }) => (
+    <>
+      {formatBytes(bytes)}
+      {freeBytes !== null && <small>{formatBytes(freeBytes, { digits: 0 })} free</small>}
+    </>
+  )),
+  column("Protection", Protection, () => "disk encryption unknown"),
+  column("Latest copy", LatestCopy),
+  column("Read back", ReadBack),
+];
+
+function Name({ icon, place, children }: { icon: ReactNode; place: string; children: ReactNode }) {
+  return (
+    <div className={css.name}>
+      {icon}
+      <div className="grow">
+        {children}
+        <small className="t3 mono">{place}</small>
+      </div>
+    </div>
+  );
+}
+
+function DestinationName({ destination: { name, kind, place, lostWith, enabled, hold } }: Props) {
+  const Icon = kind === "folder" ? IconFolder : IconBucket;
+  return (
+    <Name icon={<Icon aria-hidden />} place={place}>
+      <b className="med">{name}</b>
+      {!enabled && <b className="c-warn med"> Disabled</b>}
+      {hold !== null && <b className="c-warn med"> On hold</b>}
+      {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
+    </Name>
+  );
+}
+
+function GoodCopies({ destination: { counts } }: Props) {
+  const all = counts.good + counts.waiting + counts.bad;
+  return (
+    <span className="tn">
+      {formatNumber(counts.good)} of {formatNumber(all)}
+      <span className={css.bar} aria-hidden>
+        <i style={{ width: `${all === 0 ? 0 : (100 * counts.good) / all}%` }} />
+      </span>
+    </span>
+  );
+}
+
+function Size({ destination: { bytes, counts } }: Props) {
+  return (
+    <>
+      {formatBytes(bytes)}
+      {counts.bad > 0 && <small className="c-bad">{formatNumber(counts.bad)} unusable</small>}
+      {counts.waiting > 0 && <small className="t3">{formatNumber(counts.waiting)} waiting</small>}
+    </>
+  );
+}
+
+function LatestCopy({ destination: { copiedAt, hold } }: Props) {
+  if (hold !== null) return <span className="t3">{unknownText}</span>;
+  return copiedAt === null ? (
+    <span className="t3">none yet</span>
+  ) : (
+    <span className="tn">
+      <Utc at={copiedAt} as="short" />
+    </span>
+  );
+}
+
+function Scope({ destination: { clusterId, datacenter } }: Props) {
+  const { data } = useQuery(datacentersQuery);
+  if (clusterId === null) return datacenter ?? "every datacenter";
+  const clusterName = data?.datacenters.find((one) => one.clusterId === clusterId)?.clusterName ?? clusterId;
+  return datacenter === null ? clusterName : `${datacenter} in ${clusterName}`;
+}
+
+/** Whether the copies are encrypted, and until when they are locked. */
+function Protection({ destination }: Props) {
+  const { isSealed, placeFields, lockedUntil, unencrypted } = destination;
+  const readable = unencrypted.copies + unencrypted.backupFiles;
+  const { lockBy, lockDays = "0" } = placeFields;
+  return (
+    <>
+      {isSealed ? "encrypted" : "not encrypted"}
+      {readable > 0 && <small className="c-warn">except for {formatCount(readable, "file")}</small>}
+      {lockBy === "rules" && (
+        <small>
+          {lockedUntil === null ? (
+            "locked while retained"
+          ) : (
+            <>
+              locked until <Utc at={lockedUntil} as="day" />
+            </>
+          )}
+        </small>
+      )}
+      {lockBy !== "rules" && Number(lockDays) > 0 && (
+        <small>locked for {formatCount(Number(lockDays), "day")}</small>
+      )}
+    </>
+  );
+}
+
+function ReadBack({ destination: { checkedAt, checkDays, hold } }: Props) {
+  const now = useNow(3_600_000);
+  if (hold !== null) return <span className="t3">{unknownText}</span>;
+  if (checkedAt === null) return <span className="t3">nothing yet</span>;
+  const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
+  if (days <= checkDays) return <>all within {formatCount(checkDays, "day")}</>;
+  return <span className="c-warn">oldest {days} days ago</span>;
+}

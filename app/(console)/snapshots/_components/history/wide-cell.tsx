@@ -1,0 +1,62 @@
+"use client";
+
+import type { ReactNode } from "react";
+import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
+import { formatRate } from "#app/_ui/format.ts";
+import { ProgressBar } from "#app/_ui/phases.tsx";
+import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import { phaseWords } from "../../_lib/snapshot-words.ts";
+import type { ColumnKey } from "./columns.ts";
+import classes from "./history-table.module.css";
+
+const progressKeys: readonly ColumnKey[] = [
+  "raftIndex",
+  "mode",
+  "leader",
+  "lastContact",
+  "size",
+  "change",
+  "records",
+];
+const failureKeys: readonly ColumnKey[] = ["mode", "leader", "lastContact", "size", "change", "records"];
+
+/** A row without values shows its progress or error in their place. */
+export function wideCell(row: SnapshotRow): { keys: readonly ColumnKey[]; content: ReactNode } | null {
+  if (isInProgress(row) && row.progress) return { keys: progressKeys, content: <ProgressCell row={row} /> };
+  if (row.state === "failed" && row.failureText !== null) {
+    return { keys: failureKeys, content: <FailureCell text={row.failureText} tone="c-bad" /> };
+  }
+  if (row.state === "cancelled") {
+    return {
+      keys: failureKeys,
+      content: <FailureCell text={row.failureText ?? "Nothing was stored"} tone="t3" />,
+    };
+  }
+  return null;
+}
+
+function FailureCell({ text, tone }: { text: string; tone: string }) {
+  return (
+    <span className={`${tone} ${classes.reason}`} title={text}>
+      {text}
+    </span>
+  );
+}
+
+function ProgressCell({ row }: { row: SnapshotRow }) {
+  const progress = row.progress;
+  if (progress === null) return null;
+  const share = progressShare(progress);
+  const words = phaseWords(progress, row.source === "upload");
+  return (
+    <span className={classes.progress}>
+      <span className={classes.bar}>
+        <ProgressBar percent={share === null ? null : share * 100} label={words} />
+      </span>
+      <span className="t2 tn trunc">{words}</span>
+      {progress.bytesPerSecond !== null && progress.phase === "streaming" && (
+        <span className={`t3 tn fs12 trunc ${classes.rate}`}>{formatRate(progress.bytesPerSecond)}</span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,44 @@
+import { Link } from "../link.tsx";
+import { StateText } from "../state-text.tsx";
+import type { Shown } from "../states.ts";
+import type { Column } from "../table/column.ts";
+import { Ago, Utc } from "../time.tsx";
+
+export function stateColumn<Row>(shown: (row: Row) => Shown): Column<Row> {
+  return {
+    head: "State",
+    phone: "value",
+    cell: (row) => <StateText state={shown(row).name} word={shown(row).word} />,
+  };
+}
+
+/** The time by which the list is sorted, as the link to the row's page. `name` is "drill of snapshot s-7f3k2m9q". */
+export function startColumn<Row>(
+  head: string,
+  of: (row: Row) => { at: string; href: string; name: string },
+): Column<Row> {
+  const cell = (row: Row) => {
+    const { at, href, name } = of(row);
+    return (
+      <>
+        <Link href={href} prefetch={false} aria-label={`Open ${name} ${at.slice(11, 19)}`} data-opens>
+          <Utc at={at} as="day" /> <Utc at={at} />
+        </Link>{" "}
+        <Ago at={at} className="t3" />
+      </>
+    );
+  };
+  return { head, sorted: "descending", className: "tn", phone: "side", cell };
+}
+
+/** `dc1 · prod` */
+export const datacenterColumn: Column<{ datacenter: string | null; clusterName: string }> = {
+  head: "Datacenter",
+  phone: "title",
+  cell: ({ datacenter, clusterName }) => (
+    <>
+      {datacenter ?? <span className="t3">unknown</span>}
+      {clusterName !== "" && <span className="t3"> · {clusterName}</span>}
+    </>
+  ),
+};

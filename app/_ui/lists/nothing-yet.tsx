@@ -1,0 +1,25 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import type { ReactNode } from "react";
+import { Empty } from "../empty.tsx";
+import { Link } from "../link.tsx";
+import { Panel } from "../panel.tsx";
+
+/** Replaces an empty list and links to the snapshots, where its jobs start. */
+export function NothingYet({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <Panel>
+      <Empty
+        title={title}
+        actions={
+          <Button component={Link} href="/snapshots">
+            Snapshots
+          </Button>
+        }
+      >
+        {children}
+      </Empty>
+    </Panel>
+  );
+}
