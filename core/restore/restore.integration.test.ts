@@ -201,6 +201,19 @@ describe("nothing is replaced", () => {
     expect(await room.snapkeep().snapshotRow(room.snapshotId)).toMatchObject({ state: "verified" });
   });
 
+  it("by an archive that changes during the safety snapshot, after it was checked", async () => {
+    const file = room.snapkeep().archivePath(room.snapshotId);
+    const input = await room.input();
+    const good = readFileSync(file);
+    const run = async () => writeFileSync(file, Buffer.from(good).reverse());
+    await room.proxy.use({ kind: "at-response-byte", atByte: 1_000, run });
+    expect(await room.restore(input)).toMatchObject({ state: "failed", bytesSent: 0 });
+    expect(room.putRequests()).toEqual([]);
+    await room.proxy.clear();
+    writeFileSync(file, good);
+    await room.input();
+  });
+
   it("when Consul can't be reached: failed, and nothing was sent", async () => {
     const input = await room.input();
     await room.proxy.use({ kind: "refuse-connections" });

@@ -22,12 +22,12 @@ export function createOpening({
   row: (id: string) => Promise<SnapshotRecord>;
 }) {
   /** A row whose archive is there. @throws AppError `not_found`. */
-  async function kept(id: string): Promise<{ found: SnapshotRecord; bytes: number }> {
+  async function kept(id: string): Promise<{ found: SnapshotRecord; bytes: number; changedAtMs: number }> {
     const stored = await row(id);
     const isKept = keptStates.includes(stored.state);
     const facts = await archives.stat(id);
     const found = isKept ? await integrity.noteSize(stored, facts) : stored;
-    if (facts !== null && isKept) return { found, bytes: facts.bytes };
+    if (facts !== null && isKept) return { found, ...facts };
     throw new AppError({ code: "not_found", userMessage: await whyMissing(id, isKept) });
   }
 
@@ -39,9 +39,10 @@ export function createOpening({
 
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */
   async function openArchive(id: string) {
-    const { found, bytes } = await kept(id);
+    const { found, bytes, changedAtMs } = await kept(id);
     return {
       bytes,
+      changedAtMs,
       sha256: found.archiveSha256 ?? "",
       fileName: found.fileName ?? `${id}.snap`,
       isAway: found.awayAt !== null,

@@ -64,7 +64,7 @@ export async function measureTake({ stage, runs, folder, consulBinary }, step) {
       ours: msOf(snapkeep),
       against: "curl -o",
       rival: msOf(plain),
-      target: 1.1,
+      target: 1.05,
       note,
     }),
     toFigure({
@@ -210,42 +210,46 @@ export async function measurePreflight({ stage, a, b, runs }, step) {
   ];
 }
 
-/** Compares a restore with Consul's own command and with sending the same file by curl. */
-export async function measureRestore({ stage, id, runs, consulBinary }, step) {
+/**
+ * Compares sending an archive with Consul's own command, and a whole restore with the three requests that it consists
+ * of.
+ */
+export async function measureRestore({ stage, id, runs, folder, consulBinary }, step) {
   const file = stage.archiveFile(id);
   const env = { CONSUL_HTTP_ADDR: stage.consul.address };
-  /**
-   * Our restore follows a preflight, for which Consul wrote a snapshot. The others must find the server in the same
-   * state.
-   */
-  const afterLook = async (work) => {
-    await stage.preflight(id);
-    await settleDisk();
-    return work();
+  const save = async () => {
+    const saved = path.join(folder, "rival.snap");
+    const { ms } = await curl("-o", saved, `${stage.consul.address}/v1/snapshot`);
+    rmSync(saved);
+    return ms;
   };
   const sides = {
     restore: () => stage.restore(id),
-    "consul snapshot restore": () =>
-      afterLook(() => timed(consulBinary, ["snapshot", "restore", file], { env })),
-    "curl -T": () => afterLook(() => sendPlainly(stage, file)),
+    consul: async () => {
+      const beforeMs = await save();
+      const { ms } = await timed(consulBinary, ["snapshot", "restore", file], { env });
+      return { ms, allMs: beforeMs + ms + (await save()) };
+    },
   };
-  const { restore, "consul snapshot restore": own, "curl -T": plain } = await alternate(runs, sides, step);
-  const whole = formatSeconds(restore.map(({ allMs }) => allMs));
+  const { restore, consul } = await alternate(runs, sides, step);
+  const allMsOf = (results) => results.map(({ allMs }) => allMs);
+  const stepOf = (name) =>
+    formatSeconds(restore.map(({ row }) => row.steps.find(({ step }) => step === name).tookMs));
   return [
     toFigure({
       name: "restore",
       ours: msOf(restore),
       against: "consul snapshot restore",
-      rival: msOf(own),
-      target: 1.1,
-      note: `With the safety snapshot before and the comparison of a fresh one after, it took ${whole}.`,
+      rival: msOf(consul),
+      target: 1,
     }),
     toFigure({
-      name: "restore",
-      ours: msOf(restore),
-      against: "curl -T to Consul",
-      rival: msOf(plain),
-      target: 1.05,
+      name: "restore with safety snapshot and comparison",
+      ours: allMsOf(restore),
+      against: "curl -o, consul snapshot restore, curl -o",
+      rival: allMsOf(consul),
+      target: 1.1,
+      note: `The safety snapshot took ${stepOf("safety")}, and the comparison with its snapshot ${stepOf("compared")}.`,
     }),
   ];
 }

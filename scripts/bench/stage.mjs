@@ -144,8 +144,8 @@ export class Stage {
   }
 
   /**
-   * Runs a restore after a preflight. `ms` only covers the restore itself: verifying the archive's checksum again,
-   * sending it, and applying it in Consul, without the safety snapshot and the comparisons.
+   * Runs a restore after a preflight. `ms` only covers sending the archive and applying it in Consul, and `allMs`
+   * also the safety snapshot and the comparison.
    */
   async restore(snapshotId) {
     const { row } = await this.preflight(snapshotId);

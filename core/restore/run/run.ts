@@ -7,7 +7,7 @@ import { assertSafetySnapshot, assertUnchangedSincePreflight } from "./final-che
 import { fromThrown } from "./outcome-words.ts";
 import { createResume } from "./resume.ts";
 import { takeSafety } from "./safety.ts";
-import { send } from "./send.ts";
+import { checkInAdvance, send } from "./send.ts";
 
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
 export function createRestoreRun(deps: RunDeps) {
@@ -35,12 +35,15 @@ export function createRestoreRun(deps: RunDeps) {
     await assertUnchangedSincePreflight(deps, restoring);
     const kept = await deps.keepAuthMethods(row, secrets.token);
     if (kept.length > 0) await steps.log(`Auth methods saved with the safety snapshot: ${kept.join(", ")}`);
-    await takeSafety(deps, restoring);
+    const [checkedVersion] = await Promise.all([
+      checkInAdvance(deps, restoring),
+      takeSafety(deps, restoring),
+    ]);
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
     await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));
     await assertSafetySnapshot(deps, row.id);
-    return send(deps, restoring);
+    return send(deps, restoring, checkedVersion);
   }
 
   /** Without a safety snapshot, the servers' own index must show which records were written later. */

@@ -9,18 +9,40 @@ type Deps = Pick<
   "store" | "snapshots" | "clusters" | "clock" | "log" | "idleTimeoutMs" | "answerTimeoutMs"
 >;
 
-/** Sends the archive once. Records the first byte in the row before it is sent. */
-export async function send(deps: Deps, { row, job, secrets, steps }: Restoring): Promise<Outcome> {
+/**
+ * Checks the archive while Consul writes the safety snapshot.
+ * @returns when the file was last changed, or null if it didn't pass. `send` then checks again and says why.
+ */
+export async function checkInAdvance({ snapshots }: Deps, { row, job }: Restoring): Promise<number | null> {
+  try {
+    const archive = await snapshots.openArchive(row.snapshotId);
+    await assertUnchanged(archive, job.signal);
+    return archive.changedAtMs;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Sends the archive once. Records the first byte in the row before it is sent.
+ * @param checkedVersion the result of `checkInAdvance`. A file that has changed since then is checked again.
+ */
+export async function send(
+  deps: Deps,
+  { row, job, secrets, steps }: Restoring,
+  checkedVersion: number | null,
+): Promise<Outcome> {
   const { store, clock } = deps;
   const { signal, progress } = job;
   const archive = await deps.snapshots.openArchive(row.snapshotId);
   let unwritten: unknown = null;
   return steps.take("sent", `Sending ${bytesText(archive.bytes)}`, async (say) => {
-    await assertUnchanged(archive, signal).catch(async (error: unknown) => {
-      if (isAppError(error) && error.code === "archive_invalid")
-        await deps.snapshots.recheckArchive(row.snapshotId);
-      throw error;
-    });
+    if (archive.changedAtMs !== checkedVersion)
+      await assertUnchanged(archive, signal).catch(async (error: unknown) => {
+        if (isAppError(error) && error.code === "archive_invalid")
+          await deps.snapshots.recheckArchive(row.snapshotId);
+        throw error;
+      });
     const outcome = await sendArchive({
       client: await deps.clusters.client(row.clusterId ?? ""),
       datacenter: row.datacenter,
