@@ -1,9 +1,5 @@
 import { type CompareSummary, compareArchives, type Primary } from "#core/archive/compare/index.ts";
-import {
-  createDifferenceLines,
-  type DifferenceSection,
-  openArchiveThread,
-} from "#core/archive/thread/index.ts";
+import { createDifferenceLines, type DifferenceSection, readInThread } from "#core/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
@@ -27,22 +23,13 @@ export type RunResult = { readonly summary: CompareSummary; readonly sections: r
 export async function runComparison(options: RunOptions): Promise<RunResult> {
   const { id, sides, primary, results, signal, onBytes } = options;
   const writer = await results.create(id);
-  const thread = openArchiveThread(
-    { kind: "compare", primary },
-    { onOutput: (bytes) => writer.write(bytes) },
-  );
-  const onAbort = () => thread.abort();
-  signal.addEventListener("abort", onAbort);
-  const feed = async (side: 0 | 1): Promise<void> => {
-    for await (const chunk of await sides[side].store.open(sides[side].id)) {
-      onBytes(chunk.length);
-      await thread.sources[side].write(chunk);
-    }
-    thread.sources[side].end();
-  };
+  const open = (side: StoredArchive) => () => side.store.open(side.id);
   try {
-    const [{ result, sections }] = await Promise.all([thread.result, feed(0), feed(1)]);
-    signal.throwIfAborted();
+    const { result, sections } = await readInThread(
+      { kind: "compare", primary },
+      [open(sides[0]), open(sides[1])],
+      { signal, onBytes, onOutput: (bytes) => writer.write(bytes) },
+    );
     if (result.outcome === "keys-unsorted") {
       await writer.abort();
       return await runInMemory(options);
@@ -51,11 +38,8 @@ export async function runComparison(options: RunOptions): Promise<RunResult> {
     await writer.commit();
     return { summary: result.summary, sections };
   } catch (error) {
-    thread.abort();
     await writer.abort();
     throw signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-  } finally {
-    signal.removeEventListener("abort", onAbort);
   }
 }
 

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { AppError } from "#core/kernel/errors.ts";
+import { borrowChunks } from "#core/kernel/free-buffer.ts";
 import { faultWords } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
@@ -35,7 +36,7 @@ export type ArchiveSource = { bytes: number; sha256: string; open: () => Promise
 export async function assertUnchanged(archive: ArchiveSource, signal: AbortSignal): Promise<void> {
   const hash = createHash("sha256");
   let bytes = 0;
-  for await (const chunk of (await archive.open()) as AsyncIterable<Buffer>) {
+  for await (const chunk of borrowChunks<Buffer>(await archive.open())) {
     signal.throwIfAborted();
     bytes += chunk.length;
     hash.update(chunk);

@@ -12,7 +12,7 @@ import {
   type OtherRecord,
   readStateRange,
 } from "#core/archive/index.ts";
-import { openArchiveThread } from "#core/archive/thread/index.ts";
+import { readInThread } from "#core/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
 
@@ -77,23 +77,16 @@ async function makeIndex(
   signal?: AbortSignal,
 ): Promise<void> {
   const writer = await store.create(id, "contents");
-  const thread = openArchiveThread(
-    { kind: "verify", index: { fingerprintKey } },
-    { onOutput: (bytes) => writer.write(bytes) },
-  );
   try {
-    const [source] = thread.sources;
-    for await (const chunk of await store.open(id)) {
-      signal?.throwIfAborted();
-      await source.write(chunk);
-    }
-    source.end();
-    const { report, isIndexed, indexFault } = await thread.result;
+    const { report, isIndexed, indexFault } = await readInThread(
+      { kind: "verify", index: { fingerprintKey } },
+      [() => store.open(id)],
+      { signal, onOutput: (bytes) => writer.write(bytes) },
+    );
     if (!report.ok) throw damaged(report.findings[0]?.text);
     if (!isIndexed) throw new Error(`The contents can't be indexed: ${indexFault}`);
     await writer.commit();
   } catch (error) {
-    thread.abort();
     await writer.abort();
     throw error;
   }

@@ -1,3 +1,4 @@
+import { ReadStream } from "node:fs";
 import { MessageChannel } from "node:worker_threads";
 
 const { port1: nowhere } = new MessageChannel();
@@ -10,4 +11,17 @@ nowhere.close();
  */
 export function freeBuffer({ buffer, byteLength }: Uint8Array): void {
   if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) nowhere.postMessage(null, [buffer]);
+}
+
+/**
+ * The chunks of a source, each valid until the next is requested. Only those of a file are freed then, because no other
+ * code has them.
+ */
+export async function* borrowChunks<Chunk extends Uint8Array>(
+  source: AsyncIterable<Chunk>,
+): AsyncGenerator<Chunk> {
+  for await (const chunk of source) {
+    yield chunk;
+    if (source instanceof ReadStream) freeBuffer(chunk);
+  }
 }

@@ -57,7 +57,7 @@ export async function storeArchive(options: {
   });
   const contents = createContentsPart(store, id);
   const thread = openArchiveThread(
-    { kind: "verify", index: { fingerprintKey }, isFollowing: archive.growing !== undefined },
+    { kind: "verify", index: { fingerprintKey } },
     { onOutput: (bytes) => contents.write(bytes) },
   );
   const verifying = feed(thread, archive.growing, delivery);

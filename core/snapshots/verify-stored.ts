@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { VerifyReport } from "#core/archive/contract.ts";
-import { openArchiveThread } from "#core/archive/thread/index.ts";
+import { readInThread } from "#core/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 
 /** A stored archive, with the digest that its index must have. */
@@ -22,26 +22,16 @@ export async function readWhole(
   const { signal, fingerprintKey } = options;
   const made = createHash("sha256");
   const index = fingerprintKey === undefined ? {} : { index: { fingerprintKey } };
-  const thread = openArchiveThread(
+  const { report } = await readInThread(
     { kind: "verify", ...index },
-    { onOutput: async (bytes) => void made.update(bytes) },
+    [() => archive.store.open(archive.id)],
+    {
+      signal,
+      onOutput: (bytes) => void made.update(bytes),
+    },
   );
-  const onAbort = () => thread.abort();
-  signal.addEventListener("abort", onAbort);
-  try {
-    signal.throwIfAborted();
-    const [source] = thread.sources;
-    for await (const chunk of await archive.store.open(archive.id)) await source.write(chunk);
-    source.end();
-    const { report } = await thread.result;
-    const stored = fingerprintKey === undefined ? null : await digestOfContents(archive);
-    return { report, isIndexed: stored === null ? null : stored === made.digest("hex") };
-  } catch (error) {
-    thread.abort();
-    throw signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
+  const stored = fingerprintKey === undefined ? null : await digestOfContents(archive);
+  return { report, isIndexed: stored === null ? null : stored === made.digest("hex") };
 }
 
 async function digestOfContents({ id, store }: StoredArchive): Promise<string | null> {

@@ -49,7 +49,12 @@ export async function compareArchives(
 ): Promise<CompareResult> {
   const { limits } = options;
   return await compareWith(a, b, options, (visitor) =>
-    createArchiveVerifier({ visitor, values: true, ...(limits !== undefined && { limits }) }),
+    createArchiveVerifier({
+      visitor,
+      values: true,
+      freesOutput: true,
+      ...(limits !== undefined && { limits }),
+    }),
   );
 }
 

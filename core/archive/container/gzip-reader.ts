@@ -6,9 +6,14 @@ import { createGzipTail, type GzipTail } from "./gzip-tail.ts";
 import { createInflater, type Inflater } from "./inflater.ts";
 
 /** With more waiting bytes, `write` asks the caller to wait. */
-export const waitingBytesMax = 2 * 1024 * 1024;
+export const waitingBytesMax = 1024 * 1024;
 /** Bodies arrive in pieces of 16 to 64 KiB. Joined pieces need fewer calls of zlib's thread. */
 const inputPieceBytes = 256 * 1024;
+/**
+ * A writer that waits when it is asked to can reuse or free all but this many of its latest bytes: those that wait, the
+ * piece that zlib works on, and the next ones.
+ */
+export const unreadBytesMax = waitingBytesMax + 4 * inputPieceBytes;
 
 export type GzipReader = {
   /** Accepts a chunk. Don't change it afterwards. If the call returns a promise, wait for it before the next chunk. */

@@ -9,7 +9,7 @@ import {
 } from "../compare/contract.ts";
 import type { VerifyReport } from "../contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
-import { createDifferenceLines, type DifferenceLine, openArchiveThread } from "../thread/index.ts";
+import { createDifferenceLines, type DifferenceLine, readInThread } from "../thread/index.ts";
 import { createDoneByConsul } from "./by-consul.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { idOfRecord, nodeOfRecord } from "./restore-facts.ts";
@@ -78,27 +78,10 @@ export async function compareIdentity(options: IdentityOptions): Promise<Identit
 type Take = (line: DifferenceLine) => void;
 
 async function compareInThread(options: IdentityOptions, take: Take): Promise<CompareResult> {
-  const { signal } = options;
-  const lines = createLineReader(take);
-  const { version, primary } = options;
-  const thread = openArchiveThread({ kind: "compare", version, primary }, { onOutput: lines.write });
-  const onAbort = () => thread.abort();
-  signal?.addEventListener("abort", onAbort);
-  const feed = async (side: 0 | 1, open: IdentityOptions["wanted"]): Promise<void> => {
-    for await (const chunk of await open()) await thread.sources[side].write(chunk);
-    thread.sources[side].end();
-  };
-  try {
-    signal?.throwIfAborted();
-    const [{ result }] = await Promise.all([thread.result, feed(0, options.wanted), feed(1, options.found)]);
-    signal?.throwIfAborted();
-    return result;
-  } catch (error) {
-    thread.abort();
-    throw signal?.aborted && signal.reason instanceof Error ? signal.reason : error;
-  } finally {
-    signal?.removeEventListener("abort", onAbort);
-  }
+  const { signal, wanted, found, version, primary } = options;
+  const onOutput = createLineReader(take).write;
+  const job = { kind: "compare", version, primary } as const;
+  return (await readInThread(job, [wanted, found], { signal, onOutput })).result;
 }
 
 async function compareHere(options: IdentityOptions, take: Take): Promise<CompareResult> {

@@ -1,4 +1,4 @@
-import { openArchiveThread } from "../thread/index.ts";
+import { readInThread } from "../thread/index.ts";
 import { verifyArchive } from "../verify/verify-archive.ts";
 import { createRestoreFacts, type RestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
 
@@ -16,21 +16,5 @@ export async function readRestoreFacts(options: ReadFactsOptions): Promise<Resto
     const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
     return facts.result(await verifyArchive(await open(), { visitor: facts.visitor, values: true, signal }));
   }
-  const thread = openArchiveThread({ kind: "facts", sampleKeys, endsBeforeMs });
-  const onAbort = () => thread.abort();
-  signal.addEventListener("abort", onAbort);
-  const feed = async (): Promise<void> => {
-    for await (const chunk of await open()) await thread.sources[0].write(Buffer.from(chunk));
-    thread.sources[0].end();
-  };
-  try {
-    signal.throwIfAborted();
-    const [facts] = await Promise.all([thread.result, feed()]);
-    return facts;
-  } catch (error) {
-    thread.abort();
-    throw signal.aborted && signal.reason instanceof Error ? signal.reason : error;
-  } finally {
-    signal.removeEventListener("abort", onAbort);
-  }
+  return readInThread({ kind: "facts", sampleKeys, endsBeforeMs }, [open], { signal });
 }

@@ -6,7 +6,7 @@ import type { FactsJob } from "./messages.ts";
 /** Verifies an archive and collects the facts that a restore needs. */
 export function startFactsJob({ sampleKeys, endsBeforeMs }: FactsJob): Job {
   const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
-  const verifier = createArchiveVerifier({ visitor: facts.visitor, values: true });
+  const verifier = createArchiveVerifier({ visitor: facts.visitor, values: true, freesOutput: true });
   let finish: (result: Promise<RestoreFacts>) => void = () => undefined;
   const result = new Promise<RestoreFacts>((resolve) => {
     finish = resolve;

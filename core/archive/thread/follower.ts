@@ -1,10 +1,9 @@
 import { closeSync, openSync, readSync } from "node:fs";
-import { waitingBytesMax } from "../container/gzip-reader.ts";
+import { unreadBytesMax } from "../container/gzip-reader.ts";
 import type { Job } from "./job.ts";
 
 const pieceBytes = 256 * 1024;
-/** The ring is reused. It must hold the data that can wait in the job, the piece that it works on, and the next one. */
-const ringBytes = waitingBytesMax + 4 * pieceBytes;
+const ringBytes = unreadBytesMax;
 
 /**
  * Reads a file while it is being written, as the first source of a job. The data is still in the system's cache, so a

@@ -57,7 +57,7 @@ describe("an archive thread", () => {
         source.end();
       });
       const file = path.join(folder, `${written.length}.partial`);
-      const read = await verified({ kind: "verify", index, isFollowing: true }, async ({ follow }) => {
+      const read = await verified({ kind: "verify", index }, async ({ follow }) => {
         let bytes = 0;
         for await (const piece of pieces(written, Math.ceil(written.length / 30))) {
           appendFileSync(file, piece);

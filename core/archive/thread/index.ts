@@ -2,3 +2,4 @@ export { createDifferenceLines, type DifferenceLine, type LineSide } from "./dif
 export { createSeal } from "./fingerprint.ts";
 export { type ArchiveThread, openArchiveThread } from "./host.ts";
 export type { DifferenceSection } from "./messages.ts";
+export { readInThread } from "./read-in-thread.ts";

@@ -13,8 +13,6 @@ export type VerifyJob = {
   readonly kind: "verify";
   readonly limits?: Partial<ArchiveLimits>;
   readonly index?: { readonly fingerprintKey: string };
-  /** Whether the archive comes from a file that is still being written. */
-  readonly isFollowing?: boolean;
 };
 
 /** Compares two archives; puts out a line of JSON per difference (`DifferenceLine`), churn included. */

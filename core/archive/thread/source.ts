@@ -4,7 +4,7 @@ import type { ToThread } from "./messages.ts";
 /** Bytes are sent in blocks of this size, because a message takes about ten microseconds, whatever its size. */
 const blockBytes = 256 * 1024;
 /** How many bytes of a source can be in the thread without being consumed. */
-const underWayBytesMax = 1024 * 1024;
+const underWayBytesMax = 512 * 1024;
 
 /** Sends the bytes of one archive to a thread. */
 export type ThreadSource = {

@@ -14,10 +14,10 @@ import type { VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
 /** Verifies an archive, and creates the index in the same pass if requested. */
-export function startVerifyJob({ limits, index, isFollowing = false }: VerifyJob, output: ThreadOutput): Job {
+export function startVerifyJob({ limits, index }: VerifyJob, output: ThreadOutput): Job {
   const indexing = index === undefined ? null : createIndexing(index.fingerprintKey, output);
   const verifier = createArchiveVerifier({
-    freesOutput: isFollowing,
+    freesOutput: true,
     ...(limits !== undefined && { limits }),
     ...(indexing !== null && { visitor: indexing.visitor }),
   });

@@ -7,6 +7,7 @@ import { createFollower } from "./follower.ts";
 import type { Job } from "./job.ts";
 import type { FromThread, JobOrder, ThreadJob, ThreadPriority, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
+import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
 
 const lowPriority = 10;
@@ -30,6 +31,7 @@ function run({ job: wanted, port }: JobOrder): void {
     say({ say: "failed", error: error instanceof Error ? error : new Error(String(error)) });
   const output = createThreadOutput(say);
   const job = start(wanted, output);
+  const used = [createUsedBlocks(), createUsedBlocks()];
   let follower: ReturnType<typeof createFollower> | null = null;
   job.result.then((value) => say({ say: "result", value }), fail);
 
@@ -38,6 +40,7 @@ function run({ job: wanted, port }: JobOrder): void {
       case "data":
         await job.write(message.source, message.bytes);
         say({ say: "taken", source: message.source, bytes: message.bytes.length });
+        used[message.source]?.(message.bytes);
         return;
       case "end":
         job.end(message.source);

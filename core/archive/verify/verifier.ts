@@ -23,10 +23,7 @@ const lastBytesKept = 1024;
 
 export type ArchiveVerifierOptions = RecordDecoderOptions & {
   readonly limits?: Partial<ArchiveLimits>;
-  /**
-   * Frees inflated bytes right after use, so visitors must not keep them. Don't set it for archives that arrive in
-   * messages: garbage collection then runs less often and keeps those longer.
-   */
+  /** Frees inflated bytes right after use, so visitors must not keep them. */
   readonly freesOutput?: boolean;
 };
 
