@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { inRepo } from "../lib/paths.mjs";
+import { librariesInside, namesInPages, readJson } from "./libraries.mjs";
 
 const inPackage = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
 const isLicence = (name) => /^(?:licen[cs]e|copying|notice)(?:[.-].*)?$/i.test(name);
@@ -8,24 +9,6 @@ const isLicence = (name) => /^(?:licen[cs]e|copying|notice)(?:[.-].*)?$/i.test(n
 /** The package folder of a file, or null for our own files. */
 export function packageFolderOf(file) {
   return inPackage.exec(file)?.[0] ?? null;
-}
-
-function filesBelow(folder) {
-  return readdirSync(folder, { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name));
-}
-
-/** The packages below a folder that are in the pages. The source maps of Next's bundles contain their names. */
-export function namesInPages(folder) {
-  const pattern = new RegExp(`${folder}/((?:%40[^/"]+/)?[^/"%]+)/`, "g");
-  const found = new Set();
-  for (const file of filesBelow(inRepo(".next", "server"))) {
-    if (!file.endsWith(".map")) continue;
-    for (const [, name] of readFileSync(file, "utf8").matchAll(pattern))
-      found.add(decodeURIComponent(name ?? ""));
-  }
-  return [...found];
 }
 
 export function packagesOfPages() {
@@ -39,36 +22,32 @@ export function packagesOfPages() {
 }
 
 function licenceOf(folder) {
-  const name = readdirSync(inRepo(folder)).find(isLicence);
+  const name = existsSync(inRepo(folder)) ? readdirSync(inRepo(folder)).find(isLicence) : undefined;
   return name === undefined ? null : readFileSync(inRepo(folder, name), "utf8").trim();
 }
 
-/** Next contains other packages under its own paths, each with its license. */
-function carriedByNext(files) {
-  const folders = files.flatMap(
-    (file) => /^node_modules\/next\/dist\/compiled\/.+(?=\/)/.exec(file)?.[0] ?? [],
-  );
-  return [...new Set(folders)].filter((folder) => licenceOf(folder) !== null);
-}
-
-function titleOf(folder) {
-  const file = inRepo(folder, "package.json");
-  const { name, version, license } = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-  return `${[name ?? path.basename(folder), version].filter(Boolean).join(" ")} (${license ?? "licence below"})`;
-}
+const titleOf = ({ name, version, license }) =>
+  [name, version, typeof license === "string" && `(${license})`].filter(Boolean).join(" ");
 
 /**
- * The licenses of all packages in a program. Packages with the same text are grouped.
+ * The licenses of all libraries in a program, which are those of its SBOM. Libraries with the same text are grouped.
  *
  * @param {string[]} folders of packages, in the checkout
  * @param {string[]} [files] unchanged files of Next
  */
 export function noticeOf(folders, files = []) {
+  const libraries = [...new Set(folders)]
+    .sort()
+    .flatMap((folder) => [
+      { name: path.basename(folder), ...readJson(folder, "package.json"), folder },
+      ...librariesInside(folder, files),
+    ]);
   const byText = new Map();
-  for (const folder of [...new Set([...folders, ...carriedByNext(files)])].sort()) {
-    const text = licenceOf(folder) ?? "Its package has no text of the licence.";
-    byText.set(text, [...(byText.get(text) ?? []), titleOf(folder)]);
+  for (const library of libraries) {
+    const text =
+      library.licenceText ?? licenceOf(library.folder) ?? "Its package has no text of the licence.";
+    byText.set(text, new Set([...(byText.get(text) ?? []), titleOf(library)]));
   }
-  const parts = [...byText].map(([text, titles]) => `${titles.join("\n")}\n\n${text}`);
+  const parts = [...byText].map(([text, titles]) => `${[...titles].join("\n")}\n\n${text}`);
   return `Snapkeep carries these packages of others.\n\n${parts.join(`\n\n${"-".repeat(80)}\n\n`)}\n`;
 }
