@@ -26,6 +26,8 @@ const sources = [
   "server",
   "prisma",
   "public",
+  "scripts/lib/bundle.mjs",
+  "scripts/package",
   "proxy.ts",
   "instrumentation.ts",
   "package.json",
@@ -39,7 +41,7 @@ const sources = [
 
 /** Tests and generated files don't affect the build. */
 function isBesideThePoint(name) {
-  return name === "testing" || name === "core/db/generated" || /\.test\.tsx?$|\.md$/.test(name);
+  return name === "testing" || name === "core/db/generated" || /\.test\.(?:tsx?|mjs)$|\.md$/.test(name);
 }
 
 function wantedBuild() {

@@ -6,6 +6,7 @@ import next from "next";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
+import { commit } from "#core/kernel/release.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { listen } from "./listen.ts";
@@ -116,7 +117,7 @@ async function main(): Promise<void> {
   say(`Snapkeep is ready at ${runtime.baseUrl}`);
   for (const line of setupTokenLines(runtime.setupToken, env)) say(line);
   const { version, dataFolder } = runtime;
-  log.info({ version, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
+  log.info({ version, commit, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {
     metrics?.close();
     const closed = new Promise((resolve) => server.close(resolve));

@@ -5,12 +5,14 @@ import { summaryQuery } from "#app/_client/snapshot-queries.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
 import { Prefetch } from "#app/_server/prefetch.tsx";
+import { fullVersion } from "#app/_server/release.ts";
 import { requestNonce } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyActsScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
 import { neededRoles, permissionsOfRole, reachOf, type Viewer } from "#core/access/contract.ts";
 import { Shell } from "./_shell/shell.tsx";
+import { VersionProvider } from "./_shell/version.tsx";
 
 /** Every page of the console: requires a signed-in user and provides their permissions and the navigation. */
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
@@ -21,7 +23,9 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
         <Prefetch queries={[datacentersQuery, worstVerdictsQuery, summaryQuery, newestRestoresQuery]}>
-          <Shell>{children}</Shell>
+          <VersionProvider version={fullVersion}>
+            <Shell>{children}</Shell>
+          </VersionProvider>
         </Prefetch>
       </ViewerProvider>
     </Providers>

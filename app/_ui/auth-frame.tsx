@@ -1,6 +1,6 @@
 import { headers } from "next/headers";
 import type { ReactNode } from "react";
-import packageJson from "../../package.json" with { type: "json" };
+import { fullVersion } from "#app/_server/release.ts";
 import css from "./auth-frame.module.css";
 import { BrandMark } from "./brand.tsx";
 
@@ -14,7 +14,7 @@ export async function AuthFrame({ children, foot, compact = false }: Props) {
       <div className={compact ? css.spaceSmall : css.space} />
       {children}
       <footer className={css.foot}>
-        <span>Snapkeep {packageJson.version}</span>
+        <span>Snapkeep {fullVersion}</span>
         <span>{host}</span>
         {foot}
       </footer>

@@ -31,7 +31,7 @@ describe("snapkeep", slow, () => {
   it("shows its version and the help of each command", async () => {
     const version = await room.run(["--version"]);
     expect(version).toMatchObject({ code: 0, errors: "" });
-    expect(version.out).toMatch(/^\d+\.\d+\.\d+\n$/);
+    expect(version.out).toMatch(/^\d+\.\d+\.\d+(?:\+[0-9a-f]{12}(?:\.dirty)?)?\n$/);
     for (const command of ["verify", "inspect", "diff", "browse"]) {
       const help = await room.run([command, "--help"]);
       expect(help).toMatchObject({ code: 0, errors: "" });

@@ -1,6 +1,6 @@
 import { fullText, isAppError } from "#core/kernel/errors.ts";
+import { fullVersion } from "#core/kernel/release.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { version } from "../../package.json";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, UsageError } from "./exit.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { visible } from "./visible-text.ts";
@@ -44,7 +44,7 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
     return await help(name === "help" ? rest[0] : name, io);
   }
   if (name === "--version" || name === "-v") {
-    await io.out.write(`${version}\n`);
+    await io.out.write(`${fullVersion}\n`);
     return exitCodes.fine;
   }
   const load = Object.hasOwn(commands, name) ? commands[name] : undefined;

@@ -250,7 +250,7 @@ const schema = z.object({
   CONSUL_BIN: text,
   PATH: text,
   /**
-   * Set by `npm run demo`: the page of dc1 lists things to try. The value has two lines: the command that deletes a
+   * Set by the demo: the page of dc1 lists things to try. The value has two lines: the command that deletes a
    * folder of keys, and the one that stops two Consul servers.
    */
   SNAPKEEP_DEMO: text,

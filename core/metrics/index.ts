@@ -22,6 +22,7 @@ export type DatacenterMetrics = {
 
 export type SnapkeepMetrics = {
   version: string;
+  commit: string | null;
   jobs: Record<string, number>;
   alarms: Record<string, number>;
   /** The active alerts and notices. */
@@ -127,7 +128,12 @@ export async function renderMetrics(
     const gauge = new Gauge({ name, help, labelNames: [label], registers });
     for (const [key, value] of Object.entries(values)) gauge.set({ [label]: key }, value);
   };
-  by("snapkeep_build_info", "Snapkeep version; always 1", "version", { [own.version]: 1 });
+  new Gauge({
+    name: "snapkeep_build_info",
+    help: "Snapkeep version and commit; always 1",
+    labelNames: ["version", "commit"],
+    registers,
+  }).set({ version: own.version, commit: own.commit ?? "" }, 1);
   addActive(registry, 1);
   by("snapkeep_jobs_running", "Running jobs", "kind", own.jobs);
   // Without notices, because rules fire for any value above 0.

@@ -4,6 +4,7 @@ import { yearOf } from "#core/kernel/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { commit } from "#core/kernel/release.ts";
 import { type DatacenterMetrics, renderMetrics } from "#core/metrics/index.ts";
 import type { DatacenterStatus } from "#core/notifications/index.ts";
 import type { Services } from "./services.ts";
@@ -91,6 +92,7 @@ export function createMetrics(services: Services) {
     const count = (severity: string) => open.filter((alarm) => alarm.severity === severity).length;
     return renderMetrics(await Promise.all(rows), {
       version: services.version,
+      commit,
       jobs,
       alarms: { warning: count("warning"), critical: count("critical") },
       conditions: open,

@@ -12,7 +12,7 @@ import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { version } from "../../package.json";
+import { version } from "#core/kernel/release.ts";
 import { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
 import { assertKeyOf, keyOfCommand } from "./master-key.ts";
 import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";

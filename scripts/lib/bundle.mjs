@@ -1,6 +1,7 @@
 import { appendFileSync, chmodSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { noticeOf, packageFolderOf } from "../package/notice.mjs";
+import { commitLine, currentCommit } from "./commit.mjs";
 import { inRepo } from "./paths.mjs";
 
 /** The bundled programs by file name. */
@@ -81,7 +82,7 @@ export async function bundleInto(folder, entries) {
     format: "esm",
     target: "node20",
     external: outside,
-    banner: { js: requireBanner },
+    banner: { js: `${commitLine(currentCommit())}\n${requireBanner}` },
     legalComments: "none",
     minifyWhitespace: true,
     logLevel: "warning",

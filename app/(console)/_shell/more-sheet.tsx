@@ -9,6 +9,7 @@ import { areas, settings } from "./areas.ts";
 import { InTrouble } from "./in-trouble.tsx";
 import css from "./more-sheet.module.css";
 import { ThemeChoice } from "./theme-choice.tsx";
+import { VersionNote } from "./version.tsx";
 
 type Props = { opened: boolean; onClose: () => void };
 
@@ -48,6 +49,7 @@ export function MoreSheet({ opened, onClose }: Props) {
             Sign out
           </Button>
         </div>
+        <VersionNote />
       </div>
     </Drawer>
   );

@@ -17,6 +17,7 @@ import { leave } from "#app/sign-in/index.ts";
 import { schemes } from "./schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import css from "./user-menu.module.css";
+import { VersionNote } from "./version.tsx";
 
 /** The current user in the sidebar, with a menu for account, theme and sign-out. */
 export function UserMenu() {
@@ -70,6 +71,8 @@ function Items({ close }: { close: () => void }) {
       <Item icon={IconLogout} off={leaving} onSelect={() => startLeaving(leave)}>
         Sign out
       </Item>
+      <hr className={popup.rule} />
+      <VersionNote />
     </>
   );
 }

@@ -1,0 +1,1 @@
+export { fullVersion } from "#core/kernel/release.ts";
