@@ -37,9 +37,22 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   expect(names).toEqual(expect.arrayContaining(["undici", "pg", "@mantine/core", "next", "better-sqlite3"]));
   // Pages run the React inside Next.
   expect(sbom).toContain("pkg:npm/react-server-dom-turbopack@19.");
+  // NOTICE has a line for each of them, and for each library inside of them.
+  const notice = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/NOTICE"), "utf8");
+  const noticed = new Set(notice.split("\n").map((line) => line.split(" ")[0]));
+  const listed = [...sbom.matchAll(/"type": "library",\s+"name": "([^"]+)"/g)].map(([, name]) => name);
+  expect(listed).toContain("core-js");
+  expect(listed.filter((name) => !noticed.has(name))).toEqual([]);
   expect(names.filter((name) => /vitest|playwright|typescript/.test(name))).toEqual([]);
 
-  const args = [path.join(home, "node_modules", ".bin", "snapkeep"), "serve"];
+  const command = path.join(home, "node_modules", ".bin", "snapkeep");
+  const installed = { ...as, cwd: home, env: { ...env, CONSUL_BIN: consul } };
+  const head = (await run("git", ["rev-parse", "--short=12", "HEAD"])).stdout.trim();
+  expect((await run(command, ["--version"], installed)).stdout).toContain(`+${head}`);
+  const demo = await run(command, ["demo", "--once"], installed);
+  expect(demo.stdout).toMatch(/Taking a snapshot of dc2 .* verified/);
+
+  const args = [command, "serve"];
   const snapkeep = await startSnapkeep(
     {
       HOME: home,

@@ -14,7 +14,9 @@ const programs = !isCheckout && existsSync(packed) ? packed : path.join(root, "d
 const [command = "", ...args] = process.argv.slice(2);
 const program = programOf(command);
 const isPacked = programs === packed;
-const isServer = command === "serve" && !args.includes("--help") && !args.includes("-h");
+const isHelp = args.includes("--help") || args.includes("-h");
+const isServer = command === "serve" && !isHelp;
+const isDemo = command === "demo" && !isHelp && (isPacked || isCheckout);
 
 /** A UID without a name has no home folder. */
 function homeFolder() {
@@ -34,7 +36,7 @@ if (isPacked && !process.env.SNAPKEEP_DATA?.trim()) {
   process.env.SNAPKEEP_DATA = path.join(shared, "snapkeep");
 }
 
-if (isPacked && (isServer || program === recordsProgram)) {
+if (isPacked && (isServer || isDemo || program === recordsProgram)) {
   const { ensureDriver } = await import("./package/driver.mjs");
   ensureDriver(packed);
 }
@@ -59,6 +61,8 @@ if (isServer) {
     console.error(`snapkeep: ${error.message}`);
     process.exit(2);
   });
+} else if (isDemo) {
+  await import(pathToFileURL(path.join(isPacked ? packed : path.join(root, "scripts"), "demo.mjs")).href);
 } else {
   if (isCheckout) await (await import("./lib/checkout-command.mjs")).prepare(program);
   await import(pathToFileURL(path.join(programs, `${program}.mjs`)).href);

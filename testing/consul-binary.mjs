@@ -24,9 +24,7 @@ import { promisify } from "node:util";
 
 const run = promisify(execFile);
 const repoRoot = fileURLToPath(new URL("..", import.meta.url));
-const cacheFolder = path.join(repoRoot, ".cache", "consul");
-const cachedBinary = path.join(cacheFolder, "consul");
-const lockFolder = path.join(cacheFolder, ".lock");
+const checkoutCache = path.join(repoRoot, ".cache", "consul");
 const debianKeyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
 /** The last Debian release that ships a `consul` package (1.8.7). */
 const debianSuite = "bullseye";
@@ -43,11 +41,11 @@ const howToInstall =
 /**
  * Searches CONSUL_BIN, the PATH, the cached copy, and then (only with `fetch`) Debian's package.
  *
- * @param {{ fetch: boolean, say?: (text: string) => void }} options
+ * @param {{ fetch: boolean, say?: (text: string) => void, cacheFolder?: string }} options
  * @returns {Promise<ConsulBinary>}
  * @throws {Error} with instructions for the installation.
  */
-export async function findConsul({ fetch, say = () => {} }) {
+export async function findConsul({ fetch, say = () => {}, cacheFolder = checkoutCache }) {
   const named = process.env.CONSUL_BIN;
   if (named) {
     const version = await consulVersion(named);
@@ -60,10 +58,11 @@ export async function findConsul({ fetch, say = () => {} }) {
     const version = await consulVersion(onPath);
     if (version !== null) return { path: onPath, version, source: "PATH" };
   }
+  const cachedBinary = path.join(cacheFolder, "consul");
   const cached = await consulVersion(cachedBinary);
   if (cached !== null) return { path: cachedBinary, version: cached, source: "cache" };
   if (!fetch) throw new Error(`No consul binary was found. ${howToInstall}`);
-  return fetchUnderLock(say);
+  return fetchUnderLock(cachedBinary, say);
 }
 
 /**
@@ -110,27 +109,29 @@ async function consulVersion(file) {
 /**
  * Prevents parallel downloads: the second process waits and uses the first one's result.
  *
+ * @param {string} cachedBinary
  * @param {(text: string) => void} say
  * @returns {Promise<ConsulBinary>}
  */
-async function fetchUnderLock(say) {
-  await mkdir(cacheFolder, { recursive: true });
-  await takeLock(say);
+async function fetchUnderLock(cachedBinary, say) {
+  const lockFolder = path.join(path.dirname(cachedBinary), ".lock");
+  await mkdir(path.dirname(cachedBinary), { recursive: true });
+  await takeLock(lockFolder, say);
   try {
     const ready = await consulVersion(cachedBinary);
     if (ready !== null) return { path: cachedBinary, version: ready, source: "cache" };
-    await fetchFromDebian(say);
+    await fetchFromDebian(cachedBinary, say);
     const version = await consulVersion(cachedBinary);
     if (version === null) throw new Error(`Debian's consul does not run on this machine. ${howToInstall}`);
-    say(`Consul ${version} is ready in ${path.relative(repoRoot, cachedBinary)}`);
+    say(`Consul ${version} is ready in ${cachedBinary}`);
     return { path: cachedBinary, version, source: "debian" };
   } finally {
     await rm(lockFolder, { recursive: true, force: true });
   }
 }
 
-/** @param {(text: string) => void} say */
-async function takeLock(say) {
+/** @param {string} lockFolder @param {(text: string) => void} say */
+async function takeLock(lockFolder, say) {
   const giveUpAt = Date.now() + lockWaitMs;
   let told = false;
   for (;;) {
@@ -142,7 +143,7 @@ async function takeLock(say) {
       if (error.code !== "EEXIST") throw error;
     }
     // A killed process leaves its lock folder, which contains its process ID.
-    if (!(await lockHolderLives()) || Date.now() > giveUpAt) {
+    if (!(await lockHolderLives(lockFolder)) || Date.now() > giveUpAt) {
       await rm(lockFolder, { recursive: true, force: true });
       continue;
     }
@@ -152,7 +153,8 @@ async function takeLock(say) {
   }
 }
 
-async function lockHolderLives() {
+/** @param {string} lockFolder */
+async function lockHolderLives(lockFolder) {
   const text = await readFile(path.join(lockFolder, "pid"), "utf8").catch(() => "");
   if (text === "") {
     // The owner may be between its mkdir and its write.
@@ -167,8 +169,8 @@ async function lockHolderLives() {
   }
 }
 
-/** @param {(text: string) => void} say */
-async function fetchFromDebian(say) {
+/** @param {string} cachedBinary @param {(text: string) => void} say */
+async function fetchFromDebian(cachedBinary, say) {
   const tools = ["apt-get", "dpkg", "dpkg-deb"];
   for (const tool of tools) {
     if ((await findOnPath([tool])) === null) {
@@ -199,7 +201,7 @@ async function fetchFromDebian(say) {
     const packageFile = (await readdir(work)).find((name) => /^consul_.*\.deb$/.test(name));
     if (packageFile === undefined) throw new Error(`apt-get downloaded no consul package. ${howToInstall}`);
     say(`Unpacking ${packageFile}`);
-    await unpack(path.join(work, packageFile));
+    await unpack(path.join(work, packageFile), cachedBinary);
   } finally {
     await rm(work, { recursive: true, force: true });
   }
@@ -209,9 +211,10 @@ async function fetchFromDebian(say) {
  * Unpacks next to the cache, because a rename is only atomic within a file system.
  *
  * @param {string} packageFile
+ * @param {string} cachedBinary
  */
-async function unpack(packageFile) {
-  const folder = await mkdtemp(path.join(cacheFolder, ".unpack-"));
+async function unpack(packageFile, cachedBinary) {
+  const folder = await mkdtemp(path.join(path.dirname(cachedBinary), ".unpack-"));
   try {
     await run("dpkg", ["-x", packageFile, folder]);
     await rename(path.join(folder, "usr", "bin", "consul"), cachedBinary);

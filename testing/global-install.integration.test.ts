@@ -42,7 +42,7 @@ it("npm install --global git+file://… replaces an installed version by the new
   expect(installed()).toBe("before\n");
 
   const { scripts } = JSON.parse(readFileSync(inRepo("package.json"), "utf8"));
-  writePackage(repository, "2.0.0", { prepare: scripts.prepare.replace("scripts/package/", "") });
+  writePackage(repository, "2.0.0", { prepare: scripts.prepare.replaceAll("scripts/package/", "") });
   writeFileSync(path.join(repository, "prepare.mjs"), prepare);
   copyFileSync(inRepo("scripts/package/global-place.mjs"), path.join(repository, "global-place.mjs"));
   run(repository, "git", "init", "--quiet");

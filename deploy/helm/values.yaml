@@ -1,5 +1,5 @@
 # The image of deploy/container, in your registry
-image: registry.example.com/snapkeep:0.1.0
+image: registry.example.com/snapkeep:1.0.0
 
 # 2: one pod is active, and the other one takes over if it fails. This needs SNAPKEEP_DATABASE_URL (docs/postgresql.md) and
 # SNAPKEEP_SECRET in secretName, and storage with ReadWriteMany.

@@ -1,19 +1,22 @@
-import { mkdirSync, readdirSync, rmSync } from "node:fs";
+import { lstatSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { isRunning } from "./is-running.mjs";
-import { inRepo } from "./paths.mjs";
 
-const parent = inRepo(".cache", "demo");
+const prefix = "snapkeep-demo-";
 
-/** Creates a data folder with this process's ID in its name, so that the next demo can remove it after a crash. */
-export function makeDemoFolder() {
-  mkdirSync(parent, { recursive: true });
+/**
+ * Creates the folder for everything that a demo writes. It has this process's ID in its name, so that the user's next
+ * demo can remove it after a crash.
+ */
+export function makeDemoFolder(parent = tmpdir()) {
   for (const name of readdirSync(parent)) {
-    const pid = Number(/^run-(\d+)$/.exec(name)?.[1]);
-    if (pid > 0 && (pid === process.pid || !isRunning(pid))) removeDemoFolder(`${parent}/${name}`);
+    const pid = Number(new RegExp(`^${prefix}(\\d+)-\\w{6}$`).exec(name)?.[1]);
+    if (!(pid > 0) || (pid !== process.pid && isRunning(pid))) continue;
+    const folder = path.join(parent, name);
+    if (lstatSync(folder, { throwIfNoEntry: false })?.uid === process.getuid?.()) removeDemoFolder(folder);
   }
-  const folder = `${parent}/run-${process.pid}`;
-  mkdirSync(folder, { mode: 0o700 });
-  return folder;
+  return mkdtempSync(path.join(parent, `${prefix}${process.pid}-`));
 }
 
 export function removeDemoFolder(folder) {

@@ -21,16 +21,16 @@ function canConnect(port, host) {
 /**
  * Starts the program of `npm start`, and waits until it listens and has printed its setup token. `preload`: modules to
  * run inside it first.
- * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[] }} options
+ * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string }} options
  */
-export async function startSnapkeep({ host, port, env, preload = [] }) {
+export async function startSnapkeep({ host, port, env, preload = [], program = inRepo("dist/main.mjs") }) {
   /** @type {string | null} */
   let setupToken = null;
   const imports = [inRepo("scripts/lib/die-with-parent.mjs"), ...preload].flatMap((file) => [
     "--import",
     file,
   ]);
-  const server = start(process.execPath, [...serverFlags, ...imports, inRepo("dist/main.mjs")], {
+  const server = start(process.execPath, [...serverFlags, ...imports, program], {
     ipc: true,
     env: {
       ...serverEnvironment,

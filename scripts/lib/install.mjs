@@ -88,11 +88,12 @@ export function explainInstallFailure(output, missing) {
   return "npm could not install the packages. See the output above.";
 }
 
-async function npm(args, step) {
+async function npm(args, step, cwd = inRepo()) {
   const { code, output } = await run("npm", [...args, "--loglevel=error"], {
+    cwd,
     env: await installEnvironment(),
   });
-  if (code === 0) return step.done();
+  if (code === 0) return;
   step.fail();
   say(bothEnds(output, 15, 25));
   if (code === 127) throw new Trouble("npm is not on the PATH. It comes with Node.");
@@ -100,10 +101,12 @@ async function npm(args, step) {
 }
 
 /** `npm ci` without install scripts. */
-export function downloadPackages() {
+export async function downloadPackages() {
   // Without `include`, NODE_ENV=production in the user's shell would exclude the build tools.
   const args = ["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"];
-  return npm(args, progress.begin("Installing packages (npm ci)"));
+  const step = progress.begin("Installing packages (npm ci)");
+  await npm(args, step);
+  step.done();
 }
 
 /** The compiled database driver in its package. */
@@ -143,14 +146,23 @@ async function takeKeptDriver() {
 /** Without Prisma's own scripts, which would download unused engines. */
 export async function compilePackages() {
   const step = progress.begin("Preparing better-sqlite3");
-  if (await takeKeptDriver()) return npm(["rebuild", "esbuild"], step);
+  await npm(["rebuild", "esbuild"], step);
+  if (!(await takeKeptDriver())) await compileDriver(step);
+  step.done();
+}
+
+/** package.json denies the driver's install script, so `npm rebuild` would skip it. */
+async function compileDriver(step) {
   const missing = await missingCompilerParts();
   if (missing.length > 0) say(`  Compiling better-sqlite3 requires ${missing.join(", ")}. ${compilerHint}`);
   const objects = path.join(path.dirname(driver), "obj.target");
   const timer = setInterval(() => {
-    if (existsSync(objects)) step.detail("compiling it, about a minute, as no prebuilt one could be fetched");
+    if (existsSync(objects))
+      step.detail("compiling it, because no prebuilt one could be downloaded. This takes some minutes");
   }, 1_000).unref();
-  await npm(["rebuild", "better-sqlite3", "esbuild"], step).finally(() => clearInterval(timer));
+  await npm(["run", "install"], step, inRepo("node_modules", "better-sqlite3")).finally(() =>
+    clearInterval(timer),
+  );
   // A user without a home folder compiles it again.
   await copyWhole(driver, keptDriver()).catch(() => undefined);
 }

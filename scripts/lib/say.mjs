@@ -68,8 +68,13 @@ export class Progress {
 
   /** @param {{ stream?: any, live?: boolean, colour?: boolean, now?: () => number }} options */
   constructor({ stream = process.stdout, live, colour, now = Date.now } = {}) {
-    this.#stream = stream;
     this.#now = now;
+    this.showOn(stream, { live, colour });
+  }
+
+  /** @param {any} stream @param {{ live?: boolean, colour?: boolean }} [options] */
+  showOn(stream, { live, colour } = {}) {
+    this.#stream = stream;
     this.#live = live ?? (stream.isTTY === true && !process.env.CI);
     this.#colour = colour ?? (stream.isTTY === true && !process.env.NO_COLOR);
   }

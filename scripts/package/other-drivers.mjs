@@ -72,8 +72,13 @@ async function prepareDriver(node, abi, file) {
   }
 }
 
+const driverIn = (app, abi) => path.join(app, "node_modules", driverName, bindingOf(abi), driverFile);
+
+/** The Node versions for which a package should have the driver, but doesn't. */
+export const missingDrivers = (app) =>
+  carried.filter(({ abi }) => !existsSync(driverIn(app, abi))).map(({ node }) => node);
+
 /** @param {string} app the folder with the programs of a package */
 export async function addOtherDrivers(app) {
-  for (const { abi, file } of await keepOtherDrivers())
-    await copyWhole(file, path.join(app, "node_modules", driverName, bindingOf(abi), driverFile));
+  for (const { abi, file } of await keepOtherDrivers()) await copyWhole(file, driverIn(app, abi));
 }

@@ -1,19 +1,40 @@
-// npm runs this before it packs Snapkeep, for `npm pack` and for an installation from git. It builds Snapkeep and
-// copies the contents of the package to dist/app. npm also calls `prepare` after an install in the checkout and for
-// `npx snapkeep` there. package.json distinguishes these cases by npm's variables.
-import { cpSync, rmSync } from "node:fs";
+// npm's `prepare`. Before npm packs Snapkeep, for `npm pack` and for an installation from git, it builds Snapkeep and
+// copies the contents of the package to dist/app. After an install in the checkout, it prepares the database driver.
+// npm also calls it for `npx snapkeep` there, which package.json leaves out.
+import { cpSync, existsSync, rmSync } from "node:fs";
 import { appFolder, ensureBuilt } from "../build.mjs";
+import { bundleInto } from "../lib/bundle.mjs";
+import { currentCommit, replaceCommit } from "../lib/commit.mjs";
+import { compilePackages, driverWorks } from "../lib/install.mjs";
 import { inRepo, repoRoot } from "../lib/paths.mjs";
+import { progress, withStep } from "../lib/say.mjs";
 import { runMain } from "../lib/trouble.mjs";
 import { leaveGlobalInstall } from "./global-place.mjs";
 import { addOtherDrivers } from "./other-drivers.mjs";
+import { visibleOutput } from "./visible-output.mjs";
 
-await runMain(async () => {
+const demoPrograms = { demo: "scripts/package/demo.mjs", "demo-consul": "scripts/lib/demo-consul.ts" };
+
+/** package.json keeps npm from compiling it, which would show no progress and lack object-wrap.h. */
+async function prepareDriver() {
+  if (existsSync(inRepo("node_modules", "better-sqlite3")) && !(await driverWorks())) await compilePackages();
+}
+
+async function preparePackage() {
   leaveGlobalInstall(repoRoot);
   await ensureBuilt();
   const folder = inRepo("dist", "app");
-  rmSync(folder, { recursive: true, force: true });
-  cpSync(appFolder(), folder, { recursive: true });
+  await withStep("Collecting the package", async () => {
+    rmSync(folder, { recursive: true, force: true });
+    cpSync(appFolder(), folder, { recursive: true, filter: (file) => !file.includes("/.used-by-") });
+    await bundleInto(folder, demoPrograms);
+    replaceCommit(folder, currentCommit());
+  });
   // An installation from git is only for this host.
   if (process.env.npm_command !== "install") await addOtherDrivers(folder);
+}
+
+await runMain(async () => {
+  progress.showOn(visibleOutput());
+  await (process.env.npm_package_resolved ? preparePackage() : prepareDriver());
 });

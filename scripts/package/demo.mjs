@@ -1,0 +1,32 @@
+// `snapkeep demo` in an installed package. prepare.mjs bundles it into dist/app, beside the server.
+import { accessSync, constants, mkdirSync } from "node:fs";
+import { homedir } from "node:os";
+import path from "node:path";
+import { runDemo } from "../lib/demo-run.mjs";
+import { inRepo } from "../lib/paths.mjs";
+import { runMain } from "../lib/trouble.mjs";
+
+/** The package belongs to root, so a downloaded Consul is kept for the user. Without a home folder, it isn't kept. */
+function consulCache(demoFolder) {
+  try {
+    const folder = path.join(
+      process.env.XDG_CACHE_HOME || path.join(homedir(), ".cache"),
+      "snapkeep",
+      "consul",
+    );
+    mkdirSync(folder, { recursive: true });
+    accessSync(folder, constants.W_OK);
+    return folder;
+  } catch {
+    return path.join(demoFolder, "consul");
+  }
+}
+
+await runMain(() =>
+  runDemo(process.argv.slice(3), {
+    command: "snapkeep demo",
+    server: inRepo("dist", "app", "main.mjs"),
+    consulArguments: [inRepo("dist", "app", "demo-consul.mjs")],
+    consulCache,
+  }),
+);
