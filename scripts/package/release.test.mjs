@@ -29,9 +29,8 @@ it("engines has exactly the versions of Node that all dependencies support", () 
     .filter(([name, { optional }]) => name !== "" && !optional && !notInPackage.includes(name))
     .flatMap(([, entry]) => entry.engines?.node ?? []);
   const nodes = Array.from({ length: 12 * 25 }, (_, n) => `${18 + Math.floor(n / 25)}.${n % 25}.0`);
-  const supported = nodes.filter((node) =>
-    [...new Set(ranges)].every((range) => semver.satisfies(node, range)),
-  );
+  const parsed = [...new Set(ranges)].map((range) => new semver.Range(range));
+  const supported = nodes.filter((node) => parsed.every((range) => range.test(node)));
   expect(nodes.filter((node) => semver.satisfies(node, engines.node))).toEqual(supported);
 });
 

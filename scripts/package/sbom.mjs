@@ -6,11 +6,13 @@ export const sbomName = "sbom.cdx.json";
 
 /** @param {{ name: string, version?: string, license?: unknown, cpe?: string }} manifest */
 function componentOf({ name, version, license, cpe }) {
-  const purl = `pkg:npm/${name.replace("@", "%40")}@${version}`;
+  const isOnNpm = version !== undefined && cpe === undefined;
   return {
     type: "library",
     name,
-    ...(version === undefined ? {} : { version, ...(cpe === undefined ? { purl } : { cpe }) }),
+    version,
+    purl: isOnNpm ? `pkg:npm/${name.replace("@", "%40")}@${version}` : undefined,
+    cpe,
     ...(typeof license === "string" ? { licenses: [{ expression: license }] } : {}),
   };
 }
