@@ -97,6 +97,44 @@ test("a token is shown once, works, and is refused from its revocation on", asyn
   expect((await ask()).status).toBe(401);
 });
 
+test("a list is sorted and filtered through its address, also without scripts and on a phone", async ({
+  page,
+  browser,
+  world,
+}) => {
+  await page.goto("/access?tab=tokens&filter=sorted");
+  for (const name of ["sorted-10", "sorted-2", "unlisted"]) {
+    await page.getByRole("button", { name: "New token…" }).first().click();
+    await page.getByRole("dialog").getByLabel("Name").fill(name);
+    await choose(page, "Role 1", /^viewer/);
+    await page.getByRole("button", { name: "Create token" }).click();
+    await page.getByRole("button", { name: "Done" }).click();
+    await expect(page.getByRole("dialog")).toBeHidden();
+  }
+  const firstCells = (tab: Page) => tab.getByRole("table", { name: "API tokens" }).locator("td:first-child");
+  const heading = page.getByRole("columnheader", { name: "Name" });
+  await heading.getByRole("button").click();
+  await expect(firstCells(page)).toHaveText(["sorted-2", "sorted-10"]);
+  await heading.getByRole("button").click();
+  await expect(heading).toHaveAttribute("aria-sort", "descending");
+  await expect(page).toHaveURL(/sort=-name/);
+
+  const reader = await browser.newPage({
+    baseURL: world.snapkeep.baseUrl,
+    storageState: await page.context().storageState(),
+    javaScriptEnabled: false,
+    viewport: { width: 390, height: 844 },
+  });
+  await reader.goto(page.url());
+  await expect(firstCells(reader)).toHaveText(["sorted-10", "sorted-2"]);
+  await expect(reader.getByRole("button", { name: "Actions for sorted-10" })).toBeInViewport();
+  await reader.close();
+
+  await page.getByRole("searchbox", { name: "Filter tokens" }).fill("no such token");
+  await page.getByRole("button", { name: "Clear filter" }).click();
+  await expect(firstCells(page).first()).toHaveText("unlisted");
+});
+
 test("a token for a backup script comes with the lines to paste, and they work", async ({ page }) => {
   await page.goto("/access?tab=tokens");
   await page.getByRole("button", { name: "New token…" }).first().click();

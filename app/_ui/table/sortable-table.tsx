@@ -1,6 +1,6 @@
 "use client";
 import { IconSearch } from "@tabler/icons-react";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { fieldParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import filterBar from "../filter-bar.module.css";
@@ -52,7 +52,10 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
     );
     return { ...column, heading, sorted: sort?.column === column ? sort.direction : undefined };
   });
-  const hasBar = toolbar !== undefined || (filter && (table.rows.length >= filterFromRows || words !== ""));
+  // Once the field has text, it stays, so that it doesn't vanish while its last letter is deleted.
+  const [wasFiltered, setWasFiltered] = useState(false);
+  if (words !== "" && !wasFiltered) setWasFiltered(true);
+  const hasBar = toolbar !== undefined || (filter && (table.rows.length >= filterFromRows || wasFiltered));
   return (
     <>
       {hasBar && (
