@@ -214,10 +214,14 @@ export function createAccountOperations(deps: { access: AccessService }) {
       input: renamePasskeyInput,
       output: passkeyRef,
       auditAction: "account.rename_passkey",
+      auditFields: ["name"],
       target,
       detail: (input) => input.name,
-      run: async ({ caller, tx }, { id, name }) => {
-        await passkeys.rename(selfOf(caller).userId, id, name, tx);
+      run: async ({ caller, tx, changed }, { id, name }) => {
+        const { userId } = selfOf(caller);
+        const before = (await passkeys.list(userId)).find((one) => one.id === id);
+        await passkeys.rename(userId, id, name, tx);
+        changed(before ?? null, { name });
         return { id };
       },
     }),

@@ -1,6 +1,6 @@
 import type { ConsulConnection, Proxies } from "#core/consul/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseTexts } from "./view.ts";
 
@@ -37,5 +37,16 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     };
   }
 
-  return { connectionOf, seal };
+  /** For comparing. A secret whose key is lost is left encrypted. */
+  function secretsOf({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
+    const open = (sealed: string | null, context: (id: string) => string) =>
+      sealed === null ? null : (openIfFits(box, sealed, context(id)) ?? sealed);
+    return {
+      token: open(sealedToken, contexts.sealedToken),
+      httpAuth: open(sealedHttpAuth, contexts.sealedHttpAuth),
+      clientKeyPem: open(sealedClientKey, contexts.sealedClientKey),
+    };
+  }
+
+  return { connectionOf, seal, secretsOf };
 }

@@ -4,6 +4,7 @@ import { operation } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { askAgent } from "./agent-facts.ts";
+import { auditFields, toAudited } from "./audited.ts";
 import {
   agentAnswer,
   agentQuestion,
@@ -35,19 +36,6 @@ export function createClusterOperations(deps: {
     const cluster = await clusters.get(id);
     return { kind: "cluster", id, label: cluster.name, places: [{ clusterId: id, datacenter: null }] };
   };
-  const auditFields = [
-    "name",
-    "addresses",
-    "hasToken",
-    "hasHttpAuth",
-    "hasClientKey",
-    "tlsServerName",
-    "tlsVerify",
-    "objectiveMinutes",
-    "restoreApproval",
-    "removalPercent",
-    "liveCheck",
-  ];
   const seenWith = "cluster.read" as const;
   /** A changed cluster shows at once, without waiting for the next round. */
   const refreshHealth = () => void health.refresh().catch(() => undefined);
@@ -119,7 +107,7 @@ export function createClusterOperations(deps: {
       run: async (context, input) => {
         const created = await clusters.create(input, context.tx);
         context.subject.target = { ...context.subject.target, id: created.id };
-        context.changed(null, created);
+        context.changed(null, toAudited(created));
         context.afterCommit(refreshHealth);
         return created;
       },
@@ -137,9 +125,9 @@ export function createClusterOperations(deps: {
       auditFields,
       target: (_, input) => targetOf(input.id),
       run: async (context, input) => {
-        const before = await clusters.get(input.id);
+        const before = toAudited(await clusters.get(input.id), await clusters.secretsOf(input.id));
         const updated = await clusters.update(input.id, input, context.tx);
-        context.changed(before, updated);
+        context.changed(before, toAudited(updated, await clusters.secretsOf(input.id)));
         context.afterCommit(refreshHealth);
         return updated;
       },
@@ -159,7 +147,7 @@ export function createClusterOperations(deps: {
       run: async (context, input) => {
         const before = await clusters.get(input.id);
         await clusters.remove(input.id, context.tx);
-        context.changed(before, null);
+        context.changed(toAudited(before), null);
         context.afterCommit(refreshHealth);
         return { id: input.id };
       },

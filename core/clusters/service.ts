@@ -42,8 +42,9 @@ export function createClusterService(deps: {
   isRehearsal?: boolean;
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
-  const { connectionOf, seal } = createCredentials(box, proxies);
-  const environment = createEnvironmentCluster({ store, clock, connectionOf, seal });
+  const credentials = createCredentials(box, proxies);
+  const { connectionOf, seal, secretsOf } = credentials;
+  const environment = createEnvironmentCluster({ store, clock, ...credentials });
   const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertFree } = createChangeGuards();
@@ -129,6 +130,9 @@ export function createClusterService(deps: {
     },
 
     addChangeGuard,
+
+    /** Only to find out whether an edit has changed them. */
+    secretsOf: async (id: string) => secretsOf(await row(id)),
 
     async create(input: Input, tx: Tx): Promise<ClusterView> {
       checkInput(input, targets);

@@ -4,6 +4,7 @@ import { operation } from "#core/db/index.ts";
 import { startedBy } from "#core/jobs/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { effect } from "#core/retention/contract.ts";
+import { auditFields } from "./audited.ts";
 import {
   answeredCoverage,
   broughtBack,
@@ -22,18 +23,6 @@ import type { CopyService } from "./service.ts";
 
 /** A destination receives all secrets of the copied clusters. */
 const own = { kind: "destination", id: null, label: "destinations", places: [everywhere] };
-const auditFields = [
-  "name",
-  "kind",
-  "clusterId",
-  "datacenter",
-  "checkDays",
-  "outliveDays",
-  "giveUpDays",
-  "adopts",
-  "rulesJson",
-  "enabled",
-];
 
 export function createCopyOperations(deps: { copies: CopyService }) {
   const { copies } = deps;
@@ -73,7 +62,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
       before: async (input, caller) => (caller?.kind === "system" ? undefined : copies.checkMove(input)),
       run: async (context, input) => {
         const { before, after } = await copies.save(input, context.caller.name, context.tx);
-        context.changed(before, after);
+        context.changed(before && copies.toAudited(before), copies.toAudited(after));
         return { id: after.id };
       },
     }),
@@ -100,7 +89,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
       auditFields,
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
-        context.changed(await copies.remove(id, context.tx), null);
+        context.changed(copies.toAudited(await copies.remove(id, context.tx)), null);
         return { id };
       },
     }),

@@ -12,6 +12,7 @@ import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { OldDatabase, RetentionService } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { changedPlace, type PlaceConfig, placeWords, retypedPlace } from "#core/storage/contract.ts";
+import { toAudited } from "./audited.ts";
 import type {
   CopyPage,
   copyListInput,
@@ -85,6 +86,7 @@ export function createCopyService(deps: {
   return {
     find,
     findCopy,
+    toAudited: (record: DestinationRecord) => toAudited(places, record),
     list: async (): Promise<DestinationList> => ({
       destinations: await Promise.all((await store.destinations()).map(toView)),
       archivesFolder: deps.archivesFolder,

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { Changes } from "./audit-changes.ts";
 import { AppError } from "./errors.ts";
 import type { Load } from "./limits.ts";
 import type { Grant, Permission, Place } from "./permission.ts";
@@ -133,11 +134,6 @@ export type AuditMode =
    */
   | "long-act";
 
-/**
- * The audited fields of a row before and after a change. null if the row didn't exist before or was deleted.
- */
-export type Changes = { before: Record<string, unknown> | null; after: Record<string, unknown> | null };
-
 /** What all audit entries of one action have in common. A long operation keeps it until its outcome. */
 export type ActSubject = {
   action: string;
@@ -164,7 +160,7 @@ export type OperationContext<Tx> = {
    * settles.
    */
   afterCommit(work: () => unknown): void;
-  /** Reports the change. Only the operation's `auditFields` reach the log. */
+  /** Reports the change. Only the operation's `auditFields` reach the log, and the names of changed `secrets`. */
   changed(before: object | null, after: object | null): void;
 };
 

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { savedRef, waitingRef } from "#core/approvals/contract.ts";
 import { operation } from "#core/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { auditFields } from "./audited.ts";
 import {
   channelList,
   channelRef,
@@ -14,16 +15,6 @@ import type { NotificationService } from "./service.ts";
 
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
 const own = { kind: "channel", id: null, label: "channels", places: [everywhere] };
-const auditFields = [
-  "name",
-  "kind",
-  "clusterId",
-  "datacenter",
-  "leastSeverity",
-  "onlyJson",
-  "repeatHours",
-  "enabled",
-] as const;
 
 export function createNotificationOperations({ notifications }: { notifications: NotificationService }) {
   const targetOf = async (id: string) => {
@@ -61,11 +52,11 @@ export function createNotificationOperations({ notifications }: { notifications:
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.set",
-      auditFields: [...auditFields],
+      auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
       run: async (context, input) => {
         const { before, after } = await notifications.save(input, context.caller.name, context.tx);
-        context.changed(before, after);
+        context.changed(before && notifications.toAudited(before), notifications.toAudited(after));
         return { id: after.id };
       },
     }),
@@ -77,10 +68,10 @@ export function createNotificationOperations({ notifications }: { notifications:
       permission: "alert.manage",
       audit: "change",
       auditAction: "channel.remove",
-      auditFields: [...auditFields],
+      auditFields,
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
-        context.changed(await notifications.remove(id, context.tx), null);
+        context.changed(notifications.toAudited(await notifications.remove(id, context.tx)), null);
         return { id };
       },
     }),

@@ -16,6 +16,7 @@ import { everywhere } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { toAudited } from "./audited.ts";
 import type {
   AlarmView,
   AlertList,
@@ -160,6 +161,7 @@ export function createNotificationService(deps: {
     },
     channels: async (): Promise<ChannelView[]> => Promise.all((await store.channels()).map(toView)),
     find,
+    toAudited: (record: ChannelRecord) => toAudited(record, knownChannelConfig(box, record)),
 
     async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);

@@ -3,6 +3,7 @@ import { evaluate, type Reach, reachOf, readsForeignWords, type Verdict } from "
 import { refusalOfSession } from "#core/access/index.ts";
 import type { AuditService } from "#core/audit/index.ts";
 import type { ActContext, Database, Tx } from "#core/db/index.ts";
+import { toChanges } from "#core/kernel/audit-changes.ts";
 import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import { parseInput } from "#core/kernel/input-words.ts";
@@ -11,7 +12,6 @@ import type { Logger } from "#core/kernel/logger.ts";
 import {
   type ActSubject,
   type Caller,
-  type Changes,
   isQuiet,
   type Operation,
   type OperationTarget,
@@ -128,7 +128,7 @@ async function perform(
     reach,
     afterCommit: (work) => later.push(work),
     changed: (before, after) => {
-      subject.changes = pickChanges(operation.auditFields ?? [], before, after);
+      subject.changes = toChanges(operation.auditFields ?? [], before, after);
     },
   });
   const call: Call = { operation, subject, context };
@@ -206,17 +206,6 @@ async function authorise(deps: Deps, { operation, subject }: Call, target: Opera
   const hidden =
     operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.places).allowed;
   throw hidden ? noSuch(target.kind) : forbidden(verdict.reason);
-}
-
-/** Only the named fields that exist on at least one side. */
-function pickChanges(fields: readonly string[], before: object | null, after: object | null): Changes {
-  const pick = (from: object | null) =>
-    from === null
-      ? null
-      : Object.fromEntries(
-          fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
-        );
-  return { before: pick(before), after: pick(after) };
 }
 
 async function runAudited(

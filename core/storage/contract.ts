@@ -1,7 +1,7 @@
 import type { Readable } from "node:stream";
 
 export * from "./names.ts";
-export { changedPlace, hasSecret, retypedPlace, shownPlace } from "./place-changes.ts";
+export { changedPlace, hasSecret, placeSecrets, retypedPlace, shownPlace } from "./place-changes.ts";
 export { type PlaceConfig, placeConfig, placeWords, storedPlace } from "./place-config.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */

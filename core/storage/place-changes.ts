@@ -22,6 +22,12 @@ export function shownPlace(config: PlaceConfig): PlaceFields {
   return Object.fromEntries(shown.map(([name, value]) => [name, String(value)]));
 }
 
+/** The settings that `shownPlace` leaves out. */
+export function placeSecrets(config: PlaceConfig): Record<string, unknown> {
+  const fields = Object.entries(config.kind === "azure" ? inOwnFields(config) : config);
+  return Object.fromEntries(fields.filter(([name]) => hiddenFields.includes(name)));
+}
+
 /**
  * Applies changed fields to a destination. The secret is kept only if it is still used at the same address. Otherwise,
  * a user who can edit a destination could send the secret to an address of their own.

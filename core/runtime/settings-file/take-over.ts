@@ -64,12 +64,16 @@ export function createTakeOver({ executing, planning, caller, requestHere }: Dep
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
+/** A new key or lock for a destination needs no confirmation. `weakenings` finds those that reduce protection. */
+const connectionFields = ["location", "config"];
+
 /** The values that an operation has replaced, from its audit entry, which has no secrets. */
 function replacedBy({ action, changes }: Pick<ActSubject, "action" | "changes">): SettingChange[] {
   const { before, after } = changes ?? {};
   if (!before || !after) return [];
   const [kind] = action.split(".");
   return Object.keys(after)
+    .filter((field) => field in before && !connectionFields.includes(field))
     .filter((field) => !isSame(before[field], after[field]))
     .map((field) => ({ setting: `${kind}.${field}`, before: before[field], after: after[field] }));
 }

@@ -1,0 +1,30 @@
+import { hash } from "node:crypto";
+import type { ClusterView } from "./contract.ts";
+
+/** The fields of a cluster that the audit log shows. */
+export const auditFields = [
+  "name",
+  "addresses",
+  "hasToken",
+  "hasHttpAuth",
+  "hasClientKey",
+  "caPem",
+  "clientCertPem",
+  "tlsServerName",
+  "tlsVerify",
+  "objectiveMinutes",
+  "restoreApproval",
+  "removalPercent",
+  "watchedFolders",
+  "liveCheck",
+];
+
+const checksumOf = (pem: string): string => (pem === "" ? "" : `SHA-256 ${hash("sha256", pem).slice(0, 16)}`);
+
+/** A cluster for the audit log. A certificate can have 64 KB, so its checksum stands for it. */
+export const toAudited = (cluster: ClusterView, secrets: Record<string, unknown> = {}) => ({
+  ...cluster,
+  caPem: checksumOf(cluster.caPem),
+  clientCertPem: checksumOf(cluster.clientCertPem),
+  secrets,
+});

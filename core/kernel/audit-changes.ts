@@ -1,0 +1,24 @@
+/** The audited fields of a row before and after a change. null if the row didn't exist before or was deleted. */
+export type Changes = { before: Record<string, unknown> | null; after: Record<string, unknown> | null };
+
+/** All that the audit log says about a secret. */
+export const changedSecret = "changed";
+
+const secretsOf = (setting: object): Map<string, unknown> =>
+  new Map(Object.entries(("secrets" in setting && setting.secrets) || {}));
+
+/** Picks the named fields. Of the field `secrets`, it only marks those that an edit has set, replaced or removed. */
+export function toChanges(fields: readonly string[], before: object | null, after: object | null): Changes {
+  const pick = (from: object | null) =>
+    from === null
+      ? null
+      : Object.fromEntries(
+          fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
+        );
+  if (before === null || after === null) return { before: pick(before), after: pick(after) };
+  const [old, now] = [secretsOf(before), secretsOf(after)];
+  const changed = [...old.keys(), ...now.keys()]
+    .filter((name) => (old.get(name) || "") !== (now.get(name) || ""))
+    .map((name) => [name, changedSecret]);
+  return { before: pick(before), after: { ...pick(after), ...Object.fromEntries(changed) } };
+}
