@@ -42,6 +42,26 @@ export const auditEntry = z.object({
 });
 export type AuditEntry = z.infer<typeof auditEntry>;
 
+/** What the sentence of an entry is made of. */
+export type Told = Pick<
+  AuditEntry,
+  "actorKind" | "actorName" | "action" | "target" | "targetId" | "outcome" | "detail" | "changes"
+>;
+/** `name` and `code` are texts from users, such as a datacenter and a key. */
+const sentencePart = z.object({ text: z.string(), kind: z.enum(["words", "name", "code"]) });
+export type SentencePart = z.infer<typeof sentencePart>;
+export const edit = z.object({
+  /** The path in `changes`, such as `config.lockDays`. */
+  field: z.string(),
+  label: z.string(),
+  /** null for a secret. `after` is "changed" then. */
+  before: z.string().nullable(),
+  after: z.string(),
+});
+export type Edit = z.infer<typeof edit>;
+/** An entry in words. They are neither stored nor hashed, and can differ between versions. */
+const inWords = { sentence: z.array(sentencePart), edits: z.array(edit) };
+
 /** The filters in the URL. Empty means any. */
 export const auditFilter = z.object({
   /** Matches a phrase in target, IDs, actor, address, request, reason or detail. The last word can be incomplete. */
@@ -73,6 +93,7 @@ export type AuditListInput = z.input<typeof auditListInput>;
 
 /** In a list, the first entry of an action refers to the last, so that one line can show both. */
 export const auditRow = auditEntry.extend({
+  ...inWords,
   /** The entry with the outcome of this action; null if there is none yet, and for all other entries. */
   endedBy: z.number().nullable(),
 });
@@ -94,6 +115,7 @@ export type AuditPage = z.infer<typeof auditPage>;
 
 export const auditEntryInput = z.object({ entry: entryNumber });
 export const auditEntryDetail = auditEntry.extend({
+  ...inWords,
   /** The hash before the first entry for entry 1; null if the entry has no hash yet. */
   previousHash: z.string().nullable(),
   /** null at the head of the chain. */
@@ -101,13 +123,18 @@ export const auditEntryDetail = auditEntry.extend({
   /** The adjacent entry numbers in the whole log; null at its ends and after an archived entry. */
   neighbours: z.object({ previous: z.number().nullable(), next: z.number().nullable() }),
   /** The entries with the same correlation ID, including this one, oldest first; at most 100. */
-  correlated: z.array(auditEntry),
+  correlated: z.array(auditEntry.extend(inWords)),
   /** The affected snapshot, if an old version logged another one by mistake. */
   reallyOf: z.string().nullable(),
 });
 export type AuditEntryDetail = z.infer<typeof auditEntryDetail>;
 
-export const auditFacets = z.object({ actors: z.array(z.string()), actions: z.array(z.string()) });
+export const auditFacets = z.object({
+  actors: z.array(z.string()),
+  actions: z.array(z.string()),
+  /** The time of the first entry, even if it is archived. null: there is none. */
+  beginsAt: z.string().nullable(),
+});
 export type AuditFacets = z.infer<typeof auditFacets>;
 
 export const brokenEntry = z.object({

@@ -27,3 +27,14 @@ export const chainBreaks = [
 /** csv is for programs, sheet for spreadsheets. */
 export const exportFormats = ["csv", "jsonl", "sheet"] as const;
 export type ExportFormat = (typeof exportFormats)[number];
+
+/** "Object Lock days: 30 → 0", or "token: changed" for a secret. */
+export const editText = ({
+  label,
+  before,
+  after,
+}: {
+  label: string;
+  before: string | null;
+  after: string;
+}): string => (before === null ? `${label}: ${after}` : `${label}: ${before} → ${after}`);

@@ -18,8 +18,11 @@ import {
   exportInput,
   exportTicket,
   lastChainReport,
+  type Told,
 } from "./contract.ts";
 import { custodyOf, type ReturnedSnapshots, reallyOf } from "./custody.ts";
+import { editsOf } from "./edits.ts";
+import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
 
 /** The data in the ticket of an export. */
@@ -47,6 +50,12 @@ const wholeLog = { kind: "audit", id: null, label: "audit log", places: [everywh
 const log = () => wholeLog;
 const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
 
+const withWords = <Entry extends Told>(entry: Entry) => ({
+  ...entry,
+  sentence: sentenceOf(entry),
+  edits: editsOf(entry),
+});
+
 export function createAuditOperations(deps: AuditOperationDeps) {
   return { ...readingOperations(deps), ...keepingOperations(deps) };
 }
@@ -59,7 +68,10 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       output: auditPage,
       auditAction: "audit.list",
       ...reading,
-      run: (_, input) => audit.list(input),
+      run: async (_, input) => {
+        const page = await audit.list(input);
+        return { ...page, rows: page.rows.map(withWords) };
+      },
     }),
     "audit.get": operation({
       api: ["GET /audit/entries/{entry}", "Get an entry and its position in the hash chain"],
@@ -69,7 +81,8 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       ...reading,
       run: async (_, input) => {
         const found = await audit.get(input.entry);
-        return { ...found, reallyOf: await reallyOf(returned, found) };
+        const correlated = found.correlated.map(withWords);
+        return { ...withWords(found), correlated, reallyOf: await reallyOf(returned, found) };
       },
     }),
     "audit.facets": operation({
@@ -77,7 +90,7 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       output: auditFacets,
       auditAction: "audit.facets",
       ...reading,
-      run: () => audit.facets(),
+      run: async () => ({ ...(await audit.facets()), beginsAt: await audit.beginsAt() }),
     }),
     "audit.chain": operation({
       api: ["GET /audit/chain", "Get the last hash chain verification"],

@@ -7,7 +7,6 @@ import {
   type AuditEntryDetail,
   type AuditFacets,
   type AuditPage,
-  type AuditRow,
   type auditListInput,
   countMax,
   firstPreviousHash,
@@ -23,6 +22,11 @@ const facetValuesMax = 200;
 export const custodyMax = 100;
 const correlatedMax = 100;
 
+/** Operations add the words, which other readers don't need. */
+type Row = AuditEntry & { endedBy: number | null };
+type Detail = Omit<AuditEntryDetail, "reallyOf" | "sentence" | "edits" | "correlated"> & {
+  correlated: AuditEntry[];
+};
 type Where = { cursor: Cursor | null; direction: "older" | "newer"; limit: number };
 type Found = Pick<AuditPage, "total" | "totalIsExact" | "offset"> & { rows: StoredRow[]; more: boolean };
 
@@ -92,7 +96,7 @@ export function createReads(store: AuditStore) {
     return { ...found, rows: await store.rows(rowsSql(words, entries)) };
   }
 
-  async function withEnds(entries: readonly AuditEntry[]): Promise<AuditRow[]> {
+  async function withEnds(entries: readonly AuditEntry[]): Promise<Row[]> {
     const begun = entries.filter(({ outcome }) => outcome === "intent");
     const ends = begun.length === 0 ? [] : await ask<[string, string, number][]>(endsSql(words, begun));
     const endOf = new Map(
@@ -106,7 +110,7 @@ export function createReads(store: AuditStore) {
   }
 
   return {
-    async list(input: z.output<typeof auditListInput>): Promise<AuditPage> {
+    async list(input: z.output<typeof auditListInput>): Promise<Omit<AuditPage, "rows"> & { rows: Row[] }> {
       const { before, newer, limit, ...filter } = input;
       const cursor = cursorOf(before ?? newer);
       const backwards = before === undefined && newer !== undefined;
@@ -136,7 +140,7 @@ export function createReads(store: AuditStore) {
     },
 
     /** @throws AppError `not_found` */
-    async get(entry: number): Promise<Omit<AuditEntryDetail, "reallyOf">> {
+    async get(entry: number): Promise<Detail> {
       const [row] = await store.rows(oneSql(words, entry));
       if (row === undefined)
         throw new AppError({ code: "not_found", userMessage: "Audit log entry not found." });
@@ -159,9 +163,17 @@ export function createReads(store: AuditStore) {
       };
     },
 
-    async facets(): Promise<AuditFacets> {
+    async facets(): Promise<Omit<AuditFacets, "beginsAt">> {
       const actors = await ask<string[]>(valuesSql(words, "actorName", facetValuesMax));
       return { actors, actions: await ask<string[]>(valuesSql(words, "action", facetValuesMax)) };
+    },
+
+    /** When Snapkeep was first used: the time of the first entry, even if it is archived. null: it is unknown. */
+    async beginsAt(): Promise<string | null> {
+      const { first, segments } = await store.bounds();
+      const [row] = first === null ? [] : await store.rows(oneSql(words, first));
+      const at = new Date(segments[0]?.firstAt ?? (row === undefined ? "" : toEntry(row).at));
+      return Number.isNaN(at.getTime()) ? null : at.toISOString();
     },
 
     /** All entries of these actions, oldest first. */

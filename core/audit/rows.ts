@@ -31,7 +31,7 @@ export function toEntry([fields, hash]: StoredRow): AuditEntry {
     reason: maybe("reason"),
     outcome: auditOutcomes.find((known) => known === text("outcome")) ?? "unknown",
     detail: maybe("detail"),
-    changes: toChanges(maybe("changesJson")),
+    changes: parseChanges(maybe("changesJson")),
     requestId: text("requestId"),
     correlationId: text("correlationId"),
     hash,
@@ -45,7 +45,7 @@ export function toIso(stored: string): string {
   return stored.endsWith("+00:00") ? `${stored.slice(0, -"+00:00".length)}Z` : stored;
 }
 
-function toChanges(json: string | null): AuditEntry["changes"] {
+export function parseChanges(json: string | null): AuditEntry["changes"] {
   try {
     const read: unknown = JSON.parse(json ?? "null");
     if (typeof read !== "object" || read === null) return null;

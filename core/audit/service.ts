@@ -102,6 +102,7 @@ export function createAuditService(deps: AuditDeps) {
     facets,
     custody,
     correlated: reads.correlated,
+    beginsAt: reads.beginsAt,
     anchors,
     feeds,
 

@@ -1,0 +1,74 @@
+import { changedSecret } from "#core/kernel/audit-changes.ts";
+import type { Edit, Told } from "./contract.ts";
+
+/** Fields whose names don't say what they are. Others are split into words. */
+const labels = new Map([
+  ["adopts", "add other programs' archives"],
+  ["breakGlass", "break-glass access"],
+  ["caFile", "CA file"],
+  ["caPem", "CA certificate"],
+  ["checkDays", "days between checks"],
+  ["clientCertPem", "client certificate"],
+  ["clientKeyPem", "client key"],
+  ["config", ""],
+  ["giveUpDays", "days until local archives are removed"],
+  ["grants", "roles"],
+  ["httpAuth", "HTTP basic auth"],
+  ["last", "latest"],
+  ["leastDays", "minimum age in days"],
+  ["leastSeverity", "minimum severity"],
+  ["lockBy", "Object Lock by"],
+  ["lockDays", "Object Lock days"],
+  ["lockMode", "Object Lock mode"],
+  ["only", "alerts"],
+  ["outliveDays", "days that copies outlive snapshots"],
+  ["tlsServerName", "TLS server name"],
+  ["tlsVerify", "verify TLS"],
+]);
+
+/** The fields that an entry has changed, with old and new values in words. Empty if it added or removed its target. */
+export function editsOf({ changes }: Pick<Told, "changes">): Edit[] {
+  if (changes?.before == null || changes.after === null) return [];
+  const [before, after] = [new Map(flatten(changes.before, [])), new Map(flatten(changes.after, []))];
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((field): Edit[] => {
+    const [old, now] = [before.get(field), after.get(field)];
+    const label = field.split(".").map(labelOf).join(" ").trim();
+    if (old === undefined && now === changedSecret)
+      return [{ field, label, before: null, after: changedSecret }];
+    const isSame = JSON.stringify(old ?? "") === JSON.stringify(now ?? "");
+    return isSame ? [] : [{ field, label, before: valueWords(old), after: valueWords(now) }];
+  });
+}
+
+const labelOf = (name: string): string =>
+  labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+function flatten(fields: Record<string, unknown>, path: readonly string[]): [string, unknown][] {
+  return Object.entries(fields).flatMap(([stored, text]): [string, unknown][] => {
+    const at = [...path, stored.replace(/Json$/, "")];
+    const value = stored.endsWith("Json") ? parsed(text) : text;
+    return isRecord(value) ? flatten(value, at) : [[at.join("."), value]];
+  });
+}
+
+function parsed(text: unknown): unknown {
+  try {
+    return typeof text === "string" ? JSON.parse(text) : text;
+  } catch {
+    return text;
+  }
+}
+
+function valueWords(value: unknown): string {
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  if (Array.isArray(value)) return value.map(valueWords).join(", ") || "none";
+  if (isRecord(value))
+    return Object.values(value)
+      .filter((one) => one !== null)
+      .map(valueWords)
+      .join(" / ");
+  return String(value ?? "") || "none";
+}

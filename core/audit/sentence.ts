@@ -1,0 +1,84 @@
+import { actionWords, isExpiry, type Wording } from "./action-words.ts";
+import type { AuditOutcome, SentencePart, Told } from "./contract.ts";
+import { name, targetWords, words } from "./target-words.ts";
+import { pastTenses, type Verb } from "./verbs.ts";
+
+/** The parts of Snapkeep that act without a user. */
+const systemActors = new Map([
+  ["snapkeep", "Snapkeep"],
+  ["expiry", "Snapkeep"],
+  ["restart", "Snapkeep, after a restart,"],
+  ["schedule", "The schedule"],
+  ["retention", "Retention"],
+  ["removal check", "The check for losses"],
+  ["destination", "The search in a destination"],
+  ["settings file", "The settings file"],
+]);
+
+/** A request that was refused before its target was loaded has the name of its operation as the target. */
+const operationName =
+  /^(?:account|alerts|approvals|audit|changes|clusters|comparisons|contents|copies|datacenters|drills|evidence|losses|people|protection|recoveries|removals|restores|retention|schedules|silences|snapshots|tokens)\.[a-zA-Z]+$/;
+/** Targets that stand for any object of their kind. */
+const vagueTargets = ["a link", "clusters", "snapshots"];
+
+/** The action of a change that waits for approval. */
+const waiting = /^(.+\..+)\.request$/;
+
+/** Who did what, as a sentence without a full stop. It claims that something was done only if the outcome is `ok`. */
+export function sentenceOf(entry: Told): SentencePart[] {
+  const wording = inOutcome(wordingOf(entry), isExpiry(entry) ? "ok" : entry.outcome);
+  const parts = wording.split(/\{(\w+)\}/).flatMap((text, at) => {
+    if (at % 2 === 1) return targetOf(text, entry);
+    return text === "" ? [] : [words(text)];
+  });
+  return [actorOf(entry), words(" "), ...parts];
+}
+
+export const sentenceText = (entry: Told): string =>
+  sentenceOf(entry)
+    .map(({ text }) => text)
+    .join("");
+
+function wordingOf(entry: Told): Wording {
+  const [, asked] = waiting.exec(entry.action) ?? [];
+  const action = asked ?? entry.action;
+  const found = Object.hasOwn(actionWords, action) ? actionWords[action] : undefined;
+  if (found === undefined) return "run the action {action} on {name}";
+  const wording = typeof found === "string" ? found : found(entry);
+  return asked === undefined ? wording : `ask for approval to ${wording}`;
+}
+
+function inOutcome(wording: Wording, outcome: AuditOutcome): string {
+  switch (outcome) {
+    case "ok":
+      return wording.replace(/^\w+/, (verb) => pastTenses[verb as Verb]);
+    case "intent":
+      return `started to ${wording}`;
+    case "denied":
+      return `was not allowed to ${wording}`;
+    case "failed":
+      return `tried to ${wording}, without success`;
+    case "unknown":
+      return `tried to ${wording}, with an unknown result`;
+    default:
+      return outcome satisfies never;
+  }
+}
+
+function targetOf(kind: string, entry: Told): SentencePart[] {
+  const { action, outcome, target, targetId } = entry;
+  const reader = targetWords[kind];
+  if (reader === undefined) return [{ text: action, kind: "code" }];
+  const isMissing =
+    outcome === "denied" &&
+    targetId === null &&
+    (operationName.test(target) || vagueTargets.includes(target));
+  return isMissing ? [words(reader.unknown)] : reader.read(target, entry);
+}
+
+function actorOf({ actorKind, actorName, action }: Told): SentencePart {
+  if (actorKind === "unknown")
+    return words(action === "session.password_accepted" ? "A user" : "An unknown caller");
+  if (actorKind !== "system") return name(actorName);
+  return name(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
+}
