@@ -13,6 +13,7 @@ const onBoth = [
   "core/clusters/seen",
   "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
   "core/datacenters/{page,year}",
+  "core/evidence/year",
   "core/retention/{holds,retention}",
   "core/runtime/{limited-roles,never-lose}",
   "core/runtime/keyring/rotate",

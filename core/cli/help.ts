@@ -231,12 +231,14 @@ ${recordsText}
 ${exitCodesText}
 `;
 
-const evidenceHelp = `snapkeep evidence --from DAY --to DAY [--cluster NAME] [--datacenter NAME] [--format html|json]
+const evidenceHelp = `snapkeep evidence [--from DAY] [--to DAY] [--cluster NAME] [--datacenter NAME] [--format html|json]
 
-Writes a report of a period for auditors: rules and their changes, runs, copies, drills, restores, and who can restore or
-delete snapshots. The audit log records the SHA-256 of the report.
+Writes a report of a period for auditors: the verdict and its exceptions, then rules, runs, copies, drills, restores,
+losses, critical alerts, and who can restore, delete or download snapshots. The audit log records the
+SHA-256 of the report.
 
-  --from, --to    first and last day, in UTC, such as 2026-10-01
+  --from, --to    first and last day, in UTC, such as 2026-10-01. Default: the previous quarter, but nothing before
+                  the installation
   --reviewer      name for the signature
   --note          text for the end of the report
 

@@ -1,12 +1,14 @@
 import { z } from "zod";
+import { edit } from "#core/audit/contract.ts";
+import { exceptionKinds } from "./names.ts";
 
 const day = z.iso.date("Enter a date such as 2026-10-01");
 
 export const evidenceInput = z
   .object({
-    /** The first and the last day, both included, in UTC. */
-    from: day,
-    to: day,
+    /** The first and the last day, both included, in UTC. Default: the previous quarter, or since the installation. */
+    from: day.optional(),
+    to: day.optional(),
     clusterId: z.string().min(1).max(60).optional(),
     datacenter: z.string().trim().min(1).max(200).optional(),
     format: z.enum(["html", "json"]).default("html"),
@@ -14,7 +16,7 @@ export const evidenceInput = z
     reviewer: z.string().trim().max(200).default(""),
     note: z.string().trim().max(10_000).default(""),
   })
-  .refine(({ from, to }) => from <= to, {
+  .refine(({ from, to }) => from === undefined || to === undefined || from <= to, {
     path: ["to"],
     error: "Enter a day that isn't before the first one",
   });
@@ -37,6 +39,22 @@ const proof = z.object({
   text: z.string().nullable(),
 });
 
+const kind = z.enum(["person", "token"]);
+/** `from` null: since before the period; `until` null: at its end, too. */
+const rolesHeld = z.array(
+  z.object({ name: z.string(), kind, role: z.string(), from: at.nullable(), until: at.nullable() }),
+);
+const holders = z.array(z.object({ name: z.string(), kind, roles: z.array(z.string()) }));
+/** An alert that was active in the period. `datacenter` null: it was about a cluster, or about Snapkeep itself. */
+const alert = z.object({
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  title: z.string(),
+  since: at,
+  /** null: it is still active. */
+  endedAt: at.nullable(),
+});
+
 export const evidence = z.object({
   format: z.literal(1),
   version: z.string(),
@@ -46,6 +64,16 @@ export const evidence = z.object({
   to: at,
   reviewer: z.string(),
   note: z.string(),
+  /** `passed`: there is no exception. `empty`: the period has no datacenter, so the report proves nothing. */
+  verdict: z.enum(["passed", "exceptions", "empty"]),
+  /** Each kind once, the most severe first. `where` has the datacenters, clusters or "Snapkeep", worst first. */
+  exceptions: z.array(
+    z.object({
+      kind: z.enum(exceptionKinds),
+      text: z.string(),
+      where: z.array(z.object({ name: z.string(), count: z.number() })),
+    }),
+  ),
   /** Parts of the period without data. */
   gaps: z.array(z.string()),
   datacenters: z.array(
@@ -86,7 +114,14 @@ export const evidence = z.object({
         z.object({ destination: z.string(), good: z.number(), bad: z.number(), checked: z.number() }),
       ),
       drills: z.array(proof),
-      restores: z.array(proof.extend({ reason: z.string(), approvedBy: z.string().nullable() })),
+      restores: z.array(
+        proof.extend({
+          reason: z.string(),
+          approvedBy: z.string().nullable(),
+          /** For a rollback, the ID of the restore that it rolled back. */
+          rollbackOf: z.string().nullable(),
+        }),
+      ),
       /** Each time a partial restore was applied or undone. */
       partialRestores: z.array(
         z.object({
@@ -105,26 +140,30 @@ export const evidence = z.object({
       ),
     }),
   ),
+  /** Losses of records that raised an alert, and who marked one as intended while that alert was active. */
+  losses: z.array(alert.extend({ intended: z.array(z.object({ byName: z.string(), reason: z.string() })) })),
+  /** Critical alerts other than losses. Repeats share a row, from the first start to the last end, with the last title. */
+  criticalAlerts: z.array(alert.extend({ condition: z.string(), count: z.number() })),
   /** Deleted uploads and imports that belonged to no datacenter. */
   deletedOthers: deleted,
   /** Changes of rules, rights and settings. */
   changes: z.array(
-    z.object({ entry: z.number(), at, byName: z.string(), action: z.string(), target: z.string() }),
-  ),
-  /** Who could restore or delete in this period. `from` null: since before it; `until` null: at its end, too. */
-  rolesHeld: z.array(
     z.object({
-      name: z.string(),
-      kind: z.enum(["person", "token"]),
-      role: z.string(),
-      from: at.nullable(),
-      until: at.nullable(),
+      entry: z.number(),
+      at,
+      byName: z.string(),
+      action: z.string(),
+      target: z.string(),
+      sentence: z.string(),
+      edits: z.array(edit),
     }),
   ),
+  /** Who could restore or delete in this period. */
+  rolesHeld,
   /** Who can currently restore or delete. */
-  people: z.array(
-    z.object({ name: z.string(), kind: z.enum(["person", "token"]), roles: z.array(z.string()) }),
-  ),
+  people: holders,
+  /** Who could download secrets in this period, and who can now. An archive contains all secrets of its datacenter. */
+  secrets: z.object({ rolesHeld, people: holders }),
   chain: z.object({
     /** Archive files that only other hosts have. Their entries weren't checked. */
     archivesElsewhere: z.number(),

@@ -1,13 +1,20 @@
 import { expect, it } from "vitest";
 import { coverageOf } from "./coverage.ts";
+import { addGoodTime, noGoodTimes } from "./good-times.ts";
 
 const march = (day: number, hour = 0): Date => new Date(Date.UTC(2026, 2, day, hour));
 const daily = (first: number, last: number): Date[] =>
   Array.from({ length: last - first + 1 }, (_, at) => march(first + at, 3));
-const inMarch = (known: Partial<Parameters<typeof coverageOf>[0]>) =>
+function toGoodTimes(all: readonly Date[]) {
+  const times = noGoodTimes();
+  for (const at of all) addGoodTime(times, at.getTime());
+  return times;
+}
+type Known = Omit<Parameters<typeof coverageOf>[0], "times"> & { times: Date[] };
+const inMarch = ({ times = [], ...known }: Partial<Known>) =>
   coverageOf(
     {
-      times: [],
+      times: toGoodTimes(times),
       before: null,
       createdAt: march(-90),
       isListed: true,

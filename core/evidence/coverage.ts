@@ -1,12 +1,11 @@
 import type { Evidence } from "./contract.ts";
-import { daysWithout } from "./days-without.ts";
-import { longestGap } from "./figures.ts";
+import { daysWithout, type GoodTimes, longestGapMinutes } from "./good-times.ts";
 
 type Datacenter = Evidence["datacenters"][number];
 
 type Known = {
-  /** The times of the good snapshots in the period, oldest first, and of the last one before it. */
-  times: readonly Date[];
+  /** The good snapshots in the period, and the time of the last one before it. */
+  times: GoodTimes;
   before: Date | null;
   /** When the cluster was last added. null: it was removed. */
   createdAt: Date | null;
@@ -17,7 +16,7 @@ type Known = {
   ownRemovals: readonly Date[];
 };
 
-export type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
+type Coverage = Pick<Datacenter, "addedAt" | "removedAt"> & {
   snapshots: Pick<Datacenter["snapshots"], "good" | "longestGapMinutes" | "daysWithout">;
   /** The period begins without a snapshot, and nothing shows that the datacenter existed then. */
   mayBeNew: boolean;
@@ -35,8 +34,8 @@ export function coverageOf(known: Known, from: Date, until: Date): Coverage {
     addedAt: addedAt?.toISOString() ?? null,
     removedAt: endedAt?.toISOString() ?? null,
     snapshots: {
-      good: times.length,
-      longestGapMinutes: isCovered ? longestGap([addedAt ?? before ?? from, ...times], end) : 0,
+      good: times.count,
+      longestGapMinutes: isCovered ? longestGapMinutes(times, addedAt ?? before ?? from, end) : 0,
       daysWithout: days,
     },
     mayBeNew: before === null && days[0]?.from === since.toISOString().slice(0, 10),
@@ -46,12 +45,13 @@ export function coverageOf(known: Known, from: Date, until: Date): Coverage {
 /** A cluster that was removed and added again isn't new: its earlier days count. */
 function firstAddedAt({ createdAt, times, before, clusterRemovals }: Known, from: Date): Date | null {
   if (createdAt === null || createdAt <= from || before !== null) return null;
-  return [...times, ...clusterRemovals].every((at) => at >= createdAt) ? createdAt : null;
+  const isFirst = times.firstMs >= createdAt.getTime() && clusterRemovals.every((at) => at >= createdAt);
+  return isFirst ? createdAt : null;
 }
 
 /** A removed datacenter can come back, and the removal of a cluster has an entry while it waits for approval. */
 function lastRemovedAt({ createdAt, isListed, times, clusterRemovals, ownRemovals }: Known): Date | null {
   const [own] = ownRemovals;
-  if (!isListed && own !== undefined && times.every((at) => at <= own)) return own;
+  if (!isListed && own !== undefined && times.lastMs <= own.getTime()) return own;
   return createdAt === null ? (clusterRemovals[0] ?? null) : null;
 }

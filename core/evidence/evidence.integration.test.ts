@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
+import { startClosedServer } from "#testing/closed-server.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
@@ -27,13 +28,14 @@ const dayOf = (ms: number) => new Date(ms).toISOString().slice(0, 10);
 const quarter = () => ({ from: dayOf(clock.nowMs() - 90 * 24 * hourMs), to: dayOf(clock.nowMs()) });
 
 let program: string;
+let closed: Awaited<ReturnType<typeof startClosedServer>>;
 let consul: SingleServer;
 let snapkeep: TestRuntime;
 let place: { clusterId: string; datacenter: string };
 
 const start = (dataFolder?: string) =>
   startRuntime({
-    consulAddress: "http://127.0.0.1:1",
+    consulAddress: closed.url,
     clock,
     scheduleEveryMs: 100,
     // No drill ends in a millisecond.
@@ -54,6 +56,7 @@ async function restoreWithApproval(snapshotId: string): Promise<void> {
 }
 
 beforeAll(async () => {
+  closed = await startClosedServer();
   program = (await findConsul({ fetch: true })).path;
   consul = await startConsulServer({ dev: true });
   await writeKey(consul.target(), "k", "1");
@@ -83,6 +86,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await snapkeep?.remove();
   await consul?.stop();
+  closed?.stop();
 });
 
 async function report(more: { format?: "html" | "json"; datacenter?: string } = {}) {
@@ -134,10 +138,29 @@ describe("a report over a quarter", () => {
     });
     expect(found.changes.map(({ action }) => action)).toEqual(["cluster.add", "schedule.set"]);
     expect(found.chain).toMatchObject({ state: "intact", head: expect.stringMatching(/^[0-9a-f]{64}$/) });
+    expect(found.changes[1]?.sentence).toBe("ada set the schedule of dc1 in prod");
     expect(found.gaps).toEqual([
+      expect.stringContaining("Snapkeep was first used on"),
       expect.stringContaining("Scheduled runs are recorded since"),
       "The period isn't over yet.",
     ]);
+  });
+
+  it("begins with the verdict, and names the datacenter of each exception", async () => {
+    const where = [{ name: "dc1 in prod", count: expect.any(Number) }];
+    expect(found.verdict).toBe("exceptions");
+    expect(found.exceptions.filter(({ kind }) => kind !== "alerts")).toMatchObject([
+      { kind: "drills", text: "1 restore drill failed or found differences.", where },
+      { kind: "runs", where },
+    ]);
+    const [firstPage] = (await report()).content.split("</section>");
+    expect(firstPage).toContain("1 restore drill failed or found differences.");
+  });
+
+  it("without days begins no earlier than the installation", async () => {
+    const installed = (await snapkeep.auditRows())[0]?.at.slice(0, 10);
+    const { fileName } = await snapkeep.execute("evidence.report", {}, auditor);
+    expect(fileName).toMatch(`backup-evidence-${installed}-to-`);
   });
 
   it("says who could restore, and when", async () => {
@@ -155,6 +178,14 @@ describe("a report over a quarter", () => {
       { name: "ops", kind: "person", role: "restorer: dc1 in prod", from: time, until: time },
       { name: "ci", kind: "token", role: "operator: all clusters", from: time, until: time },
     ]);
+    expect(people).toEqual([]);
+  });
+
+  it("lists everyone who can download secrets, also backup tokens", async () => {
+    await snapkeep.execute("tokens.create", { name: "cron", grants: [{ role: "backup" }] });
+    const { secrets, people } = await jsonReport();
+    expect(secrets.rolesHeld.map(({ name }) => name)).toEqual(["ops", "cron"]);
+    expect(secrets.people).toEqual([{ name: "cron", kind: "token", roles: ["backup: all clusters"] }]);
     expect(people).toEqual([]);
   });
 
@@ -263,4 +294,32 @@ it("lists a partial restore and its undoing, each with its reason and who approv
   ]);
   const { content } = await report();
   expect([content.includes("INC-4711"), content.includes(markup)]).toEqual([true, false]);
+});
+
+it("tells a rollback from the restore that it rolled back", async () => {
+  const [restore] = (await snapkeep.execute("restores.list", {})).rows;
+  const id = restore?.id ?? "";
+  await snapkeep.execute("restores.finishWatch", { id }, ada).catch(() => undefined);
+  const rollback = await snapkeep.execute(
+    "restores.returnToSafety",
+    { id, confirmDatacenter: "dc1", reason: "INC-1" },
+    ada,
+  );
+  await waitFor("the rollback", async () => {
+    const { state } = await snapkeep.execute("restores.get", { id: rollback.id });
+    return state === "succeeded" ? state : null;
+  });
+  const { datacenters, exceptions } = await jsonReport();
+  expect(datacenters.flatMap(({ restores }) => restores)).toMatchObject([
+    { id, rollbackOf: null },
+    { id: rollback.id, rollbackOf: id },
+  ]);
+  expect(exceptions.map(({ text }) => text)).toContain("1 restore was rolled back.");
+  const { rows } = await snapkeep.execute("audit.list", { outcome: "ok" });
+  expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/^ada rolled back dc1 in prod to s-\w+$/),
+      "bob restored 1 key of payments/ in dc1 in prod",
+    ]),
+  );
 });

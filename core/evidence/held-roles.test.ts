@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { daysWithout } from "./days-without.ts";
+import { addGoodTime, daysWithout, noGoodTimes } from "./good-times.ts";
 import { assumedNames, type History, heldRoles, withUnrecorded } from "./held-roles.ts";
 
 const march = { from: new Date("2026-03-01T00:00:00Z"), until: new Date("2026-04-01T00:00:00Z") };
@@ -72,12 +72,11 @@ describe("roles from groups that older versions didn't record", () => {
 });
 
 describe("the days without a snapshot", () => {
-  const days = (...times: string[]) =>
-    daysWithout(
-      times.map((time) => new Date(`2026-03-${time}:00Z`)),
-      march.from,
-      new Date("2026-03-06T09:00:00Z"),
-    );
+  function days(...times: string[]) {
+    const good = noGoodTimes();
+    for (const time of times) addGoodTime(good, Date.parse(`2026-03-${time}:00Z`));
+    return daysWithout(good, march.from, new Date("2026-03-06T09:00:00Z"));
+  }
 
   it("are ranges of days in UTC, with the day that isn't over", () => {
     expect(days("02T00:00", "02T23:59", "04T12:00")).toEqual([
@@ -90,7 +89,7 @@ describe("the days without a snapshot", () => {
 
   it("begin with the day of the first time, whatever its hour", () => {
     const late = new Date("2026-03-01T23:30:00Z");
-    expect(daysWithout([], late, new Date("2026-03-03T00:10:00Z"))).toEqual([
+    expect(daysWithout(noGoodTimes(), late, new Date("2026-03-03T00:10:00Z"))).toEqual([
       { from: "2026-03-01", to: "2026-03-03" },
     ]);
   });

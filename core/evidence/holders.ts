@@ -2,31 +2,34 @@ import { z } from "zod";
 import { grantView, type PersonView, permissionsOfRole, roles } from "#core/access/contract.ts";
 import type { AccessService } from "#core/access/index.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
-import type { Grant } from "#core/kernel/permission.ts";
+import type { Grant, Permission } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/tokens/contract.ts";
 import type { TokenService } from "#core/tokens/index.ts";
 import type { Evidence } from "./contract.ts";
 import { type History, withUnrecorded } from "./held-roles.ts";
-import type { EvidenceStore } from "./store.ts";
 
-type RoleChange = Awaited<ReturnType<EvidenceStore["roleChanges"]>>[number];
+export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
 
-export type Holders = {
-  /** Who can replace a datacenter's data or delete a snapshot now. */
+export type HolderSources = {
+  access: Pick<AccessService, "people">;
+  tokens: Pick<TokenService, "list">;
+  clusters: { list(): Promise<readonly ClusterView[]> };
+};
+
+type Holders = {
+  /** Who has one of the permissions now. */
   now: Evidence["people"];
   /** And at any other time. */
   histories: History[];
 };
 
-/** Finds users and tokens that can, or could, replace a datacenter's data or delete a snapshot. */
+/** Finds users and tokens that have, or had, one of these permissions. */
 export async function holdersOf(
-  deps: {
-    access: Pick<AccessService, "people">;
-    tokens: Pick<TokenService, "list">;
-    clusters: { list(): Promise<readonly ClusterView[]> };
-  },
+  deps: HolderSources,
   changes: readonly RoleChange[],
+  permissions: readonly Permission[],
 ): Promise<Holders> {
+  const wanted = roles.filter((role) => permissionsOfRole[role].some((one) => permissions.includes(one)));
   const clusters = new Map((await deps.clusters.list()).map(({ id, name }) => [id, name]));
   const placeOf = ({ clusterId, datacenter }: Grant): string => {
     if (clusterId === null) return "all clusters";
@@ -35,7 +38,7 @@ export async function holdersOf(
   };
   const rolesOf = (grants: readonly Grant[]): string[] =>
     grants
-      .filter(({ role }) => dangerousRoles.some((one) => one === role))
+      .filter(({ role }) => wanted.some((one) => one === role))
       .map((grant) => `${grant.role}: ${placeOf(grant)}`);
   const people = await deps.access.people.list(null);
   const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
@@ -132,7 +135,3 @@ function historyOf({ name, grants, createdAt, expiresAt, revokedAt }: TokenView,
     assumedUntilMs: Number.NEGATIVE_INFINITY,
   };
 }
-
-const dangerousRoles = roles.filter((role) =>
-  permissionsOfRole[role].some((permission) => ["restore.run", "snapshot.delete"].includes(permission)),
-);

@@ -1,7 +1,8 @@
 import { groupBy } from "#core/kernel/group-by.ts";
 import { parseSelections, selectionNames } from "#core/recoveries/index.ts";
 import type { Evidence } from "./contract.ts";
-import type { EvidenceStore, Span } from "./store.ts";
+import type { Span } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
 
 type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
 type Listed = Evidence["datacenters"][number]["partialRestores"][number];

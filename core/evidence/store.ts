@@ -1,190 +1,176 @@
+import type { AuditOutcome } from "#core/audit/contract.ts";
 import type { Database } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { collect, type Place, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
-export type Span = { from: Date; until: Date };
-export type Place = { clusterId?: string | undefined; datacenter?: string | undefined };
-type GoodTime = { clusterId: string | null; datacenter: string | null; takenAt: Date };
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 
+type Where = [clusterId: string | null, datacenter: string | null];
+/** `isOnlyRecord`: it took a good snapshot, of which nothing else is left. */
+export type RunRow = [
+  ...Where,
+  clusterName: string,
+  state: string,
+  attempts: number,
+  times: number,
+  text: string | null,
+  dueAt: string,
+  finishedAt: string | null,
+  isOnlyRecord: boolean,
+];
+/** `isOnlyRecord`: it is a good snapshot that wasn't compared with the previous one. */
+type SnapshotRow = [
+  ...Where,
+  clusterName: string,
+  state: string,
+  takenAt: string,
+  checkedAt: string | null,
+  isOnlyRecord: boolean,
+];
+type ComparedRow = [...Where, takenAt: string];
+type CopyRow = [...Where, destinationId: string, state: string, checkedAt: string | null];
+type DeletionRow = [...Where, actorName: string, targetId: string | null, entry: number];
+
 const aroundMs = 8 * dayMs;
+/** The rows of a slice. Reading them takes some milliseconds. Drills and restores have large reports. */
+const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
 /** Stale snapshots and uploads aren't good snapshots. */
-const goodSnapshot = { state: "verified", NOT: { mode: "file" } } as const;
-const goodRun = { state: "verified" } as const;
+const isGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
+const isComparedSql = (id: string): string =>
+  `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
 
-/** Actions that change the rules and permissions for backups. */
-const rulesActions = [
-  "cluster.add",
-  "cluster.edit",
-  "cluster.remove",
-  "cluster.remove_datacenter",
-  "cluster.not_needed",
-  "cluster.needed",
-  "schedule.set",
-  "schedule.remove",
-  "drill.schedule",
-  "drill.unschedule",
-  "retention.set",
-  "retention.remove",
-  "destination.set",
-  "destination.remove",
-  "destination.encrypt",
-  "destination.choose_database",
-  "destination.confirm",
-  "destination.accept",
-  "retention.release",
-  "removal.confirm",
-  "loss.intended",
-  "setup.first_admin",
-  "person.add",
-  "person.grants",
-  "person.break_glass",
-  "person.disable",
-  "person.enable",
-  "person.remove",
-  "sign_in_policy.set",
-  "channel.set",
-  "channel.remove",
-  "audit.archive",
-  "token.create",
-  "token.revoke",
-  "records.restore",
-  "key.rotate",
-];
-
-/** Actions that record a user's roles before and after. */
-const rolesActions = [
-  "setup.first_admin",
-  "person.add",
-  "person.grants",
-  "person.disable",
-  "person.enable",
-  "person.remove",
-];
-
-/** Reads the data of a period. Writes nothing. */
-export function createEvidenceStore({ prisma }: Database) {
+/** Reads the data of a period, in slices of time. Writes nothing. */
+export function createEvidenceStore({ prisma, words }: Database) {
+  const { jsonFlag, unindexed } = words;
+  const time = (column: string): string => words.jsonTime(`"row"."${column}"`);
   const within = ({ from, until }: Span) => ({ gte: from, lt: until });
-  return {
-    runs: (span: Span, place: Place) =>
-      prisma.scheduleRun.findMany({ where: { ...place, dueAt: within(span) }, orderBy: { dueAt: "asc" } }),
-    /**
-     * The good snapshots of the period, oldest first. A deleted one is known from its comparison with the previous one,
-     * or from its scheduled run.
-     */
-    async goodTimes(span: Span, place: Place): Promise<GoodTime[]> {
-      const select = { id: true, clusterId: true, datacenter: true, takenAt: true };
-      const taken = { ...place, takenAt: within(span) };
-      const runs = await prisma.scheduleRun.findMany({
-        where: { ...place, ...goodRun, dueAt: within(span), finishedAt: within(span) },
-        select: { id: true, snapshotId: true, clusterId: true, datacenter: true, finishedAt: true },
-      });
-      const all = [
-        ...runs.map(({ id, snapshotId, finishedAt, ...run }) => ({
-          ...run,
-          id: snapshotId ?? id,
-          takenAt: finishedAt ?? span.from,
-        })),
-        ...(await prisma.snapshotChange.findMany({ where: { ...taken, isTaken: true }, select })),
-        ...(await prisma.snapshot.findMany({ where: { ...taken, ...goodSnapshot }, select })),
-      ];
-      const byId = new Map<string, GoodTime>(all.map((one) => [one.id, one]));
-      return [...byId.values()].sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
-    },
-    /** The last good snapshot of each datacenter before the period, from each of the same sources. Newest first. */
-    async lastGoodBefore({ from }: Span, place: Place): Promise<GoodTime[]> {
-      const taken = { ...place, takenAt: { lt: from } };
-      const runs = await prisma.scheduleRun.groupBy({
-        by: ["clusterId", "datacenter"],
-        where: { ...place, ...goodRun, finishedAt: { lt: from } },
-        _max: { finishedAt: true },
-      });
-      const compared = await prisma.snapshotChange.groupBy({
-        by: ["clusterId", "datacenter"],
-        where: { ...taken, isTaken: true },
-        _max: { takenAt: true },
-      });
-      const stored = await prisma.snapshot.groupBy({
-        by: ["clusterId", "datacenter"],
-        where: { ...taken, ...goodSnapshot },
-        _max: { takenAt: true },
-      });
-      return [
-        ...runs.map(({ _max, ...one }) => ({ ...one, takenAt: _max.finishedAt ?? from })),
-        ...[...compared, ...stored].map(({ _max, ...one }) => ({ ...one, takenAt: _max.takenAt ?? from })),
-      ].sort((a, b) => b.takenAt.getTime() - a.takenAt.getTime());
-    },
-    /** When clusters and datacenters were removed from Snapkeep, newest first. */
-    removals: () =>
+
+  /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
+  const reader =
+    <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
+    async ({ from, until }: Span, place: Place): Promise<Row[]> => {
+      const given = Object.entries(place).filter(([, value]) => value !== undefined);
+      const list = words.jsonList(words.jsonArray('"clusterId"', '"datacenter"', ...values));
+      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        `SELECT ${words.jsonText(list)} AS "json" FROM "${table}" AS "row"
+        WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
+        ${given.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
+        ...[from, until, ...given.map(([, value]) => value)],
+      );
+      return JSON.parse(found?.json ?? "[]") as Row[];
+    };
+
+  const sliceEnd =
+    (table: string, column: string, rows = sliceRows.small): SliceEnd =>
+    async ({ from, until }) => {
+      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        `SELECT ${words.jsonText(words.jsonArray(time(column)))} AS "json" FROM (SELECT "${column}" FROM "${table}"
+        WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
+        from,
+        until,
+      );
+      return found === undefined ? undefined : new Date(JSON.parse(found.json)[0]);
+    };
+  const ends = {
+    runs: sliceEnd("ScheduleRun", "dueAt"),
+    compared: sliceEnd("SnapshotChange", "takenAt"),
+    snapshots: sliceEnd("Snapshot", "takenAt"),
+    copies: sliceEnd("Copy", "takenAt"),
+    entries: sliceEnd("AuditEntry", "at", sliceRows.entries),
+    alerts: sliceEnd("Alarm", "since", sliceRows.large),
+    drills: sliceEnd("Drill", "startedAt", sliceRows.large),
+    restores: sliceEnd("Restore", "startedAt", sliceRows.large),
+  };
+
+  /** The entries of some rare actions, in the order of the log. */
+  async function entries(
+    actions: readonly string[],
+    span: Span,
+    outcomes: AuditOutcome[] = ["ok"],
+    place: Place = {},
+  ) {
+    const found = await collect(slicesOf(span, ends.entries), (slice) =>
       prisma.auditEntry.findMany({
-        where: { action: { in: ["cluster.remove", "cluster.remove_datacenter"] }, outcome: "ok" },
-        select: { at: true, clusterId: true, datacenter: true, target: true },
-        orderBy: { entry: "desc" },
+        where: { ...place, action: { in: [...actions] }, outcome: { in: outcomes }, at: within(slice) },
+        omit: { hash: true, seal: true, userAgent: true },
       }),
-    stored: (span: Span, place: Place) =>
-      prisma.snapshot.findMany({
-        where: { ...place, state: { in: ["verified", "stale", "corrupt"] }, takenAt: within(span) },
-        select: {
-          clusterId: true,
-          clusterName: true,
-          datacenter: true,
-          state: true,
-          checkedAt: true,
-        },
-      }),
-    copies: (span: Span, place: Place) =>
-      prisma.copy.findMany({
-        where: { ...place, takenAt: within(span), state: { in: ["good", "damaged", "gone", "unreadable"] } },
-        select: { clusterId: true, datacenter: true, destinationId: true, state: true, checkedAt: true },
-      }),
+    );
+    return found.sort((a, b) => a.entry - b.entry);
+  }
+
+  return {
+    ends,
+    entries,
+    runs: reader<RunRow>("ScheduleRun", "dueAt", [
+      ...['"clusterName"', '"state"', '"attempts"', '"times"', '"text"', time("dueAt"), time("finishedAt")],
+      jsonFlag(`"state" = 'verified' AND NOT ${isComparedSql('"row"."snapshotId"')} AND NOT coalesce(
+        (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
+    ]),
+    /** Good snapshots, also deleted ones, that were compared with the previous one. */
+    compared: reader<ComparedRow>("SnapshotChange", "takenAt", [time("takenAt")], '"isTaken"'),
+    snapshots: reader<SnapshotRow>(
+      "Snapshot",
+      "takenAt",
+      [
+        ...['"clusterName"', '"state"', time("takenAt"), time("checkedAt")],
+        jsonFlag(`${isGoodSql("row")} AND NOT ${isComparedSql('"row"."id"')}`),
+      ],
+      `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
+    ),
+    copies: reader<CopyRow>(
+      "Copy",
+      "takenAt",
+      ['"destinationId"', '"state"', time("checkedAt")],
+      `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
+    ),
+    deletions: reader<DeletionRow>(
+      "AuditEntry",
+      "at",
+      ['"actorName"', '"targetId"', '"entry"'],
+      `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
+    ),
+    /** The time of the last compared good snapshot of a datacenter before a time. */
+    async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
+      const found = await prisma.snapshotChange.findFirst({
+        where: { clusterId, datacenter, isTaken: true, takenAt: { lt: before } },
+        orderBy: { takenAt: "desc" },
+        select: { takenAt: true },
+      });
+      return found?.takenAt ?? null;
+    },
     schedules: () => prisma.schedule.findMany(),
     retentions: () => prisma.retention.findMany(),
     destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
-    drills: (span: Span, place: Place) =>
-      prisma.drill.findMany({ where: { ...place, startedAt: within(span) }, orderBy: { startedAt: "asc" } }),
-    restores: (span: Span, place: Place) =>
+    drills: (slice: Span, place: Place) =>
+      prisma.drill.findMany({ where: { ...place, startedAt: within(slice) }, orderBy: { startedAt: "asc" } }),
+    restores: (slice: Span, place: Place) =>
       prisma.restore.findMany({
-        where: { ...place, startedAt: within(span) },
+        where: { ...place, startedAt: within(slice) },
         orderBy: { startedAt: "asc" },
+      }),
+    /** The alerts that began in a slice, oldest first. */
+    alerts: (slice: Span) =>
+      prisma.alarm.findMany({
+        where: { since: within(slice) },
+        orderBy: { since: "asc" },
+        omit: { detail: true, actionJson: true, toldJson: true },
       }),
     /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
     async partialRestores({ from, until }: Span, place: Place) {
-      const entries = await prisma.auditEntry.findMany({
-        where: {
-          ...place,
-          action: { in: ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"] },
-          at: within({
-            from: new Date(from.getTime() - aroundMs),
-            until: new Date(until.getTime() + aroundMs),
-          }),
-        },
-        orderBy: { entry: "asc" },
-      });
-      const plans = await prisma.recovery.findMany({
-        where: { ...place, appliedAt: { lt: until } },
-        select: { id: true, selectionJson: true },
-      });
-      return { entries, plans };
+      const found = await entries(
+        ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"],
+        { from: new Date(from.getTime() - aroundMs), until: new Date(until.getTime() + aroundMs) },
+        ["intent", "ok", "failed", "unknown"],
+        place,
+      );
+      const plans = [];
+      for (const id of new Set(found.flatMap(({ targetId }) => targetId ?? [])))
+        plans.push(
+          await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
+        );
+      return { entries: found, plans: plans.filter((plan) => plan !== null) };
     },
-    changes: (span: Span) =>
-      prisma.auditEntry.findMany({
-        where: { at: within(span), action: { in: rulesActions }, outcome: "ok" },
-        select: { entry: true, at: true, actorName: true, action: true, target: true },
-        orderBy: { entry: "asc" },
-      }),
-    deletions: (span: Span, place: Place) =>
-      prisma.auditEntry.findMany({
-        where: { ...place, at: within(span), action: "snapshot.delete", outcome: "ok" },
-        select: { clusterId: true, datacenter: true, actorName: true, targetId: true },
-        orderBy: { entry: "desc" },
-      }),
-    /** All changes of users' roles, oldest first. */
-    roleChanges: () =>
-      prisma.auditEntry.findMany({
-        where: { action: { in: rolesActions }, outcome: "ok", changesJson: { not: null } },
-        select: { at: true, targetId: true, changesJson: true },
-        orderBy: { entry: "asc" },
-      }),
     /** Since when entries and runs are here. */
     async beginnings() {
       const entry = await prisma.auditEntry.findFirst({ orderBy: { entry: "asc" } });

@@ -6,7 +6,7 @@ import { postJson } from "#core/channels/index.ts";
 import { createClusterService, createClusterStore, createSeenDatacenters } from "#core/clusters/index.ts";
 import { readProxies } from "#core/consul/index.ts";
 import type { Database } from "#core/db/index.ts";
-import { createEvidenceStore, holdersOf } from "#core/evidence/index.ts";
+import { createEvidenceStore } from "#core/evidence/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -81,9 +81,11 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
   });
   const evidence = {
     store: createEvidenceStore(db),
-    clusters: clusters.list,
+    clusters,
     datacenters: createSeenDatacenters(db).read,
-    holders: (changes: Parameters<typeof holdersOf>[1]) => holdersOf({ access, tokens, clusters }, changes),
+    access,
+    tokens,
+    installedAt: audit.beginsAt,
     verify: audit.verify,
     version,
     clock,

@@ -1,0 +1,44 @@
+import type { Evidence } from "./contract.ts";
+import { always, type Place, type Span, slicesOf } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
+
+type Alert = Awaited<ReturnType<EvidenceStore["alerts"]>>[number];
+
+/** Finds the losses and critical alerts that were active in a period, oldest first. */
+export async function gatherAlerts(
+  store: EvidenceStore,
+  { from, until }: Span,
+  place: Place,
+): Promise<Pick<Evidence, "losses" | "criticalAlerts">> {
+  const marks = await store.entries(["loss.intended", "removal.confirm"], always, ["ok"], place);
+  const losses: Evidence["losses"] = [];
+  const critical = new Map<string, Evidence["criticalAlerts"][number]>();
+  for await (const slice of slicesOf({ from: always.from, until }, store.ends.alerts))
+    for (const alert of await store.alerts(slice)) {
+      const { clusterId, datacenter, condition, since, endedAt } = alert;
+      if ((endedAt !== null && endedAt < from) || !concerns(alert, place)) continue;
+      if (condition === "loss" || condition === "removal") {
+        const intended = marks
+          .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
+          .filter(({ at }) => at >= since && at <= (endedAt ?? always.until))
+          .map(({ actorName, reason }) => ({ byName: actorName, reason: reason ?? "" }));
+        losses.push({ ...toListed(alert), intended });
+      } else if (alert.severity === "critical") {
+        const first = critical.get(alert.key);
+        const repeat = first === undefined ? {} : { since: first.since, count: first.count + 1 };
+        critical.set(alert.key, { ...toListed(alert), condition, count: 1, ...repeat });
+      }
+    }
+  return { losses, criticalAlerts: [...critical.values()] };
+}
+
+/** An alert about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
+const concerns = ({ clusterId, datacenter }: Alert, place: Place): boolean =>
+  (clusterId === null || clusterId === (place.clusterId ?? clusterId)) &&
+  (datacenter === null || datacenter === (place.datacenter ?? datacenter));
+
+const toListed = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
+  ...{ clusterName, datacenter, title },
+  since: since.toISOString(),
+  endedAt: endedAt?.toISOString() ?? null,
+});

@@ -1,0 +1,131 @@
+import type { Evidence } from "./contract.ts";
+import { addGoodTime } from "./good-times.ts";
+import { listPartialRestores } from "./partial-restores.ts";
+import { always, type Place, type Span, slicesOf } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
+import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./tallies.ts";
+
+type Reading = { store: EvidenceStore; span: Span; place: Place; tallies: Tallies };
+type Identity = { wanted: number; unexplained: number };
+
+/** Goes through the rows of a period, and counts them by datacenter. */
+export async function countPeriod(store: EvidenceStore, span: Span, place: Place) {
+  const reading = { store, span, place, tallies: createTallies() };
+  await countSnapshots(reading);
+  const deletedOthers = await countDeletions(reading);
+  await listProofs(reading);
+  await countCopies(reading);
+  return { tallies: reading.tallies, deletedOthers };
+}
+
+const isWithin = (at: string | null, { from, until }: Span): boolean =>
+  at !== null && Date.parse(at) >= from.getTime() && Date.parse(at) < until.getTime();
+
+/**
+ * Reads runs and snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
+ * else from its row, or else from its scheduled run. So `good` has each one once.
+ */
+async function* readSnapshots(store: EvidenceStore, span: Span, place: Place) {
+  const { ends } = store;
+  for await (const slice of slicesOf(span, ends.runs, ends.compared, ends.snapshots)) {
+    const runs = await store.runs(slice, place);
+    const stored = await store.snapshots(slice, place);
+    const good = [
+      ...(await store.compared(slice, place)),
+      ...stored.flatMap(([id, name, , , at, , isOnly]) => (isOnly ? [[id, name, at] as const] : [])),
+      ...runs.flatMap(([id, name, , , , , , , at, isOnly]) =>
+        isOnly && at !== null && isWithin(at, span) ? [[id, name, at] as const] : [],
+      ),
+    ].map(([clusterId, datacenter, at]) => ({ clusterId, datacenter, ms: Date.parse(at) }));
+    yield { slice, runs, stored, good };
+  }
+}
+
+async function countSnapshots({ store, span, place, tallies }: Reading): Promise<void> {
+  let waiting: { clusterId: string | null; datacenter: string | null; ms: number }[] = [];
+  for await (const { slice, runs, stored, good } of readSnapshots(store, span, place)) {
+    for (const run of runs) {
+      const tally = tallies.of(run[0], run[1], run[2]);
+      if (tally !== null) addRun(tally, run);
+    }
+    for (const [clusterId, datacenter, clusterName, state, , checkedAt] of stored) {
+      const tally = tallies.of(clusterId, datacenter, clusterName);
+      if (tally === null) continue;
+      tally.checked += Number(isWithin(checkedAt, span));
+      tally.corrupt += Number(state === "corrupt");
+    }
+    // A run can finish after the slice in which it was due.
+    const all = [...waiting, ...good].sort((a, b) => a.ms - b.ms);
+    waiting = all.filter(({ ms }) => ms >= slice.until.getTime());
+    for (const { clusterId, datacenter, ms } of all.slice(0, all.length - waiting.length)) {
+      const tally = tallies.of(clusterId, datacenter);
+      if (tally !== null) addGoodTime(tally.good, ms);
+    }
+  }
+}
+
+/** The time of the last good snapshot of each datacenter before the period. */
+export async function lastGoodBefore({ store, span, place, tallies }: Reading): Promise<Map<Tally, Date>> {
+  const found = new Map<Tally, Date>();
+  let from = span.from;
+  for (const tally of tallies.all()) {
+    const at = await store.lastCompared(tally.clusterId, tally.datacenter, span.from);
+    if (at !== null) found.set(tally, at);
+    if ((at ?? always.from) < from) from = at ?? always.from;
+  }
+  for await (const { good } of readSnapshots(store, { from, until: span.from }, place))
+    for (const { clusterId, datacenter, ms } of good) {
+      const tally = tallies.find(clusterId, datacenter);
+      if (tally !== undefined && ms > (found.get(tally)?.getTime() ?? 0)) found.set(tally, new Date(ms));
+    }
+  return found;
+}
+
+/** @returns those without a datacenter. */
+async function countDeletions({ store, span, place, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
+  const others: Evidence["deletedOthers"] = [];
+  for await (const slice of slicesOf(span, store.ends.entries)) {
+    const rows = (await store.deletions(slice, place)).sort((a, b) => a[4] - b[4]);
+    for (const [clusterId, datacenter, byName, id] of rows)
+      addDeletion(tallies.of(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
+  }
+  return others;
+}
+
+async function countCopies({ store, span, place, tallies }: Reading): Promise<void> {
+  for await (const slice of slicesOf(span, store.ends.copies))
+    for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.copies(slice, place)) {
+      const copies = tallies.of(clusterId, datacenter)?.copies;
+      const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
+      counts[state === "good" ? "good" : "bad"] += 1;
+      counts.checked += Number(isWithin(checkedAt, span));
+      copies?.set(destinationId, counts);
+    }
+}
+
+async function listProofs({ store, span, place, tallies }: Reading): Promise<void> {
+  for await (const slice of slicesOf(span, store.ends.drills))
+    for (const row of await store.drills(slice, place))
+      tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
+        ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
+        durationMs: row.durationMs,
+        records: recordsIn(row.reportJson === null ? null : JSON.parse(row.reportJson)),
+        text: row.outcomeText,
+      });
+  for await (const slice of slicesOf(span, store.ends.restores))
+    for (const row of await store.restores(slice, place))
+      tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
+        ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
+        durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
+        records: recordsIn(row.verdictJson === null ? null : JSON.parse(row.verdictJson).snapshot),
+        text: row.outcomeText,
+        reason: row.reason,
+        approvedBy: row.approvedByName,
+        rollbackOf: row.returnOf,
+      });
+  for (const one of listPartialRestores(await store.partialRestores(span, place), span))
+    tallies.of(one.clusterId, one.datacenter)?.partialRestores.push(one.listed);
+}
+
+const recordsIn = (found: Identity | null | undefined): { wanted: number; different: number } | null =>
+  found == null ? null : { wanted: found.wanted, different: found.unexplained };

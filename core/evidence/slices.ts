@@ -1,0 +1,37 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+
+export type Span = { from: Date; until: Date };
+export type Place = { clusterId?: string | undefined; datacenter?: string | undefined };
+
+/** The time of the row that follows a slice's number of rows from the start of a span. undefined: there are fewer. */
+export type SliceEnd = (span: Span) => Promise<Date | undefined>;
+
+/**
+ * Divides a span into slices that have a limited number of rows in each of some tables, oldest first. Other work runs
+ * between two slices, and no query for a slice takes long, whichever index on time the database chooses.
+ */
+export async function* slicesOf(span: Span, ...ends: readonly SliceEnd[]): AsyncGenerator<Span> {
+  for (let { from } = span; from < span.until; ) {
+    let untilMs = span.until.getTime();
+    for (const endOf of ends)
+      untilMs = (await endOf({ from, until: new Date(untilMs) }))?.getTime() ?? untilMs;
+    // Rows of the same millisecond can't be divided.
+    const until = new Date(Math.max(untilMs, from.getTime() + 1));
+    yield { from, until };
+    from = until;
+    await nextTurn();
+  }
+}
+
+/** Reads each slice, and joins what is kept of them. */
+export async function collect<Row>(
+  slices: AsyncIterable<Span>,
+  read: (slice: Span) => Promise<readonly Row[]>,
+): Promise<Row[]> {
+  const all: Row[] = [];
+  for await (const slice of slices) for (const row of await read(slice)) all.push(row);
+  return all;
+}
+
+/** All times that a row can have. SQLite compares times as texts, which needs years of four digits. */
+export const always: Span = { from: new Date(0), until: new Date("9000-01-01T00:00:00Z") };

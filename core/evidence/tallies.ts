@@ -1,0 +1,92 @@
+import { minuteMs } from "#core/kernel/durations.ts";
+import type { Evidence } from "./contract.ts";
+import { type GoodTimes, noGoodTimes } from "./good-times.ts";
+import type { RunRow } from "./store.ts";
+
+type Datacenter = Evidence["datacenters"][number];
+
+/** The counts of a datacenter. Rows are added one by one, and not kept. */
+export type Tally = {
+  clusterId: string;
+  datacenter: string;
+  /** From its rows, for a cluster that was removed. */
+  clusterName: string | null;
+  good: GoodTimes;
+  runs: Omit<Datacenter["runs"], "causes">;
+  causes: Map<string, number>;
+  checked: number;
+  corrupt: number;
+  /** By the ID of the destination. */
+  copies: Map<string, { good: number; bad: number; checked: number }>;
+  deleted: Datacenter["deleted"];
+} & Pick<Datacenter, "drills" | "restores" | "partialRestores">;
+
+export type Tallies = ReturnType<typeof createTallies>;
+
+const lateMs = 15 * minuteMs;
+const causesShown = 10;
+/** A cause can contain a time or a port, and then differs in each run. */
+const causesKept = 100;
+const newestShown = 10;
+
+export function createTallies() {
+  const all = new Map<string, Tally>();
+  const keyOf = (clusterId: string | null, datacenter: string | null) => `${clusterId} ${datacenter}`;
+  return {
+    all: (): Tally[] => [...all.values()],
+    find: (clusterId: string | null, datacenter: string | null) => all.get(keyOf(clusterId, datacenter)),
+    /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
+    of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
+      if (clusterId === null || datacenter === null) return null;
+      const found = all.get(keyOf(clusterId, datacenter)) ?? newTally(clusterId, datacenter);
+      found.clusterName ??= clusterName;
+      all.set(keyOf(clusterId, datacenter), found);
+      return found;
+    },
+  };
+}
+
+const newTally = (clusterId: string, datacenter: string): Tally => ({
+  ...{ clusterId, datacenter, clusterName: null, good: noGoodTimes(), checked: 0, corrupt: 0 },
+  runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },
+  ...{ causes: new Map(), copies: new Map(), deleted: [], drills: [], restores: [], partialRestores: [] },
+});
+
+const countedAs: Readonly<Record<string, keyof Tally["runs"]>> = {
+  verified: "done",
+  failed: "failed",
+  retrying: "failed",
+  stale: "stale",
+  missed: "missed",
+  skipped: "skipped",
+};
+
+export function addRun({ runs, causes }: Tally, row: RunRow): void {
+  const [, , , state, attempts, times, text, dueAt, finishedAt] = row;
+  const count = countedAs[state];
+  runs.due += times;
+  if (count === undefined) return;
+  runs[count] += times;
+  if (count === "done") {
+    if (attempts > 1 || Date.parse(finishedAt ?? dueAt) - Date.parse(dueAt) > lateMs) runs.late += 1;
+    return;
+  }
+  const cause = causes.has(text ?? state) || causes.size < causesKept ? (text ?? state) : "Other causes";
+  causes.set(cause, (causes.get(cause) ?? 0) + times);
+}
+
+export const runsOf = ({ runs, causes }: Tally): Datacenter["runs"] => ({
+  ...runs,
+  causes: [...causes]
+    .map(([text, count]) => ({ text, count }))
+    .sort((a, b) => b.count - a.count)
+    .slice(0, causesShown),
+});
+
+/** Add the oldest first. */
+export function addDeletion(deleted: Datacenter["deleted"], byName: string, id: string): void {
+  const found = deleted.find((one) => one.byName === byName) ?? { byName, count: 0, newest: [] };
+  if (found.count === 0) deleted.push(found);
+  found.count += 1;
+  found.newest = [id, ...found.newest.slice(0, newestShown - 1)];
+}

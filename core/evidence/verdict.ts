@@ -1,0 +1,106 @@
+import { countOf } from "#core/kernel/words.ts";
+import type { Evidence } from "./contract.ts";
+import { type ExceptionKind, exceptionKinds } from "./names.ts";
+
+type Figures = Pick<Evidence, "datacenters" | "losses" | "criticalAlerts" | "chain">;
+type Datacenter = Evidence["datacenters"][number];
+type Found = { name: string; count: number };
+type Rule = { find: (figures: Figures) => Found[]; text: (count: number) => string };
+
+export const nameOf = ({
+  clusterName,
+  datacenter,
+}: {
+  clusterName: string;
+  datacenter: string | null;
+}): string => (datacenter === null ? clusterName || "Snapkeep" : `${datacenter} in ${clusterName}`);
+
+const inEach =
+  (count: (one: Datacenter) => number | boolean): Rule["find"] =>
+  ({ datacenters }) =>
+    datacenters.map((one) => ({ name: nameOf(one), count: Number(count(one)) }));
+
+/** A datacenter that was removed before the period is only listed for its deletions. */
+const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snapshots.daysWithout.length > 0;
+
+/** The objective of a removed cluster is unknown. Then a day without a snapshot counts. */
+export const missedObjective = ({ objectiveMinutes, snapshots }: Datacenter): boolean =>
+  objectiveMinutes === null
+    ? snapshots.daysWithout.length > 0
+    : snapshots.longestGapMinutes > objectiveMinutes;
+
+export const isProven = ({ drills, restores }: Datacenter): boolean =>
+  drills.some(({ state }) => state === "passed") || restores.some(({ state }) => state === "succeeded");
+
+/** Requests that were declined or withdrawn are no faults. */
+const failedStates = ["failed", "refused", "unknown", "interrupted"];
+
+const rules: Record<ExceptionKind, Rule> = {
+  chain: {
+    find: ({ chain }) => [{ name: "Snapkeep", count: Number(chain.state === "broken") }],
+    text: () => "The hash chain of the audit log is broken.",
+  },
+  "no-snapshot": {
+    find: inEach((one) => wasCovered(one) && one.snapshots.good === 0),
+    text: (count) => `${countOf(count, "datacenter")} had no good snapshot.`,
+  },
+  objective: {
+    find: inEach((one) => one.snapshots.good > 0 && missedObjective(one)),
+    text: (count) => `${countOf(count, "datacenter")} missed the recovery point objective.`,
+  },
+  losses: {
+    find: ({ losses }) => losses.map((one) => ({ name: nameOf(one), count: 1 })),
+    text: (count) => `${countOf(count, "loss", "losses")} of records raised an alert.`,
+  },
+  damaged: {
+    find: inEach(({ snapshots, copies }) => copies.reduce((sum, { bad }) => sum + bad, snapshots.corrupt)),
+    text: (count) => `${countOf(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
+  },
+  restores: {
+    find: inEach(
+      ({ restores, partialRestores }) =>
+        restores.filter(({ state }) => failedStates.includes(state)).length +
+        partialRestores.filter(({ outcome }) => failedStates.includes(outcome ?? "")).length,
+    ),
+    text: (count) =>
+      `${countOf(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
+  },
+  rollbacks: {
+    find: inEach(
+      ({ restores }) => restores.filter((one) => one.rollbackOf !== null && one.state === "succeeded").length,
+    ),
+    text: (count) => `${countOf(count, "restore was", "restores were")} rolled back.`,
+  },
+  drills: {
+    find: inEach(
+      ({ drills }) => drills.filter(({ state }) => state === "failed" || state === "differs").length,
+    ),
+    text: (count) => `${countOf(count, "restore drill")} failed or found differences.`,
+  },
+  unproven: {
+    find: inEach((one) => one.snapshots.good > 0 && !isProven(one)),
+    text: (count) => `${countOf(count, "datacenter")} had no passed drill and no successful restore.`,
+  },
+  alerts: {
+    find: ({ criticalAlerts }) => criticalAlerts.map((one) => ({ name: nameOf(one), count: one.count })),
+    text: (count) => `${countOf(count, "critical alert was", "critical alerts were")} active.`,
+  },
+  runs: {
+    find: inEach(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
+    text: (count) => `${countOf(count, "scheduled run")} took no good snapshot.`,
+  },
+};
+
+/** Judges a period by the figures of its report, so that each exception can be looked up there. */
+export function verdictOf(figures: Figures): Pick<Evidence, "verdict" | "exceptions"> {
+  const exceptions = exceptionKinds.flatMap((kind) => {
+    const counts = new Map<string, number>();
+    for (const { name, count } of rules[kind].find(figures))
+      if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
+    const where = [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
+    const total = where.reduce((sum, { count }) => sum + count, 0);
+    return total === 0 ? [] : [{ kind, text: rules[kind].text(total), where }];
+  });
+  if (exceptions.length > 0) return { verdict: "exceptions", exceptions };
+  return { verdict: figures.datacenters.some(wasCovered) ? "passed" : "empty", exceptions };
+}
