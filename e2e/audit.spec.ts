@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { AuditPage, Custody } from "#core/audit/contract.ts";
+import type { AuditFacets, AuditPage, Custody } from "#core/audit/contract.ts";
+import { evidence } from "#core/evidence/contract.ts";
+import { exceptionKinds } from "#core/evidence/names.ts";
+import { evidencePage } from "#core/evidence/page.ts";
 import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -34,7 +37,7 @@ test("filters are in the URL, survive a reload, and show the number of matches",
   await expect(count(page)).toHaveText(new RegExp(`^${total} of [\\d,]+ entries$`));
   await page.reload();
   await expect(rows(page)).toHaveCount(shownOf(takes));
-  for (const shown of await rows(page).all()) await expect(shown).toContainText("snapshot.take");
+  for (const shown of await rows(page).all()) await expect(shown).toContainText("took a snapshot of");
 });
 
 test("the search finds the entries of one snapshot, and a filter by ID can be removed", async ({ page }) => {
@@ -220,6 +223,32 @@ async function exported(page: Page, form: string): Promise<string> {
   await page.getByRole("menuitem", { name: form }).click();
   return readFileSync(await (await download).path(), "utf8");
 }
+
+test("the evidence report begins at the installation, and its summary fits one printed page", async ({
+  page,
+}) => {
+  const { beginsAt } = await stored<AuditFacets>(page, "/api/v1/audit/facets");
+  await page.goto("/audit");
+  await page.getByRole("button", { name: "Evidence report…" }).click();
+  await expect(page.getByLabel("First day (UTC)")).toHaveValue(beginsAt?.slice(0, 10) ?? "");
+  await page.getByRole("dialog").getByText("JSON", { exact: true }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save report" }).click();
+  const found = evidence.parse(JSON.parse(readFileSync(await (await download).path(), "utf8")));
+
+  // The longest summary: every kind of exception, in 37 datacenters with long names.
+  const where = Array.from({ length: 37 }, (_, at) => ({
+    name: `${"long-name-".repeat(20)}${at}`,
+    count: 1,
+  }));
+  const text = "1,000 restores or rollbacks failed or had an unknown result.";
+  const exceptions = exceptionKinds.map((kind) => ({ kind, text, where }));
+  await page.goto("about:blank");
+  await page.setContent(await evidencePage({ ...found, verdict: "exceptions", exceptions }));
+  await page.addStyleTag({ content: ".summary ~ * { display: none }" });
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+});
 
 /** The panel moves when its content is loaded. */
 async function scrollToCustody(page: Page) {

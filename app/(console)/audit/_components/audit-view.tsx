@@ -64,7 +64,6 @@ function AuditLog() {
         <EntriesPanel
           page={page}
           stale={list.isPlaceholderData}
-          wide={wide}
           url={url}
           onClear={() => url.change(noFilters)}
         />

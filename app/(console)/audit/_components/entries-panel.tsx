@@ -7,7 +7,6 @@ import { pageFill } from "#app/_ui/page-fill.ts";
 import { Panel } from "#app/_ui/panel.tsx";
 import type { AuditPage, AuditRow } from "#core/audit/contract.ts";
 import css from "./entries.module.css";
-import { EntriesList } from "./entries-list.tsx";
 import { EntriesTable } from "./entries-table.tsx";
 import { EntriesWaiting } from "./entries-waiting.tsx";
 import { Pager } from "./pager.tsx";
@@ -18,13 +17,12 @@ type Props = {
   page: AuditPage | undefined;
   /** The rows belong to another filter or page while the new ones load. */
   stale: boolean;
-  wide: boolean;
   url: AuditUrl;
   onClear: () => void;
 };
 
 /** The rows with their page links. */
-export function EntriesPanel({ page, stale, wide, url, onClear }: Props) {
+export function EntriesPanel({ page, stale, url, onClear }: Props) {
   const area = useRef<HTMLElement>(null);
   useEntryKeys(area, url.open);
   if (page === undefined) return <EntriesWaiting />;
@@ -37,7 +35,7 @@ export function EntriesPanel({ page, stale, wide, url, onClear }: Props) {
   };
   return (
     <Panel ref={area} className={`${pageFill} ${css.panel}`} aria-label="Entries" aria-busy={stale}>
-      {wide ? <EntriesTable {...rows} /> : <EntriesList {...rows} />}
+      <EntriesTable {...rows} />
       <Pager page={page} onPage={url.page} />
     </Panel>
   );

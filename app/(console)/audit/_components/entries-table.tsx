@@ -1,119 +1,97 @@
 "use client";
 
-import { IconArrowDown } from "@tabler/icons-react";
-import { type MouseEvent, memo, useMemo } from "react";
-import table from "#app/_ui/data-table.module.css";
+import { useMemo } from "react";
 import { formatNumber } from "#app/_ui/format.ts";
 import { utcDayHeading, utcTime } from "#app/_ui/format-time.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
-import { TableScroll } from "#app/_ui/table-scroll.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { AuditEntry } from "#core/audit/contract.ts";
+import type { AuditRow } from "#core/audit/contract.ts";
+import { editText } from "#core/audit/names.ts";
 import { groupByDay } from "../_lib/days.ts";
 import { shortDetail } from "../_lib/short-detail.ts";
 import css from "./entries.module.css";
 import { EntryLink } from "./entry-link.tsx";
+import { Sentence } from "./sentence.tsx";
 
-export type EntriesProps = {
-  rows: readonly AuditEntry[];
+type Props = {
+  rows: readonly AuditRow[];
   stale: boolean;
   /** The entry that is open next to the list. */
   chosen: number | null;
   onOpen: (entry: number) => void;
 };
 
-const columns = 9;
-
-/** From 768 px on. Grouped by day, so that the cells only need the time. */
-export function EntriesTable({ rows, stale, chosen, onOpen }: EntriesProps) {
+/** Grouped by day, so that the cells only need the time. */
+export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
   const now = useNow(60_000);
-  const groups = useMemo(() => groupByDay(rows), [rows]);
+  const columns = useMemo(() => columnsOf(onOpen), [onOpen]);
   return (
-    <TableScroll label="Audit log entries">
-      <table className={`${table.table} ${table.compact} ${css.table} ${stale ? table.fetching : ""}`}>
-        <Head />
-        {groups.map((group) => (
-          <tbody key={group.day}>
-            <tr className={table.group}>
-              <th colSpan={columns} scope="rowgroup">
-                <b>{utcDayHeading(group.day, now)}</b>
-              </th>
-            </tr>
-            {group.rows.map((row) => (
-              <EntryRow key={row.entry} row={row} chosen={row.entry === chosen} onOpen={onOpen} />
-            ))}
-          </tbody>
-        ))}
-      </table>
-    </TableScroll>
+    <DataTable
+      label="Audit log entries"
+      density="compact"
+      {...{ columns, stale }}
+      groups={groupByDay(rows).map(({ day, rows }) => ({
+        key: day,
+        head: <b>{utcDayHeading(day, now)}</b>,
+        rows,
+      }))}
+      rowKey={({ entry }) => entry}
+      look={({ entry }) => ({ selected: entry === chosen })}
+    />
   );
 }
 
-function Head() {
+const columnsOf = (onOpen: Props["onOpen"]): Column<AuditRow>[] => [
+  {
+    head: "Entry",
+    phone: "fact",
+    className: "tn t3",
+    cell: ({ entry, action, at }) => (
+      <EntryLink
+        {...{ entry, onOpen }}
+        className={css.open}
+        label={`Entry ${formatNumber(entry)}, ${action} at ${utcTime(at)}`}
+      >
+        {formatNumber(entry)}
+      </EntryLink>
+    ),
+  },
+  { head: "Time (UTC)", phone: "value", sorted: "descending", cell: ({ at }) => <Utc at={at} as="time" /> },
+  {
+    head: "What happened",
+    phone: "title",
+    wraps: true,
+    className: css.what,
+    cell: (row) => <What row={row} />,
+  },
+  { head: "Result", phone: "value", cell: ({ outcome }) => <StateText state={outcome} /> },
+  {
+    head: "Action",
+    phone: "hidden",
+    className: "mono t3",
+    columnClass: css.wide,
+    cell: ({ action }) => action,
+  },
+  {
+    head: "IP",
+    phone: "value",
+    className: "mono t3",
+    columnClass: css.address,
+    cell: ({ address }) => address,
+  },
+];
+
+function What({ row: { sentence, edits, detail, reason } }: { row: AuditRow }) {
+  const more = [edits.map(editText).join(" · "), detail ?? "", reason ? `Reason: ${reason}` : ""]
+    .filter((text) => text !== "")
+    .map(shortDetail)
+    .join(" · ");
   return (
-    <thead>
-      <tr>
-        <th>Entry</th>
-        <th className={table.sorted} aria-sort="descending">
-          Time (UTC)
-          <IconArrowDown aria-hidden />
-        </th>
-        <th>Actor</th>
-        <th className={css.wide}>Role</th>
-        <th>Action</th>
-        <th>Target</th>
-        <th>Result</th>
-        <th className={css.wide}>IP</th>
-        <th className={css.wide}>Request</th>
-      </tr>
-    </thead>
+    <>
+      <Sentence parts={sentence} />
+      {more !== "" && <small>{more}</small>}
+    </>
   );
 }
-
-type RowProps = { row: AuditEntry; chosen: boolean; onOpen: (entry: number) => void };
-
-/** The whole row can be clicked. For the keyboard, the number is a link. */
-const EntryRow = memo(function EntryRow({ row, chosen, onOpen }: RowProps) {
-  function onClick(event: MouseEvent<HTMLTableRowElement>) {
-    if (event.target instanceof Element && event.target.closest("a") !== null) return;
-    // Selecting text must not open the entry.
-    if (window.getSelection()?.toString() !== "") return;
-    onOpen(row.entry);
-  }
-  return (
-    <tr
-      className={table.row}
-      data-opens
-      data-row-id={row.entry}
-      data-selected={chosen}
-      tabIndex={-1}
-      onClick={onClick}
-    >
-      <td className="tn t3">
-        <EntryLink
-          entry={row.entry}
-          onOpen={onOpen}
-          className={css.open}
-          label={`Entry ${formatNumber(row.entry)}, ${row.action} at ${utcTime(row.at)}`}
-        >
-          {formatNumber(row.entry)}
-        </EntryLink>
-      </td>
-      <td>
-        <Utc at={row.at} />
-      </td>
-      <td className={css.actor}>{row.actorName}</td>
-      <td className={`t2 ${css.wide}`}>{row.role}</td>
-      <td className="mono">{row.action}</td>
-      <td className={css.target}>
-        <span className="mono t2">{row.target}</span>
-        {row.reason !== null && <span className="t3"> · {row.reason}</span>}
-      </td>
-      <td className={css.result}>
-        <StateText state={row.outcome} /> <span className="t3">{shortDetail(row.detail ?? "")}</span>
-      </td>
-      <td className={`mono t2 ${css.wide}`}>{row.address}</td>
-      <td className={`mono t3 ${css.wide}`}>{row.requestId}</td>
-    </tr>
-  );
-});

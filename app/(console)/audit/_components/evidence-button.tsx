@@ -2,11 +2,14 @@
 
 import { Button } from "@mantine/core";
 import { IconFileCertificate } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import { reportPeriod } from "../_lib/report-period.ts";
+import { reportPeriod } from "#core/evidence/names.ts";
+import { filteredDays } from "../_lib/filtered-days.ts";
 import { parseTime } from "../_lib/time-range.ts";
+import { auditFacetsQuery } from "../queries.ts";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 const EvidenceDialog = lazy(() =>
@@ -16,18 +19,15 @@ const EvidenceDialog = lazy(() =>
 /** Asks for a period and saves the evidence report as a file. */
 export function EvidenceButton({ url }: { url: AuditUrl }) {
   const dialog = useDialog<null>();
+  const installedAt = useQuery(auditFacetsQuery).data?.beginsAt ?? null;
+  const days = filteredDays(parseTime(url.filters.time, url.nowMs), installedAt);
   return (
     <>
       <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>
         Evidence report…
       </Button>
       <DialogSlot dialog={dialog}>
-        {(common) => (
-          <EvidenceDialog
-            period={reportPeriod(parseTime(url.filters.time, url.nowMs), url.nowMs)}
-            {...common}
-          />
-        )}
+        {(common) => <EvidenceDialog period={reportPeriod(days, installedAt, url.nowMs)} {...common} />}
       </DialogSlot>
     </>
   );

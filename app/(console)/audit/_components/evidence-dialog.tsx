@@ -49,8 +49,8 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
       }
     >
       <p className="t2">
-        Rules, runs, copies, drills and restores of a period, days without a snapshot, and who could restore
-        or delete snapshots.
+        The first page has the verdict for the period and its exceptions. The rest has runs, copies, drills,
+        restores, losses, critical alerts, changes, and who could restore, delete or download snapshots.
       </p>
       {fields.map((name) => (
         <TextInput

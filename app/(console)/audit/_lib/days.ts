@@ -1,10 +1,10 @@
 import { utcDayKey } from "#app/_ui/format-time.ts";
-import type { AuditEntry } from "#core/audit/contract.ts";
+import type { AuditRow } from "#core/audit/contract.ts";
 
-export type AuditDay = { day: string; rows: AuditEntry[] };
+export type AuditDay = { day: string; rows: AuditRow[] };
 
 /** Groups rows by UTC day and keeps their order. */
-export function groupByDay(rows: readonly AuditEntry[]): AuditDay[] {
+export function groupByDay(rows: readonly AuditRow[]): AuditDay[] {
   const days: AuditDay[] = [];
   for (const row of rows) {
     const day = utcDayKey(row.at);

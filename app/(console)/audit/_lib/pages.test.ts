@@ -28,6 +28,8 @@ const row = (entry: number): AuditRow => ({
   correlationId: "c-1",
   hash: null,
   endedBy: null,
+  sentence: [],
+  edits: [],
 });
 const page = (change: Partial<AuditPage> = {}): AuditPage => ({
   rows: [row(30), row(20), row(10)],

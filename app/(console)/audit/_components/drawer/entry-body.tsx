@@ -11,8 +11,10 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { Ago, useNow } from "#app/_ui/time.tsx";
 import type { AuditEntryDetail } from "#core/audit/contract.ts";
-import { actSentence, initialsOf } from "../../_lib/act-words.ts";
+import { editText } from "#core/audit/names.ts";
 import { clientWords } from "../../_lib/client-words.ts";
+import { initialsOf } from "../../_lib/initials.ts";
+import { Sentence } from "../sentence.tsx";
 import { ChainPanel } from "./chain-panel.tsx";
 import css from "./entry-drawer.module.css";
 import { RelatedPanel } from "./related-panel.tsx";
@@ -26,7 +28,7 @@ type Props = { detail: AuditEntryDetail; onOpen: (entry: number) => void };
 export function EntryBody({ detail, onOpen }: Props) {
   return (
     <>
-      <Sentence detail={detail} />
+      <Headline detail={detail} />
       <Panel aria-label="Details">
         <Facts className={css.facts ?? ""} facts={factsOf(detail)} />
       </Panel>
@@ -48,9 +50,8 @@ export function EntryBody({ detail, onOpen }: Props) {
 }
 
 /** Who did what, when, and with which outcome. */
-function Sentence({ detail }: { detail: AuditEntryDetail }) {
+function Headline({ detail }: { detail: AuditEntryDetail }) {
   const now = useNow(60_000);
-  const { words, target } = actSentence(detail);
   return (
     <div className={css.sentence}>
       <span className={css.avatar} aria-hidden>
@@ -58,13 +59,7 @@ function Sentence({ detail }: { detail: AuditEntryDetail }) {
       </span>
       <div className="grow">
         <div className={css.words}>
-          <b className="med">{detail.actorName}</b> {words}
-          {target !== null && (
-            <>
-              {" "}
-              <b className="med">{target}</b>
-            </>
-          )}
+          <Sentence parts={detail.sentence} />
         </div>
         <div className="t3 fs12">
           <time dateTime={detail.at}>{exactTime(detail.at, now)}</time>, <Ago at={detail.at} suffix=" ago" />
@@ -86,6 +81,12 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
   const { actorKind, role, signedInWith, address, detail: words, reason, datacenter } = detail;
   const facts: (Fact | false)[] = [
     words !== null && { label: "Result", value: words },
+    detail.edits.length > 0 && {
+      label: "Changed",
+      value: detail.edits.map((edit) => <div key={edit.field}>{editText(edit)}</div>),
+    },
+    { label: "Action", value: <span className="mono">{detail.action}</span> },
+    { label: "Target", value: detail.target },
     { label: "Role", value: actorKind === "token" ? `${role} (API token)` : role },
     signedInWith !== null && { label: "Signed in with", value: signedInWith },
     { label: "IP", value: <span className="mono">{address}</span> },

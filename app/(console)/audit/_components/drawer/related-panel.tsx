@@ -6,6 +6,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { AuditEntryDetail } from "#core/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";
+import { Sentence } from "../sentence.tsx";
 import css from "./entry-drawer.module.css";
 
 type Props = { detail: AuditEntryDetail; onOpen: (entry: number) => void };
@@ -22,7 +23,9 @@ export function RelatedPanel({ detail, onOpen }: Props) {
               {formatNumber(row.entry)}
             </EntryLink>
             <Utc at={row.at} className="t2" />
-            <span className="mono trunc">{row.action}</span>
+            <span className={css.words}>
+              <Sentence parts={row.sentence} />
+            </span>
             <StateText state={row.outcome} small />
           </li>
         ))}
