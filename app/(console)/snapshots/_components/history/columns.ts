@@ -11,10 +11,10 @@ export const columns = [
   { key: "lastContact", label: "Last contact", from: 720, numeric: true, phone: "value" },
   { key: "size", label: "Size", from: 0, numeric: true, phone: "value" },
   { key: "change", label: "Growth", from: 960, numeric: true, phone: "value" },
-  { key: "records", label: "Changes", from: 700, numeric: true, phone: "value" },
+  { key: "records", label: "Changes", from: 700, numeric: true, phone: "fact" },
   { key: "source", label: "Source", from: 840, phone: "value" },
   { key: "verified", label: "Verified", from: 1_240, phone: "hidden" },
-  { key: "by", label: "Created by", from: 900, phone: "value" },
+  { key: "by", label: "Created by", from: 900, phone: "fact" },
   { key: "note", label: "Note", from: 1_000, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 
