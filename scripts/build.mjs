@@ -16,7 +16,7 @@ import { runNode } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
 import { hashFiles, listFiles, readStamp, writeStamp } from "./lib/stamp.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
-import { completeAppFolder } from "./package/app-folder.mjs";
+import { completeAppFolder, manualFiles } from "./package/app-folder.mjs";
 import { tracedFromServer } from "./package/next-files.mjs";
 
 const stampFile = inRepo("dist", ".stamp");
@@ -45,7 +45,11 @@ function isBesideThePoint(name) {
 }
 
 function wantedBuild() {
-  return hashFiles(repoRoot, listFiles(repoRoot, sources, isBesideThePoint), process.versions.modules);
+  const files = [
+    ...listFiles(repoRoot, sources, isBesideThePoint),
+    ...listFiles(repoRoot, manualFiles, () => false),
+  ];
+  return hashFiles(repoRoot, files, process.versions.modules);
 }
 
 const folderOf = (stamp) => inRepo("dist", stamp.slice(0, 12));

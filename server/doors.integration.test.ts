@@ -16,7 +16,8 @@ const filesNamed = (name: string) =>
 const urlOf = (file: string) => {
   const parts = path.dirname(file).split(path.sep);
   const shown = parts.filter((part) => part !== "." && !/^\(.*\)$/.test(part));
-  return `/${shown.map((part) => part.replace(/^\[.*\]$/, "x1")).join("/")}`;
+  const required = shown.filter((part) => !part.startsWith("[["));
+  return `/${required.map((part) => part.replace(/^\[.*\]$/, "x1")).join("/")}`;
 };
 
 const methodNames = ["GET", "POST", "PUT", "PATCH", "DELETE"] as const;
@@ -41,7 +42,7 @@ const changes = routes.filter(([method]) => method !== "GET" && method !== "HEAD
 const pages = filesNamed("page.tsx").map((file) => [urlOf(file), file.startsWith("(console)")] as const);
 
 /** All pages and endpoints available without a session. */
-const openPages = ["/setup", "/sign-in"];
+const openPages = ["/manual", "/setup", "/sign-in"];
 /** Pages outside the console that need a session. */
 const signInSteps = ["/sign-in/confirmed", "/sign-in/two-factor"];
 /** Pages that the page of a datacenter has replaced. */

@@ -38,6 +38,7 @@ function shareWithNext(runtime: Runtime): void {
   const shared = globalThis as Record<symbol, unknown>;
   shared[Symbol.for("snapkeep.runtime")] = runtime;
   shared[Symbol.for("snapkeep.request")] = requests;
+  shared[Symbol.for("snapkeep.manual")] = isBuilt ? path.join(appFolder, "manual") : appFolder;
 }
 
 /** Next.js would need a compiler to read its settings, so a build contains them. */

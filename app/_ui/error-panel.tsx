@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { CopyButton } from "./copy-button.tsx";
 import css from "./error-panel.module.css";
+import { ErrorManualLink } from "./manual-link.tsx";
 import { Note } from "./note.tsx";
 import { Panel } from "./panel.tsx";
 
@@ -46,6 +47,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
           </Button>
         )}
         {actions}
+        <ErrorManualLink code={codeOf(error)} />
         {id !== null && <RequestId id={id} />}
       </div>
     </Panel>
@@ -65,7 +67,7 @@ export function ErrorNote({
   const id = requestIdOf(error);
   return (
     <Note tone="bad" role="alert" title={title}>
-      {errorText(error)} {children}
+      {errorText(error)} {children} <ErrorManualLink code={codeOf(error)} />{" "}
       {id !== null && <RequestId id={id} />}
     </Note>
   );
@@ -83,6 +85,10 @@ function RequestId({ id }: { id: string }) {
 export function errorText(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Only if Snapkeep has responded: otherwise, its manual wouldn't load either. */
+const codeOf = (error: unknown): string | null =>
+  error instanceof ApiError && error.requestId !== "" ? error.code : null;
 
 function requestIdOf(error: unknown): string | null {
   return error instanceof ApiError && error.requestId !== "" ? error.requestId : null;

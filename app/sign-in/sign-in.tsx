@@ -1,5 +1,6 @@
 "use client";
 import { useState } from "react";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import type { SignInOffer, SignInStep } from "#core/access/contract.ts";
 import { CodeStep } from "./code-step.tsx";
@@ -53,7 +54,8 @@ export function SignIn({
       <details className="fs12 t2">
         <summary>Forgot your password?</summary>
         Ask an administrator to reset it under Access. If no administrator can sign in, run{" "}
-        <code>snapkeep user reset NAME</code> on the Snapkeep host.
+        <code>snapkeep user reset NAME</code> on the Snapkeep host.{" "}
+        <ManualLink href="/manual/access#locked-out" />
       </details>
       <p className="fs12 t3">
         {offer.provider !== null && `Use a local account only when ${offer.provider} is down. `}

@@ -123,6 +123,14 @@ it("ntfy gets the topic in its JSON, and the token", async () => {
   expect(got[0]).toMatchObject({ path: "/", headers: { authorization: "Bearer tk_1" } });
 });
 
+it.each(["slack", "teams", "ntfy", "pagerduty", "webhook"] as const)(
+  "%s links to the manual",
+  async (kind) => {
+    const manual = "https://snapkeep.test/manual/alert/overdue";
+    expect(JSON.stringify(await bodyOf(kind, { alarms: [{ ...alarm, manual }] }))).toContain(manual);
+  },
+);
+
 it("a webhook can be checked with its secret", async () => {
   await send(configOf("webhook"), message, open);
   const [{ headers, text } = { headers: {}, text: "" }] = got;

@@ -7,7 +7,7 @@ import { foreignFailure, withoutSecrets } from "#core/kernel/foreign-text.ts";
 import { connectionFault, faultWords, isNeverConnected } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { headline, lines, type Message, type Try } from "./message.ts";
+import { headline, lines, linkLines, type Message, type Try } from "./message.ts";
 
 /**
  * RFC 5321, 4.5.3.2: five minutes for the greeting, ten for the response to a message. With shorter timeouts, Snapkeep
@@ -64,7 +64,7 @@ export async function email(
     disableUrlAccess: true,
   });
   try {
-    const text = [headline(message), ...lines(message, textBytesMax), "", message.link].join("\n");
+    const text = [headline(message), ...lines(message, textBytesMax), "", ...linkLines(message)].join("\n");
     const messageId = `<${message.id}@${domainOf(from)}>`;
     const sent = await transport.sendMail({
       from,

@@ -11,6 +11,8 @@ export type AlarmText = {
   detail: string;
   /** ISO 8601 */
   since: string;
+  /** The URL of its section in the manual. Resolved alerts, and messages that older versions stored, have none. */
+  manual?: string;
 };
 
 /** A message for one channel. */
@@ -88,6 +90,15 @@ export function lines(
     fitting.push(line);
   }
   return [...fitting, restOf(all.length - fitting.length)];
+}
+
+/** The section of the manual about the alert in the headline. */
+export const manualOf = ({ alarms }: Message): string | undefined => alarms.toSorted(worstFirst)[0]?.manual;
+
+/** The last lines of a message in plain text. */
+export function linkLines(message: Message): string[] {
+  const manual = manualOf(message);
+  return manual === undefined ? [message.link] : [message.link, `Manual: ${manual}`];
 }
 
 /** The cut can fall between the two halves of a surrogate pair. */

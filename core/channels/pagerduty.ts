@@ -16,13 +16,14 @@ export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
   const extra = { caFile, secrets: [routingKey] };
   for (const alarm of alarms) {
     signal?.throwIfAborted();
-    const { key, severity, title, detail, since } = alarm;
+    const { key, severity, title, detail, since, manual } = alarm;
     const event = {
       routing_key: routingKey,
       dedup_key: `snapkeep/${key}`,
       event_action: kind === "resolved" ? "resolve" : "trigger",
       client: "Snapkeep",
       client_url: link,
+      ...(manual === undefined ? {} : { links: [{ href: manual, text: "Manual" }] }),
       payload: {
         summary: cut(title, summaryMax),
         source: key,

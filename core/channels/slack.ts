@@ -1,4 +1,4 @@
-import { type Channel, headline, lines } from "./message.ts";
+import { type Channel, headline, lines, linkLines } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /**
@@ -10,7 +10,7 @@ const textBytesMax = 36_000;
 /** An incoming webhook. Three characters have a meaning in its text; the rest is switched off. */
 export const slack: Channel<{ url: string }> = ({ url, caFile }, message, targets) => {
   const below = lines(message, textBytesMax, (line) => Buffer.byteLength(escaped(line)) + 1);
-  const plain = [headline(message), ...below, message.link].join("\n");
+  const plain = [headline(message), ...below, ...linkLines(message)].join("\n");
   return postJson(url, { text: escaped(plain), mrkdwn: false }, targets, { caFile });
 };
 

@@ -1,4 +1,4 @@
-import { type Channel, headline, lines } from "./message.ts";
+import { type Channel, headline, lines, manualOf } from "./message.ts";
 import { postJson } from "./send-http.ts";
 
 /** Teams rejects messages of more than 28 KB, and counts two bytes per character if it reads them as UTF-16. */
@@ -11,6 +11,7 @@ export const teams: Channel<{ url: string }> = ({ url, caFile }, message, target
     inlines: [{ type: "TextRun", text, weight }],
   });
   const bytesOf = (line: string) => Buffer.byteLength(JSON.stringify(run(line, "Default"))) + 1;
+  const manual = manualOf(message);
   const card = {
     $schema: "http://adaptivecards.io/schemas/adaptive-card.json",
     type: "AdaptiveCard",
@@ -19,7 +20,10 @@ export const teams: Channel<{ url: string }> = ({ url, caFile }, message, target
       run(headline(message), "Bolder"),
       ...lines(message, linesBytesMax, bytesOf).map((line) => run(line, "Default")),
     ],
-    actions: [{ type: "Action.OpenUrl", title: "Open Snapkeep", url: message.link }],
+    actions: [
+      { type: "Action.OpenUrl", title: "Open Snapkeep", url: message.link },
+      ...(manual === undefined ? [] : [{ type: "Action.OpenUrl", title: "Manual", url: manual }]),
+    ],
   };
   const attachments = [{ contentType: "application/vnd.microsoft.card.adaptive", content: card }];
   const body = { type: "message", attachments };

@@ -3,6 +3,7 @@ import type { Tx } from "#core/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { newAlarmId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { topicHref } from "#core/kernel/manual.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ConditionAction, Known } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
@@ -130,12 +131,13 @@ export function createWatch(deps: WatchDeps) {
         id,
         kind,
         link: linkOf(its, deps.link),
-        alarms: its.map(({ key, severity, title, detail, since }) => ({
+        alarms: its.map(({ key, severity, title, detail, since, condition }) => ({
           key,
           severity,
           title,
           detail,
           since: since.toISOString(),
+          ...(kind === "resolved" ? {} : { manual: new URL(topicHref("alert", condition), deps.link).href }),
         })),
       };
       await deliveries.write(channel, message, now, tx);

@@ -367,7 +367,15 @@ export const restoreDetail = restoreRow.extend({
   /** steady: leader and servers are as before. unsettled: something is not. null: not watched. */
   watch: z.enum(["steady", "unsettled"]).nullable(),
   /** What to do next, in sentences: agent tokens, the service mesh, Vault, a lost token. */
-  nextSteps: z.array(z.object({ title: z.string(), text: z.string(), command: z.string().nullable() })),
+  nextSteps: z.array(
+    z.object({
+      title: z.string(),
+      text: z.string(),
+      command: z.string().nullable(),
+      /** The path of its section in the manual that Snapkeep serves. */
+      manual: z.string(),
+    }),
+  ),
   canReturn: z.boolean(),
   /** The reason for the disabled button. */
   whyNoReturn: z.string().nullable(),

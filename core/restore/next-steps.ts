@@ -1,4 +1,4 @@
-import { type NextStep, toNextSteps } from "#core/verdict/index.ts";
+import { toNextSteps } from "#core/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
 import type { LookedLine } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
@@ -10,7 +10,7 @@ import { otherTrustDomain } from "./preflight/target-lines.ts";
 export function nextStepsOf(
   { state, openRepairs }: Pick<RestoreDetail, "state" | "openRepairs">,
   lines: readonly LookedLine[],
-): NextStep[] {
+): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
   const warnings = lines.filter(({ result }) => result === "warning");
   const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));

@@ -1,5 +1,7 @@
 /** What a user has to do after a restore, because Consul doesn't. */
 export type NextStep = { title: string; text: string; command: string | null };
+/** `manual` is the path of its section. */
+type ExplainedStep = NextStep & { manual: string };
 
 /** In the order in which they are needed. */
 const steps = {
@@ -7,47 +9,55 @@ const steps = {
     title: "Restart the leader",
     text: "ACLs and config entries belong to the primary datacenter. Consul replicates all of them again when another server process leads. Until then, deleted tokens and old versions of policies may still apply.",
     command: null,
+    manual: "/manual/restores#secondary-datacenters",
   },
   snapkeepToken: {
     title: "Update Snapkeep's ACL token",
     text: "The current token isn't in the snapshot and no longer works. The cluster needs a token that is in the snapshot.",
     command: null,
+    manual: "/manual/consul-token#after-a-restore",
   },
   replicatedToken: {
     title: "Check Snapkeep's ACL token",
     text: "The current token isn't in the snapshot. A global token works again once Consul has replicated it from the primary datacenter. Replace a local one.",
     command: null,
+    manual: "/manual/restores#secondary-datacenters",
   },
   oldTokens: {
     title: "Use ACL tokens from the snapshot",
     text: "They work again. Tokens created later are gone, including the bootstrap token of a new cluster.",
     command: null,
+    manual: "/manual/disaster-recovery#6-tokens",
   },
   agentTokens: {
     title: "Set the agent tokens again",
     text: "Agents whose token isn't in the snapshot can't register. Set the token on each agent, then restart the servers one at a time.",
     command: "consul acl set-agent-token agent <token>",
+    manual: "/manual/disaster-recovery#6-tokens",
   },
   vault: {
     title: "Start Vault again",
     text: "If Vault uses this Consul as storage, its cache is from before the restore. Start each Vault server, then unseal it.",
     command: null,
+    manual: "/manual/restores#next-steps",
   },
   mesh: {
     title: "Restart agents and proxies that were running during the restore",
     text: "The snapshot has another certificate authority for the service mesh. Until they are restarted, Consul agents, dataplanes, sidecar proxies and gateways get no new certificates.",
     command: null,
+    manual: "/manual/restores#next-steps",
   },
   sessions: {
     title: "Check services that use sessions and locks",
     text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced. Services that elect a leader through a Consul lock may have a different leader now.",
     command: null,
+    manual: "/manual/restores#next-steps",
   },
-} as const satisfies Record<string, NextStep>;
+} as const satisfies Record<string, ExplainedStep>;
 
 export type NextStepName = keyof typeof steps;
 
 /** The steps that are needed, once each and in their order. */
-export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): NextStep[] {
+export function toNextSteps(needed: Partial<Record<NextStepName, boolean>>): ExplainedStep[] {
   return (Object.keys(steps) as NextStepName[]).filter((name) => needed[name]).map((name) => steps[name]);
 }

@@ -32,6 +32,15 @@ function addPages(folder) {
   compressFiles(path.join(folder, ".next", "static"));
 }
 
+/** The files that `/manual` shows, by their names in the checkout. @type {string[]} */
+export const manualFiles = JSON.parse(readFileSync(inRepo("app/manual/_lib/files.json"), "utf8"));
+
+function addManual(folder) {
+  const filter = (file) => file !== inRepo("docs", "images");
+  for (const name of manualFiles)
+    cpSync(inRepo(name), path.join(folder, "manual", name), { recursive: true, filter });
+}
+
 /** Compresses the files for browsers. Below a kilobyte, that saves nothing. */
 function compressFiles(folder) {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
@@ -58,6 +67,7 @@ function addDriver(folder) {
  */
 export function completeAppFolder(folder, { bundled, traced }) {
   addPages(folder);
+  addManual(folder);
   add(folder, "public");
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");

@@ -1,6 +1,6 @@
 "use client";
 import { Button, Drawer } from "@mantine/core";
-import { IconUserCircle } from "@tabler/icons-react";
+import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/link.tsx";
@@ -35,6 +35,10 @@ export function MoreSheet({ opened, onClose }: Props) {
               {area.name}
             </Link>
           ))}
+          <a href="/manual" className={css.line}>
+            <IconBook aria-hidden />
+            Manual
+          </a>
         </nav>
         <ThemeChoice />
         <div className="row between">

@@ -2,6 +2,7 @@
 import { type MantineColorScheme, useMantineColorScheme } from "@mantine/core";
 import {
   type Icon,
+  IconBook,
   IconCheck,
   IconKeyboard,
   IconLogout,
@@ -65,6 +66,18 @@ function Items({ close }: { close: () => void }) {
       <hr className={popup.rule} />
       <ThemeItems />
       <hr className={popup.rule} />
+      <a
+        href="/manual"
+        target="_blank"
+        rel="noopener"
+        role="menuitem"
+        className={popup.item}
+        data-popup-item
+        onClick={close}
+      >
+        <IconBook aria-hidden />
+        Manual
+      </a>
       <Item icon={IconKeyboard} onSelect={shortcuts} end={<kbd className={popup.end}>?</kbd>}>
         Keyboard shortcuts
       </Item>

@@ -4,10 +4,12 @@ import { shortTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
 import { formatCount } from "#app/_ui/format.ts";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
+import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
@@ -34,7 +36,9 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
             <StateText state={alarm.severity} />
             <div>
               <b className="med">{shortTitle(alarm)}</b>
-              <small>{alarm.detail}</small>
+              <small>
+                {alarm.detail} <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
+              </small>
             </div>
             <div>
               since <Utc at={alarm.since} as="short" />

@@ -1,10 +1,19 @@
 import strip from "#app/_ui/cli-strip.module.css";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import type { RecoveryStep } from "#core/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { ActionButton } from "./action-button.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";
+
+const sections: Record<RecoveryStep["name"], string> = {
+  stale: "/manual/disaster-recovery#no-leader",
+  start: "/manual/disaster-recovery#no-leader",
+  wait: "/manual/troubleshooting#unhealthy-servers",
+  peers: "/manual/disaster-recovery#no-leader",
+  new_servers: "/manual/disaster-recovery#a-new-cluster-with-snapkeep",
+};
 
 /** What to do without a leader, from the least harmful step to the last resort. */
 export function NextSteps({ steps, place }: { steps: readonly RecoveryStep[]; place: Datacenter }) {
@@ -17,7 +26,9 @@ export function NextSteps({ steps, place }: { steps: readonly RecoveryStep[]; pl
         {steps.map(({ name, title, text, code, action }) => (
           <li key={name}>
             <h3>{title}</h3>
-            <p>{text}</p>
+            <p>
+              {text} <ManualLink href={sections[name]} about={title} />
+            </p>
             {code !== null && (
               <div className={strip.strip}>
                 <pre>{code}</pre>

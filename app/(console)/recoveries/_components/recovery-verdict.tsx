@@ -1,10 +1,12 @@
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { Glyph } from "#app/_ui/glyph.tsx";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { ProgressBar } from "#app/_ui/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { states } from "#app/_ui/states.ts";
+import { checkHref } from "#core/kernel/manual.ts";
 import type { Recovery } from "#core/recoveries/contract.ts";
 import { isMoving, recoveryMeaning, recoveryState, recoveryVerdict } from "../_lib/recovery-words.ts";
 import classes from "./recoveries.module.css";
@@ -38,7 +40,7 @@ export function RecoveryVerdict({ row }: { row: Recovery }) {
           {row.warnings.map(({ name, title, detail, todo }) => (
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
-                {detail} {todo}
+                {detail} {todo} <ManualLink href={checkHref("warnings-of-a-plan", name)} about={title} />
               </Note>
             </li>
           ))}

@@ -9,6 +9,7 @@ import { CliStrip } from "#app/_ui/cli-strip.tsx";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Link } from "#app/_ui/link.tsx";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
@@ -134,7 +135,9 @@ function NextSteps({ row }: { row: RestoreDetail }) {
         {row.nextSteps.map((step) => (
           <li key={step.title}>
             <div className="med">{step.title}</div>
-            <p className="t2">{step.text}</p>
+            <p className="t2">
+              {step.text} <ManualLink href={step.manual} about={step.title} />
+            </p>
             {step.command !== null && (
               <CliStrip command={step.command} label={`Copy command: ${step.title}`} />
             )}

@@ -7,6 +7,7 @@ import { placeName } from "#app/_client/place-name.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { ProgressBar } from "#app/_ui/phases.tsx";
@@ -15,6 +16,7 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
+import { checkHref } from "#core/kernel/manual.ts";
 import type { Preflight, PreflightLine } from "#core/restore/contract.ts";
 import { isOutdated, lineAct, preflightDoing, preflightSummary } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
@@ -163,7 +165,10 @@ function Line({ line, ...acts }: LineProps) {
       <StateText state={line.result} />
       <div data-words>
         <div className="med">{line.title}</div>
-        {why !== "" && <div className={classes.why}>{why}</div>}
+        <div className={classes.why}>
+          {why}{" "}
+          {isStanding(line) && <ManualLink href={checkHref("preflight", line.name)} about={line.title} />}
+        </div>
       </div>
       <Act line={line} {...acts} />
     </li>

@@ -2,6 +2,7 @@
 
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { utcTime } from "#app/_ui/format-time.ts";
+import { ErrorManualLink } from "#app/_ui/manual-link.tsx";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import classes from "./take/take.module.css";
 
@@ -25,7 +26,7 @@ export function FailureLines({ row }: { row: SnapshotDetail }) {
         {status !== "" && <span>{status} </span>}
         {row.failureText ?? "Unknown reason"}
         {"\n"}
-        <span>{when}</span>
+        <span>{when}</span> <ErrorManualLink code={row.failureCode} />
       </pre>
       <CopyButton text={text} label="Copy error" />
     </div>

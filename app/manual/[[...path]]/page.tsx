@@ -1,0 +1,27 @@
+import type { Metadata } from "next";
+import { notFound, redirect } from "next/navigation";
+import { cache } from "react";
+import { manualRoot } from "#app/_server/manual-root.ts";
+import { ManualFrame } from "../_components/manual-frame.tsx";
+import { openManual } from "../_lib/manual.ts";
+import { topics } from "../_lib/topics.ts";
+
+type Props = { params: Promise<{ path?: string[] }> };
+
+const hrefIn = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
+const manual = cache(() => openManual(manualRoot()));
+const pageAt = cache((href: string) => manual().page(href));
+
+export async function generateMetadata(props: Props): Promise<Metadata> {
+  return { title: pageAt(await hrefIn(props))?.title ?? "Manual" };
+}
+
+/** Needs no sign-in and no database, because it also explains what to do when those fail. */
+export default async function ManualPage(props: Props) {
+  const href = await hrefIn(props);
+  const section = topics.get(href);
+  if (section !== undefined) redirect(section);
+  const page = pageAt(href);
+  if (page === null && href !== "/manual") notFound();
+  return <ManualFrame href={href} page={page} chapters={manual().chapters()} />;
+}

@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { errorTable } from "#core/kernel/errors.ts";
+import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
+import { conditions } from "#core/notifications/conditions.ts";
+import { recovery } from "#core/recoveries/contract.ts";
+import { preflightNames } from "#core/restore/names.ts";
+import { openManual } from "./manual.ts";
+import { render } from "./render.ts";
+import { topics } from "./topics.ts";
+
+const root = fileURLToPath(new URL("../../..", import.meta.url));
+const manual = openManual(root);
+const pages = new Map(manual.hrefs.map((href) => [href, manual.page(href)?.html ?? ""]));
+
+function isBroken(link: string): boolean {
+  const [href = "", anchor] = (topics.get(link) ?? link).split("#");
+  const html = pages.get(href);
+  return html === undefined || (anchor !== undefined && !html.includes(` id="${anchor}"`));
+}
+
+it("every link and anchor in the manual leads to one of its pages, and it loads nothing else", () => {
+  const links = [...pages].flatMap(([href, html]) =>
+    [...html.matchAll(/<\w+ (?:href="(?!https?:|mailto:)|src=")([^"]*)"/g)].map(([, link = ""]) =>
+      link.startsWith("#") ? href + link : link,
+    ),
+  );
+  expect(links).toContain("/manual/files/deploy/nginx.conf");
+  expect(links.filter(isBroken)).toEqual([]);
+});
+
+it("every alert, explained error, preflight check and warning of a plan has its section", () => {
+  const links = [
+    ...Object.keys(conditions).map((name) => topicHref("alert", name)),
+    ...Object.keys(errorTable)
+      .filter(isExplained)
+      .map((code) => topicHref("error", code)),
+    ...preflightNames.map((name) => checkHref("preflight", name)),
+    ...recovery.shape.warnings.element.shape.name.options.map((name) =>
+      checkHref("warnings-of-a-plan", name),
+    ),
+  ];
+  expect(links.filter(isBroken)).toEqual([]);
+});
+
+it("every address of the manual in the code has its heading", () => {
+  const links = ["app", "core", "server"].flatMap((folder) =>
+    readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" })
+      .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !file.includes("generated"))
+      .flatMap(
+        (file) => readFileSync(path.join(root, folder, file), "utf8").match(/(?<=")\/manual\/[^"]+/g) ?? [],
+      ),
+  );
+  expect(links).toContain("/manual/disaster-recovery#no-leader");
+  expect(links.filter(isBroken)).toEqual([]);
+});
+
+it("the chapters list every page of docs/ once", () => {
+  const listed = manual
+    .chapters()
+    .flatMap(({ pages }) => pages.map(({ href }) => `${path.basename(href)}.md`));
+  const files = readdirSync(path.join(root, "docs")).filter((file) => file.endsWith(".md"));
+  expect(listed.toSorted()).toEqual(files.toSorted());
+});
+
+it("shows no file outside the manual, and HTML only as text", () => {
+  for (const href of [
+    "/manual/files/package.json",
+    "/manual/../package.json",
+    "/manual/files/deploy/../LICENSE",
+  ])
+    expect(manual.page(href)).toBeNull();
+  expect(render("docs/a.md", "<script>1</script>\n\na <b>b</b>").html).not.toMatch(/<script|<b>/);
+});

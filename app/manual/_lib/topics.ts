@@ -1,0 +1,55 @@
+import type { ExplainedCode } from "#core/kernel/manual.ts";
+import type { AlarmView } from "#core/notifications/contract.ts";
+
+const alert: Record<AlarmView["condition"], string> = {
+  "no-snapshot": "/manual/troubleshooting#no-recent-snapshot",
+  overdue: "/manual/troubleshooting#no-recent-snapshot",
+  failing: "/manual/troubleshooting#snapshots-fail",
+  "no-leader": "/manual/disaster-recovery#no-leader",
+  unreachable: "/manual/troubleshooting#consul-doesnt-respond",
+  servers: "/manual/troubleshooting#unhealthy-servers",
+  removal: "/manual/changes#removed-records",
+  loss: "/manual/changes#losses",
+  size: "/manual/changes#growth",
+  clock: "/manual/alerts#what-raises-an-alert",
+  drill: "/manual/restores#drills",
+  proof: "/manual/restores#drills",
+  restore: "/manual/restores#how-it-ends",
+  repairs: "/manual/restores#new-servers",
+  approval: "/manual/restores#approval",
+  copies: "/manual/destinations#how-copies-are-made",
+  locks: "/manual/protect-copies#object-lock",
+  store: "/manual/troubleshooting#snapshots-fail",
+  records: "/manual/troubleshooting#snapkeeps-database",
+  backup: "/manual/disaster-recovery#snapkeep-from-a-destination",
+  "audit-feed": "/manual/audit-log#send-entries-to-a-siem",
+  exposure: "/manual/destinations#what-a-destination-contains",
+  certificate: "/manual/connections#renewed-tokens-and-certificates",
+  token: "/manual/connections#renewed-tokens-and-certificates",
+  settings: "/manual/settings-file",
+  proxy: "/manual/install#behind-a-proxy",
+};
+
+const error: Record<ExplainedCode, string> = {
+  forbidden: "/manual/access#roles",
+  rate_limited: "/manual/access#what-is-throttled",
+  archive_invalid: "/manual/archive-format#findings",
+  storage_full: "/manual/troubleshooting#snapshots-fail",
+  storage_failed: "/manual/troubleshooting#storage-fails",
+  consul_unreachable: "/manual/troubleshooting#consul-doesnt-respond",
+  consul_tls: "/manual/troubleshooting#consul-doesnt-respond",
+  consul_unknown_datacenter: "/manual/troubleshooting#consul-doesnt-respond",
+  consul_no_leader: "/manual/disaster-recovery#no-leader",
+  consul_denied: "/manual/consul-token",
+  consul_error: "/manual/troubleshooting#snapshots-fail",
+  consul_broken_stream: "/manual/troubleshooting#snapshots-fail",
+  outcome_unknown: "/manual/troubleshooting#restores-and-copies",
+  internal: "/manual/troubleshooting#errors-in-the-console",
+};
+
+/** Where each address of `topicHref` leads. */
+export const topics: ReadonlyMap<string, string> = new Map(
+  Object.entries({ alert, error }).flatMap(([kind, sections]) =>
+    Object.entries(sections).map(([name, section]) => [`/manual/${kind}/${name}`, section] as const),
+  ),
+);

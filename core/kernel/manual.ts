@@ -1,0 +1,20 @@
+import type { ErrorCode } from "./errors.ts";
+
+/**
+ * Leads to the section of the manual about an alert or an error code. Notifications and tickets keep these addresses, so
+ * they don't contain headings, which can change.
+ */
+export const topicHref = (kind: "alert" | "error", name: string): string => `/manual/${kind}/${name}`;
+
+export type ExplainedCode = Extract<
+  ErrorCode,
+  `${"consul" | "storage" | "archive" | "outcome"}_${string}` | "forbidden" | "rate_limited" | "internal"
+>;
+
+/** The other errors, such as an invalid input, say all there is to know. */
+export const isExplained = (code: string): code is ExplainedCode =>
+  /^(?:consul_|storage_|archive_|outcome_|forbidden$|rate_limited$|internal$)/.test(code);
+
+/** The row of a check in the manual's table. */
+export const checkHref = (table: "preflight" | "warnings-of-a-plan", name: string): string =>
+  `/manual/restores#${table}-${name}`;
