@@ -90,6 +90,8 @@ export const comingBack = z.object({
   count: z.number(),
   /** `lossId`: the loss that this part belongs to. These parts come first. */
   parts: z.array(missingPart.extend({ lossId: z.string().nullable() })),
+  /** The keys that the datacenter has and the snapshot lacks. null: there are no live names. */
+  newerKeys: z.number().nullable(),
 });
 export type ComingBack = z.infer<typeof comingBack>;
 

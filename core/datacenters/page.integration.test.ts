@@ -121,6 +121,9 @@ describe("the page of a datacenter", () => {
       "Snapshot",
     ]);
     expect((await pick(room.snapshotId)).comesBack).toEqual([]);
+    await writeKey(room.target, "newer", "1");
+    await look();
+    expect((await pick(room.snapshotId)).everythingText).toMatch(/ and removes 1 newer key\.$/);
   });
 
   it("has the history of one key, offers its old value, and suggests names for a part of one", async () => {

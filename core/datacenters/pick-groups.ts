@@ -1,5 +1,6 @@
 import type { ChangedPlace } from "#core/archive/changes/index.ts";
 import { type ComingBack, lossWords, type MissingPart } from "#core/changes/contract.ts";
+import { createRoutine } from "#core/changes/index.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
 import { selectionsMax } from "#core/recoveries/names.ts";
 import type { PickGroup } from "./contract.ts";
@@ -30,23 +31,55 @@ function missingGroup(part: ComingBack["parts"][number]): PickGroup {
 
 const separateMax = 8;
 
-/** Losses come first and are preselected. Of the rest, the largest parts can be selected separately. */
-export function missingGroups({ parts }: Pick<ComingBack, "parts">): PickGroup[] {
-  const rest = parts.filter(({ lossId }) => lossId === null).sort((a, b) => b.count - a.count);
+/**
+ * Whether a folder or record type loses as many records all the time. A part has the removals of all summaries since
+ * the picked snapshot, so its average is judged.
+ */
+export function routineAmong(history: Parameters<typeof createRoutine>[0], pickedAt: string, nowMs: number) {
+  const { lostIn } = createRoutine(history);
+  const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
+  return ({ kind, place, count }: MissingPart): boolean => {
+    if (kind === "kv" && place === null) return false;
+    const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
+    const removedFrom = place === null ? [] : [{ ...place, ...counts }];
+    const takenAt = new Date(nowMs).toISOString();
+    return lostIn({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0;
+  };
+}
+
+/** Losses come first and are preselected. The largest other parts can be selected separately, and routine comes last. */
+export function missingGroups(
+  { parts }: Pick<ComingBack, "parts">,
+  isRoutine: (part: MissingPart) => boolean,
+): PickGroup[] {
+  const others = parts.filter(({ lossId }) => lossId === null).sort((a, b) => b.count - a.count);
+  const routine = others.filter((part) => part.selections.length > 0 && isRoutine(part));
+  const rest = others.filter((part) => !routine.includes(part));
   const apart = rest.filter((part, at) => at < separateMax || part.selections.length === 0);
-  const small = rest.filter((part) => !apart.includes(part));
-  const groups = [...parts.filter(({ lossId }) => lossId !== null), ...apart].map(missingGroup);
-  if (small.length === 0) return groups;
-  const selections = small.flatMap((part) => part.selections);
+  return [
+    ...[...parts.filter(({ lossId }) => lossId !== null), ...apart].map(missingGroup),
+    ...joined(
+      "others",
+      "Other removals",
+      rest.filter((part) => !apart.includes(part)),
+    ),
+    ...joined("routine", "Routine removals", routine),
+  ];
+}
+
+/** One group for all of these parts, or none. */
+function joined(id: string, title: string, parts: readonly MissingPart[]): PickGroup[] {
+  if (parts.length === 0) return [];
+  const selections = parts.flatMap((part) => part.selections);
   const isTooMany = selections.length > selectionsMax / 2;
-  const names = small.flatMap(({ place, names }) => (place === null ? names : [place.text]));
-  const others = {
-    ...{ id: "missing:others", title: say("Other removals"), names, isPreselected: false },
-    ...{ count: small.reduce((sum, { count }) => sum + count, 0), countText: lossWords(small) },
+  const names = parts.flatMap(({ place, names }) => (place === null ? names : [place.text]));
+  const group = {
+    ...{ id: `missing:${id}`, title: say(title), names, isPreselected: false },
+    ...{ count: parts.reduce((sum, { count }) => sum + count, 0), countText: lossWords(parts) },
     selections: isTooMany ? [] : selections,
     note: isTooMany ? "They are in too many folders for one plan. Find a key or folder to restore it." : "",
   };
-  return [...groups, others];
+  return [group];
 }
 
 /** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import { type ChangedKeys, findChangedKeys } from "#core/archive/changes/index.ts";
-import type { Losses } from "#core/changes/index.ts";
+import type { ComingBack } from "#core/changes/contract.ts";
+import { type Losses, routineMs } from "#core/changes/index.ts";
 import type { ContentsService } from "#core/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -12,12 +13,12 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
 import { named, say, sentences } from "./phrase.ts";
-import { changedGroup, missingGroups } from "./pick-groups.ts";
+import { changedGroup, missingGroups, routineAmong } from "./pick-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
   contents: Pick<ContentsService, "openWhole">;
-  losses: Pick<Losses, "comingBack" | "hasKey">;
+  losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
   clock: Clock;
 };
 type Lists = Pick<PickedSnapshot, "comesBack" | "reverted" | "note">;
@@ -48,9 +49,16 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     return found;
   }
 
-  async function listsOf(place: Datacenter, id: string, changed: ChangedKeys | null): Promise<Lists> {
-    const back = await losses.comingBack(place, id);
+  async function listsOf(
+    place: Datacenter,
+    takenAt: string,
+    back: ComingBack | null,
+    changed: ChangedKeys | null,
+  ): Promise<Lists> {
     if (back === null) return unreadable;
+    const nowMs = clock.nowMs();
+    const hasOthers = back.parts.some(({ lossId }) => lossId === null);
+    const history = hasOthers ? await losses.history(place, new Date(nowMs - routineMs)) : [];
     const reverted = changed?.places.map(changedGroup) ?? [];
     const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
     const isLive = back.comparedWith === "live";
@@ -60,7 +68,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       unlisted > 0 ? `${countOf(unlisted, "more key")} changed in other folders.` : "",
       "Compare values to see what was overwritten since the latest snapshot.",
     );
-    return { comesBack: missingGroups(back), reverted, note };
+    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs)), reverted, note };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
@@ -108,13 +116,21 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
     const changed = isOlder ? await changedBetween(id, latest.id) : null;
     const place = { clusterId, datacenter };
-    const lists = key === "" ? await listsOf(place, id, changed) : await listsOfKey(place, id, key);
+    const back = key === "" ? await losses.comingBack(place, id) : null;
+    const lists =
+      key === "" ? await listsOf(place, snapshot.takenAt, back, changed) : await listsOfKey(place, id, key);
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
-    const newer =
-      changed === null || changed.added === 0
-        ? ""
-        : ` The latest snapshot has ${countOf(changed.added, "key")} that this one lacks.`;
-    const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes, and removes newer keys.${newer}`;
+    const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };
   };
+}
+
+/** Only the live check knows how many newer keys there are now. */
+function removesWords(back: ComingBack | null, changed: ChangedKeys | null): string {
+  const newerKeys = back?.newerKeys ?? null;
+  if (newerKeys === 0) return ". The live check found no newer keys.";
+  if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;
+  const added = changed?.added ?? 0;
+  const latest = added === 0 ? "" : ` The latest snapshot has ${countOf(added, "key")} that this one lacks.`;
+  return ` and removes newer keys.${latest}`;
 }

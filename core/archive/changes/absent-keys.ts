@@ -60,6 +60,16 @@ export async function keyNamesIn(index: ContentsIndex, place: KeyPlace): Promise
   return names;
 }
 
+/** How many of the names a snapshot lacks. Restoring it removes these keys. */
+export async function countNewerKeys(index: ContentsIndex, names: NameSet): Promise<number> {
+  let shared = 0;
+  await eachKey(index, rootFolder, (keys, start, end) => {
+    if (hasKey(names, keys, start, end)) shared += 1;
+  });
+  // Names that aren't UTF-8 can be listed as the same one.
+  return Math.max(0, names.size() - shared);
+}
+
 /** `present`: the names that exist. `counted`: absent keys that were counted already, and that don't count again. */
 export type KeyNames = { present: NameSet; counted: NameSet };
 

@@ -1,4 +1,11 @@
-export { countAbsentKeys, findAbsentPlaces, hasKey, keyNamesIn, rootFolder } from "./absent-keys.ts";
+export {
+  countAbsentKeys,
+  countNewerKeys,
+  findAbsentPlaces,
+  hasKey,
+  keyNamesIn,
+  rootFolder,
+} from "./absent-keys.ts";
 export { type ChangedKeys, type ChangedPlace, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";

@@ -1,4 +1,4 @@
-import { rootFolder } from "#core/archive/changes/index.ts";
+import { countNewerKeys, rootFolder } from "#core/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import type { ComingBack, Loss } from "../contract.ts";
 import { lossKinds } from "../names.ts";
@@ -34,5 +34,7 @@ export async function findComingBack(
   for (const kind of lossKinds) if (kind !== "kv") others.push(...(await finder.records(picked, kind)));
   parts.push(...of(null, others));
   const count = parts.reduce((sum, part) => sum + part.count, 0);
-  return { comparedWith: live.has("kv") ? "live" : "snapshot", count, parts };
+  const keys = live.get("kv");
+  if (keys === undefined) return { comparedWith: "snapshot", count, parts, newerKeys: null };
+  return { comparedWith: "live", count, parts, newerKeys: await countNewerKeys(picked, keys) };
 }
