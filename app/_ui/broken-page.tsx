@@ -1,5 +1,8 @@
 "use client";
+import { useState } from "react";
+import { isUpgradeError, keepInput } from "#app/_client/upgrade.ts";
 import { PlainButton } from "./plain-button.tsx";
+import { ReloadButton, reloadHint } from "./reload-button.tsx";
 
 type Props = {
   title: string;
@@ -11,6 +14,7 @@ type Props = {
 
 /** Replaces a page that failed. The digest identifies the error in the log. */
 export function BrokenPage({ title, untouched, error, reset }: Props) {
+  if (isUpgradeError(error) || error.name === "ChunkLoadError") return <OutdatedPage />;
   return (
     <div className="stack" style={{ gap: 12, maxWidth: 720 }} role="alert">
       <h1 style={{ fontSize: 16, lineHeight: "24px" }}>{title}</h1>
@@ -24,6 +28,19 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
           Overview
         </a>
       </div>
+    </div>
+  );
+}
+
+/** A new version doesn't have the code that the page of an older one loads on demand. */
+function OutdatedPage() {
+  // During the first render, the replaced page and its fields are still in the document.
+  useState(keepInput);
+  return (
+    <div className="stack" style={{ gap: 12, alignItems: "start" }} role="alert">
+      <h1 style={{ fontSize: 16, lineHeight: "24px" }}>This page needs a reload</h1>
+      <p className="t2">Snapkeep was upgraded, or the connection was interrupted. {reloadHint}</p>
+      <ReloadButton />
     </div>
   );
 }

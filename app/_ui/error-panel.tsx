@@ -1,13 +1,16 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconCircleX, IconRefresh } from "@tabler/icons-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
+import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { CopyButton } from "./copy-button.tsx";
 import css from "./error-panel.module.css";
 import { ErrorManualLink } from "./manual-link.tsx";
 import { Note } from "./note.tsx";
 import { Panel } from "./panel.tsx";
+import { ReloadButton, reloadHint, upgradeToastId } from "./reload-button.tsx";
+import { hideToast } from "./toast.ts";
 
 type Props = {
   /** What failed: "The history could not be read". */
@@ -24,6 +27,7 @@ type Props = {
 export function ErrorPanel({ title, error, onRetry, children, actions }: Props) {
   const text = errorText(error);
   const id = requestIdOf(error);
+  if (isUpgradeError(error)) return <UpgradeNote error={error} />;
   return (
     <Panel className={css.panel} role="alert">
       <div className={css.title}>
@@ -65,10 +69,21 @@ export function ErrorNote({
   children?: ReactNode;
 }) {
   const id = requestIdOf(error);
+  if (isUpgradeError(error)) return <UpgradeNote error={error} />;
   return (
     <Note tone="bad" role="alert" title={title}>
       {errorText(error)} {children} <ErrorManualLink code={codeOf(error)} />{" "}
       {id !== null && <RequestId id={id} />}
+    </Note>
+  );
+}
+
+/** Replaces the toast, which the keyboard can't reach from a dialog. */
+function UpgradeNote({ error }: { error: Error }) {
+  useEffect(() => hideToast(upgradeToastId), []);
+  return (
+    <Note tone="warn" role="alert" action={<ReloadButton />}>
+      {error.message} {reloadHint}
     </Note>
   );
 }

@@ -1,8 +1,17 @@
 import { ApiError } from "#app/_client/api.ts";
+import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { Note } from "#app/_ui/note.tsx";
+import { ReloadButton } from "#app/_ui/reload-button.tsx";
 
 export function SignInError({ error }: { error: unknown }) {
   if (error === null) return null;
+  if (isUpgradeError(error)) {
+    return (
+      <Note tone="warn" role="alert" action={<ReloadButton />}>
+        {error.message}
+      </Note>
+    );
+  }
   const id = error instanceof ApiError ? error.requestId : "";
   return (
     <Note tone="bad" role="alert" title={titleOf(error)}>

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect } from "react";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { noteDatacenters } from "#app/_client/place-name.ts";
+import { AfterUpgrade } from "./after-upgrade.tsx";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { JobWatcher } from "./job-watcher.tsx";
 import { SessionEnd } from "./session-end.tsx";
@@ -50,6 +51,7 @@ export function Shell({ children }: { children: ReactNode }) {
       <JobWatcher />
       <Shortcuts />
       <SessionEnd />
+      <AfterUpgrade />
     </>
   );
 }

@@ -1,0 +1,29 @@
+"use client";
+import { useEffect } from "react";
+import { isPageOutdated, keptInputKey } from "#app/_client/upgrade.ts";
+import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/reload-button.tsx";
+import { toast } from "#app/_ui/toast.ts";
+
+async function refillKept(): Promise<void> {
+  const kept = sessionStorage.getItem(keptInputKey);
+  if (kept === null) return;
+  sessionStorage.removeItem(keptInputKey);
+  await (await import("./refill.ts")).refill(JSON.parse(kept));
+}
+
+/** Offers a reload if the failed button has no error note that does, and fills in the input afterwards. */
+export function AfterUpgrade(): null {
+  const isOutdated = isPageOutdated.useValue((value) => value);
+  // The page also works if storage is forbidden.
+  useEffect(() => void refillKept().catch(() => undefined), []);
+  useEffect(() => {
+    if (!isOutdated) return;
+    const message = (
+      <div className="row between">
+        {reloadHint} <ReloadButton />
+      </div>
+    );
+    toast({ id: upgradeToastId, tone: "warn", autoClose: false, title: "Snapkeep was upgraded", message });
+  }, [isOutdated]);
+  return null;
+}

@@ -1,0 +1,67 @@
+import { type FormField, fieldsIn, openDialogs, titleOf } from "./form-fields.ts";
+import { createStore } from "./store.ts";
+
+/** The next version of Snapkeep reads this, so only add to it. `value` is null for a secret. */
+export type KeptField = { label: string; nth: number; value: string | boolean | null };
+export type KeptInput = {
+  href: string;
+  page: KeptField[];
+  dialog: { title: string; fields: KeptField[] } | null;
+};
+export const keptInputKey = "snapkeep.kept-input";
+
+/** Whether this page is from another build than the server. */
+export const isPageOutdated = createStore(false);
+
+/** Next throws an error of this name if the server doesn't know an action. Each build has its own IDs for them. */
+const errorName = "UnrecognizedActionError";
+export const isUpgradeError = (error: unknown): error is Error =>
+  error instanceof Error && error.name === errorName;
+
+/** Passes on the failure of an action. After an upgrade, it says so, and any reload keeps the input. */
+export function explainUpgrade(error: unknown): never {
+  if (isUpgradeError(error)) {
+    error.message = "Snapkeep was upgraded since this page was loaded. Reload it, then try again.";
+    window.addEventListener("pagehide", keepInput);
+    isPageOutdated.set(true);
+  }
+  throw error;
+}
+
+/** A revealed password has the type "text". A name that confirms a restore must be typed again, too. */
+const isSecret = ({ element, label, isText, value }: FormField): boolean =>
+  isText &&
+  (element.closest("[type=password],.mantine-PasswordInput-root") !== null ||
+    /secret|password|token|key|code|confirm/i.test(label) ||
+    /\/\/[^/\s]*@|PRIVATE KEY|SECRET-KEY/i.test(String(value)));
+
+/** The choices of dangerous actions, such as accepted warnings, must be made again. */
+const isWanted = ({ element, isText }: FormField): boolean =>
+  isText || element.closest("form:not(:has([data-variant^=danger]))") !== null;
+
+const keptOf = (scope: Element): KeptField[] =>
+  fieldsIn(scope).flatMap((field, at, all) => {
+    const { label, value } = field;
+    if (!isWanted(field) || (isSecret(field) && value === "")) return [];
+    const nth = all.slice(0, at).filter((one) => one.label === label).length;
+    return { label, nth, value: isSecret(field) ? null : value };
+  });
+
+/** Saves the input in the console for the next page of this tab, without secrets. */
+export function keepInput(): void {
+  const page = document.getElementById("page");
+  if (page === null) return;
+  const [dialog] = openDialogs();
+  const kept: KeptInput = {
+    href: window.location.href,
+    page: keptOf(page),
+    dialog: dialog === undefined ? null : { title: titleOf(dialog), fields: keptOf(dialog) },
+  };
+  // React renders an error page again after it has removed the fields.
+  if (kept.page.length === 0 && kept.dialog === null) return;
+  try {
+    sessionStorage.setItem(keptInputKey, JSON.stringify(kept));
+  } catch {
+    // Browsers can forbid storage.
+  }
+}

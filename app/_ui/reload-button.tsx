@@ -1,0 +1,14 @@
+"use client";
+import { PlainButton } from "./plain-button.tsx";
+
+export const upgradeToastId = "upgrade";
+export const reloadHint = "Your input is kept, except for secrets.";
+
+/** For a page from before an upgrade. */
+export function ReloadButton() {
+  return (
+    <PlainButton size="sm" onClick={() => window.location.reload()}>
+      Reload
+    </PlainButton>
+  );
+}
