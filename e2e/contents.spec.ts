@@ -197,7 +197,7 @@ test("tables filter, and a token's secret is nowhere", async ({ page, world }) =
   });
 
   await page.goto(`/snapshots/${id}`);
-  await page.getByRole("button", { name: "ACLToken, show ACL tokens" }).click();
+  await page.getByRole("button", { name: "Show ACL tokens" }).click();
   await expect(page).toHaveURL(/records=acl-token/);
   const table = page.getByRole("table", { name: "ACL tokens" });
   await expect(table.getByRole("row")).not.toHaveCount(1);

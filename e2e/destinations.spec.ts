@@ -96,6 +96,45 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
   }
 });
 
+test("after an upgrade, a form offers a reload and keeps its input, but stores no secret", async ({
+  page,
+}) => {
+  await page.goto("/destinations");
+  await page.getByRole("button", { name: "Add destination…" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Name").fill("off site");
+  await dialog.getByText("S3 bucket").click();
+  await dialog.getByLabel("Bucket", { exact: true }).fill("acme");
+  await dialog.getByLabel("Secret key").fill("never-stored");
+  await dialog.getByRole("button", { name: "Datacenter" }).click();
+  await page.getByRole("option", { name: /^dc1/ }).click();
+  await dialog.getByText("Advanced").click();
+  await dialog.getByRole("switch", { name: /^Import snapshots/ }).click();
+  // Each build has its own IDs for actions, so the page of an older one sends an unknown ID.
+  await page.route(
+    "**/destinations",
+    (route) => {
+      const headers = route.request().headers();
+      return route.continue({ headers: { ...headers, "next-action": "7f".padEnd(42, "0") } });
+    },
+    { times: 1 },
+  );
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(dialog.getByRole("alert")).toContainText("Snapkeep was upgraded");
+  await page.addInitScript(() => {
+    window.name = JSON.stringify([sessionStorage, localStorage]);
+  });
+  await dialog.getByRole("button", { name: "Reload" }).click();
+  await expect(page.getByText("Enter again: Secret key.")).toBeVisible();
+  await expect(dialog.getByLabel("Name")).toHaveValue("off site");
+  await expect(dialog.getByLabel("Bucket", { exact: true })).toHaveValue("acme");
+  await expect(dialog.getByRole("button", { name: "Datacenter" })).toContainText("dc1");
+  await expect(dialog.getByRole("switch", { name: /^Import snapshots/ })).toBeChecked();
+  const storedText = await page.evaluate(() => window.name);
+  expect(storedText).toContain("off site");
+  expect(storedText).not.toContain("never-stored");
+});
+
 test("a destination for one datacenter is encrypted before its first file, and gets the database only by choice", async ({
   page,
 }) => {

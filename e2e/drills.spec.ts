@@ -86,11 +86,13 @@ test("an archive without a proof can be drilled from its preflight, which then s
   const lines = page.getByRole("list", { name: "Passed checks" });
   await expect(prove).toBeEnabled();
   await expect(page.getByRole("button", { name: /^Restore dc1 to / })).toBeVisible();
+  await page.getByText("Passed checks").click();
   await expect(lines.getByText(/The target is reachable and has a leader/)).toBeVisible();
   await prove.click();
   // Opening the page again shows the running drill instead of the button.
   await expect(page.getByRole("button", { name: "Cancel drill" })).toBeVisible();
   await page.reload();
+  await page.getByText("Passed checks").click();
   await expect(lines.getByText("Restore proven", { exact: true })).toBeVisible({ timeout: 180_000 });
   await expect(prove).toHaveCount(0);
   const { rows } = await stored<DrillPage>(page, `/api/v1/drills?snapshotId=${id}`);

@@ -73,6 +73,8 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
     const page = await context.newPage();
     const errors = watchConsole(page);
     const id = await takeInDialog(page, { datacenter: "dc1" });
+    await page.goto("/manual/alert/no-leader");
+    await expect(page.getByRole("heading", { name: "No leader" })).toBeInViewport();
     await page.goto(`/snapshots/${id}#drill`);
     await page.getByRole("button", { name: "Run drill…" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Run drill", exact: true }).click();

@@ -103,13 +103,16 @@ export function Until({ at }: { at: string }) {
 
 type UtcProps = {
   at: Moment;
-  /** time 02:32:04 · minute 02:32 · day Thu 23 Jul · short 02:32 or 22 Jul 02:32 · title the whole. */
-  as?: "time" | "minute" | "day" | "short" | "title";
+  /**
+   * A screen uses either `exact` (02:32:04, or 22 Jul 02:32:04 on another day) or `short` (the same without seconds).
+   * `time` and `minute` have no date, so they belong below a `day` heading. `title` is for the title of a page.
+   */
+  as?: "exact" | "short" | "time" | "minute" | "day" | "title";
   className?: string;
 };
 
 /** A moment in UTC, with the reader's own time in the tooltip. */
-export function Utc({ at, as = "time", className }: UtcProps) {
+export function Utc({ at, as = "exact", className }: UtcProps) {
   const title = useLocalTitle(at);
   const text = useTicking((now) => inForm(at, as, now));
   return (
@@ -121,6 +124,8 @@ export function Utc({ at, as = "time", className }: UtcProps) {
 
 function inForm(at: Moment, as: NonNullable<UtcProps["as"]>, now: number): string {
   switch (as) {
+    case "exact":
+      return utcShort(at, now, utcTime);
     case "time":
       return utcTime(at);
     case "minute":

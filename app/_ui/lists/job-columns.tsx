@@ -22,7 +22,7 @@ export function startColumn<Row>(
     return (
       <>
         <Link href={href} prefetch={false} aria-label={`Open ${name} ${at.slice(11, 19)}`} data-opens>
-          <Utc at={at} as="day" /> <Utc at={at} />
+          <Utc at={at} />
         </Link>{" "}
         <Ago at={at} className="t3" />
       </>

@@ -1,6 +1,7 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
+import { Fold } from "#app/_ui/fold.tsx";
 import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -18,33 +19,58 @@ type Props = {
   onOpen: (kind: TableKind) => void;
 };
 
+/** What users put into Consul, in the order in which they look for it. The rest is Consul's own bookkeeping. */
+const leadingTypes =
+  "KVS Register ACLToken ACLPolicy ACLRole ACLAuthMethod ACLBindingRule ACL ConfigEntry Intention PreparedQuery Session Peering".split(
+    " ",
+  );
+/** A type that takes this much of more than a megabyte explains its size, so it stays in view. */
+const largeShare = 0.25;
+
 /** The number and size of the records per type. Types with a table open it. */
 export function ContentsPanel({ records: counted, summary, onOpen }: Props) {
   const records = [...(summary?.types ?? counted)].sort((a, b) => b.bytes - a.bytes || b.count - a.count);
   if (records.length === 0) return null;
   const count = records.reduce((sum, record) => sum + record.count, 0);
   const bytes = records.reduce((sum, record) => sum + record.bytes, 0);
+  const leading = leadingTypes.flatMap((name) => records.filter((one) => one.name === name));
+  const others = records.filter((one) => !leading.includes(one));
+  const table = (label: string, lines: readonly Line[]) => (
+    <DataTable
+      label={label}
+      density="compact"
+      narrow
+      columns={columnsOf(bytes, onOpen)}
+      rows={lines.flatMap((record) => rowsOf(record, summary?.kinds ?? []))}
+      rowKey={({ key }) => key}
+      look={({ isPart }) => ({ className: isPart ? css.part : undefined })}
+    />
+  );
   return (
     <Panel className={css.panel}>
-      <PanelHeader
-        title="Contents"
-        sub={`${formatCount(records.length, "record type")}, ${formatCount(count, "record")}`}
-      />
-      <DataTable
-        label="Contents"
-        density="compact"
-        narrow
-        columns={columnsOf({ count, bytes }, onOpen)}
-        rows={records.flatMap((record) => rowsOf(record, summary?.kinds ?? []))}
-        rowKey={({ key }) => key}
-        look={({ isPart }) => ({ className: isPart ? css.part : undefined })}
-      />
+      <PanelHeader title="Contents" sub={`${formatCount(count, "record")}, ${formatBytes(bytes)}`} />
+      {leading.length > 0 && table("Contents", leading)}
+      {others.length > 0 && (
+        <Fold
+          look="foot"
+          title={formatCount(others.length, "other record type")}
+          mustOpen={leading.length === 0 || (bytes > 1e6 && (others[0]?.bytes ?? 0) > bytes * largeShare)}
+        >
+          {table("Other record types", others)}
+        </Fold>
+      )}
     </Panel>
   );
 }
 
-type Size = { count: number; bytes: number };
-type Row = Size & { key: string; name: string; kind: TableKind | undefined; isPart: boolean };
+type Row = {
+  count: number;
+  bytes: number;
+  key: string;
+  name: string;
+  kind: TableKind | undefined;
+  isPart: boolean;
+};
 
 /** A Register record is a node, a service or a check, and each has its own table. */
 function rowsOf(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
@@ -56,48 +82,43 @@ function rowsOf(record: Line, kinds: ContentsSummary["kinds"]): Row[] {
   return parts.length > 1 ? [row, ...parts] : [{ ...row, kind: parts[0]?.kind }];
 }
 
-const columnsOf = (total: Size, onOpen: Props["onOpen"]): Column<Row>[] => [
+const typeWords: Record<string, string> = { KVS: "Keys", Register: "Catalog" };
+
+const columnsOf = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] => [
   {
     head: "Record type",
-    foot: "Total",
-    cell: ({ name, kind, isPart }) => (
-      <span className={isPart ? undefined : "mono"}>
-        {kind === undefined ? (
-          name
-        ) : (
-          <OpenButton kind={kind} onOpen={onOpen}>
-            {name}
-          </OpenButton>
-        )}
-      </span>
-    ),
+    cell: ({ name, kind, isPart }) => {
+      const words = typeWords[name] ?? (kind === undefined || kind === "unknown" ? name : kindWords[kind]);
+      return (
+        // Consul's own name, as in `consul snapshot inspect`.
+        <span title={isPart ? undefined : name}>
+          {kind === undefined ? (
+            words
+          ) : (
+            <button
+              type="button"
+              className={css.open}
+              aria-label={`Show ${inSentence(words)}`}
+              onClick={() => onOpen(kind)}
+              data-opens
+            >
+              {words}
+              <IconChevronRight size={12} aria-hidden />
+            </button>
+          )}
+        </span>
+      );
+    },
   },
-  { head: "Count", numeric: true, cell: ({ count }) => formatNumber(count), foot: formatNumber(total.count) },
-  { head: "Bytes", numeric: true, cell: ({ bytes }) => formatBytes(bytes), foot: formatBytes(total.bytes) },
+  { head: "Count", numeric: true, cell: ({ count }) => formatNumber(count) },
+  { head: "Bytes", numeric: true, cell: ({ bytes }) => formatBytes(bytes) },
   {
     head: "Share",
     phone: "hidden",
     columnClass: css.share,
-    cell: ({ bytes }) => <Share part={bytes} whole={total.bytes} />,
+    cell: ({ bytes }) => <Share part={bytes} whole={totalBytes} />,
   },
 ];
-
-type OpenProps = { kind: TableKind; onOpen: (kind: TableKind) => void; children: string };
-
-function OpenButton({ kind, onOpen, children }: OpenProps) {
-  return (
-    <button
-      type="button"
-      className={css.open}
-      aria-label={`${children}, show ${inSentence(kindWords[kind])}`}
-      onClick={() => onOpen(kind)}
-      data-opens
-    >
-      {children}
-      <IconChevronRight size={12} aria-hidden />
-    </button>
-  );
-}
 
 /** A bar with a percentage. Small shares keep a visible sliver. */
 function Share({ part, whole }: { part: number; whole: number }) {

@@ -42,7 +42,7 @@ const time = (head: string, ...path: string[]): Column => ({
   head,
   cell: (fields) => {
     const at = momentAt(fields, ...path);
-    return at === null ? nothing : <Utc at={at} as="title" />;
+    return at === null ? nothing : <Utc at={at} />;
   },
 });
 const yes = (head: string, ...path: string[]): Column => ({

@@ -11,7 +11,6 @@ import { useDialog } from "#app/_ui/use-dialog.ts";
 import { PendingApprovals } from "#app/(console)/schedules/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import css from "./alerts.module.css";
 import { type Asked, ChannelsPanel } from "./channels-panel.tsx";
 import { OpenPanel } from "./open-panel.tsx";
 import { SilenceButton } from "./silence-button.tsx";
@@ -30,17 +29,16 @@ export function AlertsView() {
         actions={
           <>
             <SilenceButton />
-            {mayManage ? (
+            <Button component={Link} href="/alerts/history">
+              {mayManage ? "Past alerts and notifications" : "Past alerts"}
+            </Button>
+            {mayManage && (
               <Button
                 variant="primary"
                 leftSection={<IconPlus size={16} aria-hidden />}
                 onClick={() => dialog.open({ act: "add" })}
               >
                 Add notification channel…
-              </Button>
-            ) : (
-              <Button component={Link} href="/alerts/history">
-                Past alerts
               </Button>
             )}
           </>
@@ -57,10 +55,10 @@ export function AlertsView() {
         {({ alarms }) => <OpenPanel alarms={alarms} />}
       </ListFrame>
       {mayManage && (
-        <div className={css.pair}>
-          <WatchedPanel />
+        <>
           <ChannelsPanel dialog={dialog} />
-        </div>
+          <WatchedPanel />
+        </>
       )}
       <TakeHost />
     </>

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { Fold } from "#app/_ui/fold.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/channels/names.ts";
 import type {
@@ -164,9 +165,11 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
   const names = all.map(({ name }) => name);
   const chosen = names.filter((name) => isChosen(only, name));
   return (
-    <details>
-      <summary>{only.length === 0 ? "The usual alerts" : `${only.length} of ${all.length} alerts`}</summary>
-      <fieldset className={css.two} aria-label="Alerts" style={{ paddingTop: 8 }}>
+    <Fold
+      look="section"
+      title={only.length === 0 ? "The usual alerts" : `${only.length} of ${all.length} alerts`}
+    >
+      <fieldset className={css.two} aria-label="Alerts">
         {all.map(({ name, label }) => (
           <Checkbox
             key={name}
@@ -181,6 +184,6 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
           />
         ))}
       </fieldset>
-    </details>
+    </Fold>
   );
 }

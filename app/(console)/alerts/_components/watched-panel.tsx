@@ -1,9 +1,9 @@
 "use client";
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { unknownText } from "#app/_ui/format.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
+import { Fold } from "#app/_ui/fold.tsx";
+import { formatCount, unknownText } from "#app/_ui/format.ts";
+import { PanelFooter } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { stateSpec } from "#app/_ui/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -24,8 +24,7 @@ export function WatchedPanel() {
   const conditions = [...data.conditions].sort(worstFirst);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
-    <Panel>
-      <PanelHeader title="What is monitored" />
+    <Fold title="What is monitored" sub={formatCount(conditions.length, "kind of alert", "kinds of alerts")}>
       <SortableTable
         label="What is monitored"
         name="monitored"
@@ -39,11 +38,8 @@ export function WatchedPanel() {
             ? "In every datacenter. Some channels are notified of certain datacenters only."
             : "In every datacenter."}
         </span>
-        <Link className="link" href="/alerts/history">
-          Past alerts and notifications
-        </Link>
       </PanelFooter>
-    </Panel>
+    </Fold>
   );
 }
 

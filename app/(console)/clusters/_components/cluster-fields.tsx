@@ -1,6 +1,6 @@
 "use client";
 import { Checkbox, Textarea, TextInput } from "@mantine/core";
-import { IconChevronRight } from "@tabler/icons-react";
+import { Fold } from "#app/_ui/fold.tsx";
 import { utcDate } from "#app/_ui/format-time.ts";
 import { useNow } from "#app/_ui/time.tsx";
 import type { ClusterView } from "#core/clusters/contract.ts";
@@ -83,12 +83,11 @@ function TlsFields({ draft, set, saved, errors }: TlsProps) {
     (saved?.hasHttpAuth ?? false) ||
     draft.tlsServerName !== "" ||
     !draft.tlsVerify;
+  const hasError = Boolean(
+    errors.clientCertPem ?? errors.clientKeyPem ?? errors.tlsServerName ?? errors.httpAuth,
+  );
   return (
-    <details className={css.more} open={used || undefined}>
-      <summary>
-        <IconChevronRight size={14} aria-hidden />
-        More TLS and proxy settings
-      </summary>
+    <Fold title="More TLS and proxy settings" look="section" mustOpen={used || hasError}>
       <div className={css.grid}>
         <PemField
           label="Client certificate"
@@ -126,7 +125,7 @@ function TlsFields({ draft, set, saved, errors }: TlsProps) {
           onChange={(value) => set("httpAuth", value)}
         />
       </div>
-    </details>
+    </Fold>
   );
 }
 

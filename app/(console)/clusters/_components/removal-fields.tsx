@@ -1,5 +1,6 @@
 "use client";
 import { Switch, Textarea } from "@mantine/core";
+import { useRef } from "react";
 import { WholeNumber } from "#app/_ui/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
@@ -17,6 +18,7 @@ type Props = {
 /** When missing records raise an alert. */
 export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
   const { removalPercent, watchedFolders } = draft;
+  const folders = useRef<HTMLTextAreaElement>(null);
   return (
     <>
       <WholeNumber
@@ -36,6 +38,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         onChange={(value) => onChange({ ...draft, removalPercent: value })}
       />
       <Textarea
+        ref={folders}
         label="Watched folders"
         description="Keys in these folders are counted separately, too. One per line, at most 20."
         value={watchedFolders}
@@ -49,6 +52,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
       />
       {clusterId !== undefined && removalPercent > 0 && (
         <SuggestedFolders
+          field={folders}
           clusterId={clusterId}
           watched={watchedFolders}
           onChange={(watched) => onChange({ ...draft, watchedFolders: watched })}

@@ -2,14 +2,21 @@
 import { Button, Group, Input } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
 import type { SuggestedFolders as Suggested } from "#core/changes/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 
-type Props = { clusterId: string; watched: string; onChange: (watched: string) => void };
+type Props = {
+  clusterId: string;
+  watched: string;
+  onChange: (watched: string) => void;
+  /** The field with the folders. */
+  field: RefObject<HTMLElement | null>;
+};
 
 /** Offers to watch the folders whose loss a larger folder would hide. */
-export function SuggestedFolders({ clusterId, watched, onChange }: Props) {
+export function SuggestedFolders({ clusterId, watched, onChange, field }: Props) {
   const { data } = useQuery(
     apiQuery<Suggested>("clusters", "/suggested-folders", { input: { clusterId }, every: false }),
   );
@@ -32,7 +39,12 @@ export function SuggestedFolders({ clusterId, watched, onChange }: Props) {
             maw="100%"
             leftSection={<IconPlus size={14} aria-hidden />}
             aria-label={`Watch ${folder}, ${countOf(keys, "key")}`}
-            onClick={() => onChange([...lines, folder].join("\n"))}
+            onClick={({ currentTarget }) => {
+              // This button disappears.
+              const neighbor = currentTarget.nextElementSibling ?? currentTarget.previousElementSibling;
+              (neighbor instanceof HTMLElement ? neighbor : field.current)?.focus();
+              onChange([...lines, folder].join("\n"));
+            }}
           >
             {folder}
           </Button>

@@ -72,7 +72,7 @@ const columns: readonly Column<Copy>[] = [
 ];
 
 function Taken({ copy: { leftAt, snapshotId, takenAt } }: { copy: Copy }) {
-  const time = <Utc at={takenAt} as="title" />;
+  const time = <Utc at={takenAt} as="short" />;
   if (leftAt !== null) return time;
   return (
     <Link href={`/snapshots/${snapshotId}`} prefetch={false} data-opens>

@@ -1,10 +1,12 @@
 "use client";
-import { PasswordInput, SegmentedControl, Switch, TextInput } from "@mantine/core";
+import { SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { Fold } from "#app/_ui/fold.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { Destination, SaveDestinationInput } from "#core/copies/contract.ts";
 import type { PlaceKind } from "#core/storage/names.ts";
@@ -12,10 +14,10 @@ import { saveDestination } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
 import { AzureRights } from "./azure-rights.tsx";
-import css from "./destinations.module.css";
 import type { Enable } from "./encrypt-dialog.tsx";
 import { type Keeping, KeepingFields } from "./keeping-fields.tsx";
 import { KeyPolicy } from "./key-policy.tsx";
+import { LocationFields, rareFieldNames } from "./location-fields.tsx";
 import { LockDate } from "./lock-date.tsx";
 import { LockFields } from "./lock-fields.tsx";
 import { RemoveLocalField } from "./remove-local-field.tsx";
@@ -28,34 +30,6 @@ type Props = {
   onAdded?: (destination: Destination, enable: Enable | null) => void;
 };
 type Config = NonNullable<SaveDestinationInput["config"]>;
-type Field = { name: string; label: string; placeholder?: string; secret?: true };
-
-const caFile: Field = {
-  name: "caFile",
-  label: "CA file on the Snapkeep host, optional",
-  placeholder: "/etc/ssl/certs/company.pem",
-};
-const fields: Record<PlaceKind, readonly Field[]> = {
-  folder: [{ name: "path", label: "Folder", placeholder: "/mnt/backup" }],
-  s3: [
-    { name: "bucket", label: "Bucket", placeholder: "acme-consul" },
-    { name: "region", label: "Region", placeholder: "us-east-1" },
-    { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/" },
-    { name: "accessKeyId", label: "Access key (leave empty to use the environment)" },
-    { name: "secretAccessKey", label: "Secret key", secret: true },
-    { name: "sessionToken", label: "Session token (only for temporary keys)", secret: true },
-    { name: "kmsKeyId", label: "KMS key, optional" },
-    caFile,
-  ],
-  azure: [
-    { name: "account", label: "Storage account", placeholder: "acmebackups" },
-    { name: "container", label: "Container", placeholder: "consul" },
-    { name: "prefix", label: "Prefix", placeholder: "snapkeep/" },
-    { name: "key", label: "SAS token, account key or connection string", secret: true },
-    caFile,
-  ],
-};
 
 const keepingOf = (saved: Destination | null): Keeping => ({
   outliveDays: saved?.outliveDays ?? 30,
@@ -71,6 +45,14 @@ function changesOf({ placeFields }: Destination, typed: Record<string, string>) 
 /** False if the server couldn't read the saved location: the user has to type it again. */
 const isKnown = (saved: Destination | null): saved is Destination =>
   saved !== null && Object.keys(saved.placeFields).length > 0;
+
+/** Fields of the location arrive as `config.caFile`. A certificate that isn't trusted needs the CA file, too. */
+function isAboutAdvanced(error: unknown): boolean {
+  if (!(error instanceof ApiError)) return false;
+  const field = error.field?.split(".").at(-1) ?? "";
+  const names = [...rareFieldNames, "addressingStyle", "giveUpDays", "adopts"];
+  return names.includes(field) || /certificate|CA file|KMS/.test(error.message);
+}
 
 export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const [name, setName] = useState(saved?.name ?? "");
@@ -102,6 +84,12 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
       ...settings,
       enabled: enabled && !encrypts,
     });
+  const location = { kind, typed, onChange: setTyped, isSaved: isKnown(saved) };
+  const isUnusual =
+    adopts ||
+    giveUpDays !== null ||
+    (typed.addressingStyle ?? "auto") !== "auto" ||
+    rareFieldNames.some((field) => typed[field]);
   return (
     <ActionDialog
       opened={opened}
@@ -139,27 +127,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
           { value: "azure", label: "Azure Blob Storage" },
         ]}
       />
-      <div className={kind === "folder" ? "stack" : css.two}>
-        {fields[kind].map((field) => {
-          const Field = field.secret ? PasswordInput : TextInput;
-          return (
-            <Field
-              key={field.name}
-              label={field.label}
-              placeholder={field.secret && isKnown(saved) ? "unchanged" : field.placeholder}
-              value={typed[field.name] ?? ""}
-              autoComplete="off"
-              onChange={(event) => setTyped({ ...typed, [field.name]: event.currentTarget.value })}
-            />
-          );
-        })}
-      </div>
-      {kind === "s3" && Boolean(typed.endpoint) && (
-        <AddressingField
-          value={typed.addressingStyle ?? "auto"}
-          onChange={(addressingStyle) => setTyped({ ...typed, addressingStyle })}
-        />
-      )}
+      <LocationFields {...location} isRare={false} />
       {kind === "s3" && (
         <LockFields
           typed={typed}
@@ -190,18 +158,27 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
         onChange={setKeeping}
         isChanged={JSON.stringify(keeping) !== JSON.stringify(keepingOf(saved))}
       />
-      <RemoveLocalField days={giveUpDays} onChange={setGiveUp} />
-      <Switch
-        label="Import snapshots found here"
-        description="Adds existing .snap files, and those that other tools write later, to the snapshot history. The files stay where they are."
-        checked={adopts}
-        onChange={(event) => setAdopts(event.currentTarget.checked)}
-      />
       <Switch
         label={<b className="med">Enabled</b>}
         checked={enabled}
         onChange={(event) => setEnabled(event.currentTarget.checked)}
       />
+      <Fold title="Advanced" look="section" mustOpen={isUnusual || isAboutAdvanced(save.error)}>
+        <LocationFields {...location} isRare />
+        {kind === "s3" && Boolean(typed.endpoint) && (
+          <AddressingField
+            value={typed.addressingStyle ?? "auto"}
+            onChange={(addressingStyle) => setTyped({ ...typed, addressingStyle })}
+          />
+        )}
+        <RemoveLocalField days={giveUpDays} onChange={setGiveUp} />
+        <Switch
+          label="Import snapshots found here"
+          description="Adds existing .snap files, and those that other tools write later, to the snapshot history. The files stay where they are."
+          checked={adopts}
+          onChange={(event) => setAdopts(event.currentTarget.checked)}
+        />
+      </Fold>
     </ActionDialog>
   );
 }

@@ -145,7 +145,7 @@ function DrillFacts({ row }: { row: DrillRow }) {
     { label: "Drill Consul version", value: row.consulVersion ?? unknownText },
     { label: "Trigger", value: row.trigger === "schedule" ? "Schedule" : "Manual" },
     { label: "Started by", value: row.byName },
-    { label: "Ended", value: row.finishedAt === null ? unknownText : <Utc at={row.finishedAt} as="title" /> },
+    { label: "Ended", value: row.finishedAt === null ? unknownText : <Utc at={row.finishedAt} /> },
     ...(report === null
       ? []
       : [

@@ -55,7 +55,7 @@ function Verdict({ drill }: { drill: DrillRow }) {
       <p>
         <StateText state={shown.name} word={<b className="med">{drillVerdict(drill.state)}</b>} />{" "}
         <Link className="link fs12" href={`/drills/${drill.id}`} aria-label="Open the drill">
-          <Utc at={drill.finishedAt} as="short" />
+          <Utc at={drill.finishedAt} />
         </Link>
       </p>
       <p className="t2">{drillMeaning(drill)}</p>

@@ -108,7 +108,7 @@ function Schedule({ schedule, onAsk }: ScheduleProps) {
         ) : (
           <>
             <span className="t3">next </span>
-            <Utc at={schedule.nextAt} as="day" /> <Utc at={schedule.nextAt} as="minute" />
+            <Utc at={schedule.nextAt} as="short" />
           </>
         )}
       </span>

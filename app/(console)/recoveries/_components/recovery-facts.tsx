@@ -18,14 +18,14 @@ export function RecoveryFacts({ row }: { row: Recovery }) {
       label: "Snapshot",
       value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} />,
     },
-    { label: "Taken", value: <Utc at={row.snapshotTakenAt} as="title" /> },
+    { label: "Taken", value: <Utc at={row.snapshotTakenAt} /> },
     { label: "Source", value: row.snapshotDatacenter ?? unknownText },
     { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
-    { label: "Planned", value: <Utc at={row.plannedAt} as="title" /> },
+    { label: "Planned", value: <Utc at={row.plannedAt} /> },
     { label: "Started by", value: row.byName },
     ...(row.reason === "" ? [] : [{ label: "Reason", value: row.reason }]),
-    ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Utc at={row.appliedAt} as="title" /> }]),
-    ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Utc at={row.undoneAt} as="title" /> }]),
+    ...(row.appliedAt === null ? [] : [{ label: "Applied", value: <Utc at={row.appliedAt} /> }]),
+    ...(row.undoneAt === null ? [] : [{ label: "Undone", value: <Utc at={row.undoneAt} /> }]),
     correlationFact(row.correlationId),
   ];
   return (

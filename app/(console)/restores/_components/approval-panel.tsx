@@ -47,7 +47,7 @@ export function ApprovalPanel({ row }: { row: RestoreDetail }) {
           className={layout.facts}
           facts={[
             { label: approval.state === "approved" ? "Approved" : "By", value: approval.byName ?? "No one" },
-            { label: "At", value: <Utc at={approval.at ?? approval.expiresAt} as="title" /> },
+            { label: "At", value: <Utc at={approval.at ?? approval.expiresAt} /> },
           ]}
         />
       )}

@@ -5,6 +5,7 @@ import { IconFlask2, IconKey, IconRefresh } from "@tabler/icons-react";
 import { lazy } from "react";
 import { placeName } from "#app/_client/place-name.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
+import { Fold } from "#app/_ui/fold.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { ManualLink } from "#app/_ui/manual-link.tsx";
@@ -90,14 +91,13 @@ export function PassedPanel({ preflight }: { preflight: Preflight | undefined })
   const passed = preflight?.lines.filter((line) => !isStanding(line)) ?? [];
   if (preflight === undefined || preflight.state === "running" || passed.length === 0) return null;
   return (
-    <Panel>
-      <PanelHeader title="Passed checks" sub={formatNumber(passed.length)} />
+    <Fold title="Passed checks" sub={formatNumber(passed.length)}>
       <ul className={`lines ${classes.checks}`} aria-label="Passed checks">
         {passed.map((line) => (
           <Line key={line.name} line={line} snapshotId={preflight.snapshot.id} again={null} onToken={null} />
         ))}
       </ul>
-    </Panel>
+    </Fold>
   );
 }
 

@@ -13,9 +13,9 @@ import { preflightHref } from "./approval-panel.tsx";
 export function RestoreFacts({ row }: { row: RestoreDetail }) {
   const facts: Fact[] = [
     { label: "Snapshot", value: <IdLink href={`/snapshots/${row.snapshotId}`} id={row.snapshotId} /> },
-    { label: "Taken", value: <Utc at={row.snapshotTakenAt} as="title" /> },
+    { label: "Taken", value: <Utc at={row.snapshotTakenAt} /> },
     { label: "Target", value: `${row.datacenter} in ${row.clusterName}` },
-    { label: "Started", value: <Utc at={row.startedAt} as="title" /> },
+    { label: "Started", value: <Utc at={row.startedAt} /> },
     { label: "Started by", value: row.byName },
     { label: "Reason", value: row.reason },
     { label: "Accepted warnings", value: acceptedWords(row.accepted) },

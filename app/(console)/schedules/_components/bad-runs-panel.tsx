@@ -64,7 +64,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
       <StateText state={name} word={word} className={css.state ?? ""} />
       <div className="grow">
         <div>
-          <b className="med">{placeName(run)}</b> <Utc at={dueAt} as="day" /> <Utc at={dueAt} as="minute" />
+          <b className="med">{placeName(run)}</b> <Utc at={dueAt} as="short" />
         </div>
         <small>{[text ?? "", often].filter((one) => one !== "").join(" ")}</small>
       </div>

@@ -81,8 +81,7 @@ function Line({ row }: { row: Going }) {
       </div>
       <div className="grow">
         <Link href={`/snapshots/${id}`} prefetch={false}>
-          <b className="med">{placeName(row)}</b> <Utc at={takenAt} as="day" />{" "}
-          <Utc at={takenAt} as="minute" />
+          <b className="med">{placeName(row)}</b> <Utc at={takenAt} as="short" />
         </Link>{" "}
         <span className="t3">{formatBytes(archiveBytes)}</span>
         <small>{held ?? why}</small>

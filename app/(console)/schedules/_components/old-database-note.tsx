@@ -31,7 +31,7 @@ export function OldDatabaseNote() {
           }
         >
           This database may lack later pins or rules, so retention keeps{" "}
-          {formatCount(old.snapshots, "snapshot")} from before <Utc at={old.since} as="title" />, and all
+          {formatCount(old.snapshots, "snapshot")} from before <Utc at={old.since} as="short" />, and all
           copies of that time.
         </Note>
       )}

@@ -55,7 +55,7 @@ export function PendingApproval({
         }
       >
         Waiting for approval. Requested <Ago at={at} suffix=" ago" />, expires{" "}
-        <Utc at={expiresAt} as="title" />.
+        <Utc at={expiresAt} as="short" />.
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

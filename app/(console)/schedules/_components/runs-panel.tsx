@@ -31,7 +31,7 @@ const columns: readonly Column<ScheduleRun>[] = [
     phone: "side",
     cell: ({ dueAt }) => (
       <>
-        <Utc at={dueAt} as="day" /> <Utc at={dueAt} as="minute" /> <Ago at={dueAt} className="t3" />
+        <Utc at={dueAt} as="short" /> <Ago at={dueAt} className="t3" />
       </>
     ),
   },

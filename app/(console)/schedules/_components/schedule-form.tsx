@@ -4,6 +4,7 @@ import { useRouter } from "next/navigation";
 import { type ReactNode, useState } from "react";
 import { fieldErrors, formError } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
+import { Fold } from "#app/_ui/fold.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
@@ -32,7 +33,7 @@ type Props = {
   children?: ReactNode;
 };
 
-const fields = ["cron", "timeZone", "last"] as const;
+const fields = ["cron", "timeZone", "last", "spreadSeconds"] as const;
 
 /** The form of a schedule. It shows the next runs before the user saves. */
 export function ScheduleForm({
@@ -89,8 +90,17 @@ export function ScheduleForm({
             />
           </PanelBody>
         </Panel>
-        <Panel>
-          <PanelHeader title="Options" />
+        <RetentionPanel
+          value={retention.draft}
+          onChange={retention.setDraft}
+          inheritedFrom={retention.inheritedFrom}
+          error={errors.last}
+        />
+        <Fold
+          title="Advanced"
+          sub={target?.datacenter === null ? "stale mode, staggering" : "stale mode"}
+          mustOpen={isUnusual(draft) || errors.spreadSeconds !== undefined}
+        >
           <PanelBody className="stack" style={{ gap: 16 }}>
             <Switch
               label={<b className="med">Take a stale snapshot if there is no leader</b>}
@@ -112,17 +122,12 @@ export function ScheduleForm({
                 min={0}
                 max={spreadSecondsMax / 60}
                 suffix=" min"
+                error={errors.spreadSeconds}
                 onChange={(minutes) => set({ spreadSeconds: minutes * 60 })}
               />
             )}
           </PanelBody>
-        </Panel>
-        <RetentionPanel
-          value={retention.draft}
-          onChange={retention.setDraft}
-          inheritedFrom={retention.inheritedFrom}
-          error={errors.last}
-        />
+        </Fold>
       </div>
       <div>
         <Panel>
@@ -141,6 +146,9 @@ export function ScheduleForm({
     </FormFrame>
   );
 }
+
+const isUnusual = ({ mode, staleWithoutLeader = true, spreadSeconds = 0 }: Draft): boolean =>
+  mode === "stale" || !staleWithoutLeader || spreadSeconds > 0;
 
 /** Only the fields that the user can change. */
 function draftOf({

@@ -29,7 +29,7 @@ export function ChangesPanel({ id }: { id: string }) {
           : {
               sub: (
                 <>
-                  since <Utc at={before.takenAt} as="short" />
+                  since <Utc at={before.takenAt} />
                 </>
               ),
               actions: (

@@ -32,7 +32,7 @@ export function ChecksumsPanel({ row }: { row: SnapshotDetail }) {
               word={
                 <>
                   {row.checkedAt === null ? "verified" : "fully verified"}{" "}
-                  <Utc at={row.checkedAt ?? row.verifiedAt} as="short" />
+                  <Utc at={row.checkedAt ?? row.verifiedAt} />
                 </>
               }
             />

@@ -103,7 +103,7 @@ function Event({ event, id }: { event: CustodyEvent; id: string }) {
       <span className={classes.mark} data-tone={tone}>
         <Picture size={14} aria-hidden />
       </span>
-      <Utc at={event.at} className="t2" />
+      <Utc at={event.at} as="time" className="t2" />
       <span className={classes.words}>
         <b className={loud ? `med c-${tone}` : `med ${classes.done}`}>{words}</b>
         {about !== null && ` ${about}`} {event.outcome === "denied" ? "to" : "by"} {event.actorName}

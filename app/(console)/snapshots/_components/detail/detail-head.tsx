@@ -63,7 +63,7 @@ function Stays({ row: { id, pinned, pinnedUntil } }: { row: SnapshotDetail }) {
   if (pinnedUntil === null) return "Pinned snapshots can't be deleted";
   return (
     <>
-      Pinned until <Utc at={pinnedUntil} as="title" />
+      Pinned until <Utc at={pinnedUntil} />
     </>
   );
 }

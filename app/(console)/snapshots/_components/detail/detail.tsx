@@ -10,6 +10,7 @@ import { isInProgress, isKept, isRestorable } from "#app/_client/snapshot-facts.
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
+import { Fold } from "#app/_ui/fold.tsx";
 import { utcTitle } from "#app/_ui/format-time.ts";
 import { LazyContent, LazyControl } from "#app/_ui/lazy.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -30,7 +31,7 @@ import classes from "./detail.module.css";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
-import { HeadersPanel } from "./headers-panel.tsx";
+import { FreshnessPanel, HeadersPanel } from "./headers-panel.tsx";
 import { RaftPanel } from "./raft-panel.tsx";
 import { RequestPanel } from "./request-panel.tsx";
 
@@ -130,20 +131,27 @@ function Body({ row }: { row: SnapshotDetail }) {
         <div className={classes.column}>
           <Inside row={row} url={url} />
           <Custody id={row.id} />
-          <RequestPanel row={row} />
         </div>
         <div className={classes.column}>
           {isRestorable(row) && row.clusterId !== null && row.datacenter !== null && (
             <ChangesPanel id={row.id} />
           )}
-          <HeadersPanel row={row} />
-          <RaftPanel row={row} />
-          <ChecksumsPanel row={row} />
+          <FreshnessPanel row={row} />
           {isKept(row) && (
             <div id="drill">
               <DrillPanel row={row} />
             </div>
           )}
+          <Fold
+            title="Technical details"
+            sub="checksums, raft, request"
+            mustOpen={!isKept(row) || row.state === "corrupt"}
+          >
+            <ChecksumsPanel row={row} />
+            <RaftPanel row={row} />
+            <RequestPanel row={row} />
+            <HeadersPanel row={row} />
+          </Fold>
         </div>
       </div>
     </>

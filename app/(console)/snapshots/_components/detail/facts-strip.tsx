@@ -68,7 +68,7 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
     return (
       <Fact label={label} value={<StateText state="pass" word="Restored" />}>
         <Link className="link" href={`/restores/${restored.id}`}>
-          <Utc at={restored.at} as="short" />
+          <Utc at={restored.at} />
         </Link>
       </Fact>
     );
@@ -82,7 +82,7 @@ function Proof({ row: { drill, restored } }: { row: SnapshotDetail }) {
     );
   return (
     <Fact label={label} value={<StateText {...drillMarks[drill.state]} />}>
-      <Utc at={drill.at} as="short" />, in {formatDuration(drill.ms)}
+      <Utc at={drill.at} />, in {formatDuration(drill.ms)}
     </Fact>
   );
 }

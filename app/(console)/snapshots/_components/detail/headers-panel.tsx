@@ -10,23 +10,42 @@ import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";
 
-/** Consul's response headers, and how current the archive is. */
-export function HeadersPanel({ row }: { row: SnapshotDetail }) {
-  if (row.mode === "file" || row.responseHeaders.length === 0) return null;
+type Props = { row: SnapshotDetail };
+
+const isOfFreshness = (name: string): boolean => /^x-consul-(?:index|knownleader|lastcontact)$/i.test(name);
+
+/** How current the archive is: the index, whether a leader was known, and the last contact with it. */
+export function FreshnessPanel({ row }: Props) {
+  const headers = row.responseHeaders.filter(([name]) => isOfFreshness(name));
+  if (row.mode === "file" || headers.length === 0) return null;
   return (
     <Panel>
-      <PanelHeader title="Consul response headers" actions={<FreshBadge row={row} />} />
-      <Facts
-        className={classes.facts}
-        facts={row.responseHeaders.map(([name, value], place) => ({
-          key: `${place}-${name}`,
-          label: <span className="mono">{name}</span>,
-          value: headerValue(name, value),
-        }))}
-      />
+      <PanelHeader title="Freshness" actions={<FreshBadge row={row} />} />
+      <Headers headers={headers} />
       {isKept(row) && <PanelFooter>{freshnessWords(row)}</PanelFooter>}
     </Panel>
   );
+}
+
+/** The rest of Consul's response headers. */
+export function HeadersPanel({ row }: Props) {
+  const headers = row.responseHeaders.filter(([name]) => !isOfFreshness(name));
+  if (headers.length === 0) return null;
+  return (
+    <Panel>
+      <PanelHeader title="Other response headers" />
+      <Headers headers={headers} />
+    </Panel>
+  );
+}
+
+function Headers({ headers }: { headers: SnapshotDetail["responseHeaders"] }) {
+  const facts = headers.map(([name, value], at) => ({
+    key: `${at}-${name}`,
+    label: <span className="mono">{name}</span>,
+    value: headerValue(name, value),
+  }));
+  return <Facts className={classes.facts} facts={facts} />;
 }
 
 function FreshBadge({ row }: { row: SnapshotDetail }) {

@@ -36,8 +36,8 @@ export function RequestPanel({ row }: { row: SnapshotDetail }) {
         value: formatDuration(row.maxStaleMs),
       },
     row.meta?.createdAt != null && {
-      label: "Consul version",
-      value: <Utc at={row.meta.createdAt} as="title" />,
+      label: "Created by Consul",
+      value: <Utc at={row.meta.createdAt} />,
     },
     row.requestId !== null && { label: "Request ID", value: withCopy(row.requestId, "Copy request ID") },
     { label: "Correlation ID", value: withCopy(row.correlationId, "Copy correlation ID") },

@@ -102,7 +102,7 @@ function TakenCell({ row }: { row: SnapshotRow }) {
         aria-label={name}
         data-opens
       >
-        <Utc at={row.takenAt} />
+        <Utc at={row.takenAt} as="time" />
       </Link>
       <Ago at={row.takenAt} className={`t3 ${classes.age}`} />
     </>
@@ -135,5 +135,5 @@ function verifiedOf(row: SnapshotRow): ReactNode {
   if (isMissing(row)) return null;
   if (row.state === "corrupt") return <StateText state="failed" word="mismatch" />;
   if (row.verifiedAt === null) return null;
-  return <StateText state="verified" word={<Utc at={row.verifiedAt} as="minute" />} />;
+  return <StateText state="verified" word={<Utc at={row.verifiedAt} as="time" />} />;
 }
