@@ -12,7 +12,7 @@ const icons: Record<AnswerTone, Icon> = {
   idle: IconClock,
 };
 
-type Props = { tone: AnswerTone; title: string; action?: ReactNode; children: ReactNode };
+type Props = { tone: AnswerTone; title: ReactNode; action?: ReactNode; children: ReactNode };
 
 /** The first sentence of a monitoring page, with the most useful action. */
 export function AnswerPanel({ tone, title, action, children }: Props) {

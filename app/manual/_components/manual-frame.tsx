@@ -1,5 +1,5 @@
+import { fullVersion } from "#app/_server/release.ts";
 import { BrandMark } from "#app/_ui/brand.tsx";
-import packageJson from "../../../package.json" with { type: "json" };
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
 import css from "./manual.module.css";
@@ -21,7 +21,7 @@ export function ManualFrame({ href, page, chapters }: Props) {
           <BrandMark />
           Snapkeep manual
         </a>
-        <span className="t3 fs12 grow">{packageJson.version}</span>
+        <span className="t3 fs12 grow trunc">{fullVersion}</span>
         <a href="/" className="link">
           Open the console
         </a>

@@ -1,4 +1,5 @@
 "use client";
+import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -35,9 +36,9 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
           <li key={alarm.id}>
             <StateText state={alarm.severity} />
             <div>
-              <b className="med">{shortTitle(alarm)}</b>
+              <b className="med"><ShortTimes text={shortTitle(alarm)} /></b>
               <small>
-                {alarm.detail} <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
+                <ShortTimes text={alarm.detail} /> <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
               </small>
             </div>
             <div>

@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { ConditionAct } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { answerQuery } from "../queries.ts";
@@ -14,8 +15,8 @@ export function Answer() {
   const action =
     alarm !== null ? <ConditionAct alarm={alarm} /> : without === null ? undefined : <Add place={without} />;
   return (
-    <AnswerPanel tone={tone} title={title} action={action}>
-      {detail}
+    <AnswerPanel tone={tone} title={<ShortTimes text={title} />} action={action}>
+      <ShortTimes text={detail} />
     </AnswerPanel>
   );
 }
