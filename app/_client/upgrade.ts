@@ -1,3 +1,4 @@
+"use client";
 import { type FormField, fieldsIn, openDialogs, titleOf } from "./form-fields.ts";
 import { createStore } from "./store.ts";
 
@@ -15,7 +16,7 @@ export const isPageOutdated = createStore(false);
 
 /** Next throws an error of this name if the server doesn't know an action. Each build has its own IDs for them. */
 const errorName = "UnrecognizedActionError";
-export const isUpgradeError = (error: unknown): error is Error =>
+export const isUpgradeError = (error: unknown): error is Error & { name: typeof errorName } =>
   error instanceof Error && error.name === errorName;
 
 /** Passes on the failure of an action. After an upgrade, it says so, and any reload keeps the input. */
