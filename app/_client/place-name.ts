@@ -1,10 +1,11 @@
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 
 type Listed = Pick<DatacenterHealth, "clusterId" | "clusterName" | "datacenter">;
 type Place = { datacenter: string } & ({ clusterName: string } | { clusterId: string | null });
 
 /** Datacenters with the same name in different clusters: Consul calls each `dc1` by default. */
-type Known = { namesakes?: readonly Listed[] };
+type Known = { namesakes?: ReadonlyMap<string, readonly Listed[]> };
 const inThisBrowser: Known = {};
 
 /**
@@ -18,16 +19,14 @@ function known(): Known {
 
 /** Call it with every list of datacenters, before any of their names is rendered. */
 export function noteDatacenters(all: readonly Listed[]): void {
-  known().namesakes = all.filter((one) =>
-    all.some((other) => other.datacenter === one.datacenter && other.clusterId !== one.clusterId),
-  );
+  known().namesakes = groupBy(all, ({ datacenter }) => datacenter);
 }
 
 /** `dc1`, or `staging/dc1` if another cluster also has a `dc1`. */
 export function placeName(place: Place): string {
   const { datacenter } = place;
-  const others = known().namesakes?.filter((one) => one.datacenter === datacenter) ?? [];
-  if (others.length === 0) return datacenter;
+  const others = known().namesakes?.get(datacenter) ?? [];
+  if (others.length < 2) return datacenter;
   const clusterName =
     "clusterName" in place
       ? place.clusterName

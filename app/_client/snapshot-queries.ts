@@ -1,3 +1,4 @@
+import { keepPreviousData } from "@tanstack/react-query";
 import type { ChangeAnswer, FoundKeys } from "#core/changes/contract.ts";
 import type {
   ListInput,
@@ -6,7 +7,7 @@ import type {
   SnapshotRow,
   SnapshotSummary,
 } from "#core/snapshots/contract.ts";
-import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
+import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { isInProgress } from "./snapshot-facts.ts";
 
@@ -36,9 +37,19 @@ export const snapshotChangeQuery = (id: string) =>
     every: (answer) => (answer?.change === null ? pollInterval(quietMs) : false),
   });
 
-/** Finds keys in all datacenters by a part of their name, including recently removed keys. */
-export const foundKeysQuery = (q: string) =>
-  apiListQuery<FoundKeys>("snapshots", "/keys", { input: { q }, every: false });
+/** Finds keys by a part of their name, including recently removed keys. Each page has further datacenters. */
+export const foundKeysQuery = (input: {
+  q: string;
+  limit: number;
+  clusterId?: string;
+  datacenter?: string;
+}) => ({
+  // Not repeated after every snapshot, because a search can read the indexes of hundreds of datacenters.
+  ...apiPagesQuery<FoundKeys>("found-keys", "/keys", input),
+  placeholderData: keepPreviousData,
+  refetchOnWindowFocus: false,
+  gcTime: 0,
+});
 
 /** Snapshots in progress. */
 export function runningSnapshots(summary: SnapshotSummary | undefined): SnapshotRow[] {

@@ -73,6 +73,10 @@ export const findKeysInput = z.object({
   /** A part of a name, or a pattern with `*` and `?`. */
   q: z.string().trim().min(1, "Enter a part of a key").max(200),
   limit: z.coerce.number().int().min(1).max(20).default(5),
+  /** Only in this cluster, or in datacenters of this name. */
+  clusterId: z.string().max(60).optional(),
+  datacenter: z.string().max(200).optional(),
+  cursor: z.string().max(300).optional(),
 });
 export const foundKey = keyName.extend({
   clusterId: z.string(),
@@ -82,8 +86,14 @@ export const foundKey = keyName.extend({
   missing: missingPlace.pick({ keys: true, of: true, last: true }).nullable(),
 });
 export type FoundKey = z.infer<typeof foundKey>;
-/** Names that start with the search text come first. */
-export const foundKeys = z.object({ rows: z.array(foundKey) });
+export const foundKeys = z.object({
+  /** Names that start with the search text come first, and among them those with missing keys. */
+  rows: z.array(foundKey),
+  /** Whether there were more results than the limit. */
+  hasMore: z.boolean(),
+  /** A request searches for about a second. This continues with the remaining datacenters. */
+  nextCursor: z.string().nullable(),
+});
 export type FoundKeys = z.infer<typeof foundKeys>;
 
 /** Changed keys in some consecutive snapshots. */

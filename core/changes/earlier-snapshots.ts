@@ -39,10 +39,10 @@ export function createEarlierSnapshots({ store, archives }: { store: ChangeStore
   const open = (snapshot: Good) => () => openIndexOf(archives, snapshot);
 
   return async (filter: ChangeFilter & Datacenter): Promise<Looked | null> => {
-    const good = await store.goodOf(filter, snapshotsMax);
+    const removals = await store.removals(filter, removalsMax);
+    const good = await store.goodOf(filter, removals.length === 0 ? 2 : snapshotsMax);
     const latest = good[0];
     if (latest === undefined) return null;
-    const removals = await store.removals(filter, removalsMax);
     const found = new Map<Good, KeyPlace[]>();
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.

@@ -9,13 +9,13 @@ import {
   toKeyName,
 } from "#core/archive/contents-index/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "./contract.ts";
 import { createEarlierSnapshots, type Looked, toHeldBy } from "./earlier-snapshots.ts";
+import { bestKeysFirst } from "./names.ts";
 import type { ChangeStore } from "./store.ts";
 
-const datacentersMax = 20;
 const removedWithinMs = 30 * 24 * 3_600_000;
 /** How many earlier snapshots are searched for a removed key. */
 const earlierMax = 10;
@@ -23,7 +23,7 @@ const earlierMax = 10;
 const keysMax = 200;
 /** The limit per result: a tenth of a second. */
 const comparedMax = 150_000;
-/** The limit for a whole request, because the user is typing. */
+/** The limit for one datacenter. A request starts no further one after it, because the user is typing. */
 const budgetMs = 1_000;
 const searchMs = 100;
 
@@ -73,20 +73,26 @@ export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveSto
     return rows;
   }
 
-  return async ({ q, limit }: z.output<typeof findKeysInput>, reach: Reach): Promise<FoundKeys> => {
-    const search = { q, limit, untilMs: clock.monotonicMs() + budgetMs };
+  return async (input: z.output<typeof findKeysInput>, reach: Reach): Promise<FoundKeys> => {
+    const { q, limit, clusterId, datacenter, cursor = "" } = input;
+    const endMs = clock.monotonicMs() + budgetMs;
+    const places = (await store.places(reach, undefined, clusterId))
+      .filter((place) => (datacenter ?? place.datacenter) === place.datacenter && keyOf(place) > cursor)
+      .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
     const rows: FoundKey[] = [];
-    for (const place of await store.places(reach, datacentersMax)) {
-      if (clock.monotonicMs() > search.untilMs) break;
+    let nextCursor: string | null = null;
+    for (const place of places) {
+      const search = { q, limit, untilMs: clock.monotonicMs() + budgetMs };
       const found = await findIn(place, search, reach).catch((error: unknown) => {
         if (error instanceof ContentsIndexError) return [];
         throw error;
       });
       rows.push(...found);
+      if (clock.monotonicMs() <= endMs || place === places.at(-1)) continue;
+      nextCursor = keyOf(place);
+      break;
     }
-    const isBeginning = ({ text }: FoundKey) => text.startsWith(q);
-    rows.sort((a, b) => Number(isBeginning(b)) - Number(isBeginning(a)));
-    return { rows: rows.slice(0, limit) };
+    return { rows: rows.sort(bestKeysFirst(q)).slice(0, limit), hasMore: rows.length > limit, nextCursor };
   };
 }
 

@@ -75,3 +75,12 @@ export function lossWords(parts: readonly { kind: LossKind; count: number }[]): 
   });
   return listed(words);
 }
+
+type Hit = { text: string; missing: object | null };
+
+/** The order of found keys. A key that all datacenters have must not hide the one in which it is gone. */
+export const bestKeysFirst =
+  (q: string) =>
+  (a: Hit, b: Hit): number =>
+    Number(b.text.startsWith(q)) - Number(a.text.startsWith(q)) ||
+    Number(b.missing !== null) - Number(a.missing !== null);

@@ -129,7 +129,7 @@ export function createChangeStore({ prisma, words }: Database) {
         take: limit + 1,
       }),
     /** The datacenters that have good snapshots, by name. */
-    async places(reach: Reach, limit: number, clusterId?: string): Promise<Datacenter[]> {
+    async places(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
       const found = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
@@ -137,7 +137,7 @@ export function createChangeStore({ prisma, words }: Database) {
           NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
         },
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
-        take: limit,
+        ...(limit === undefined ? {} : { take: limit }),
       });
       return found.flatMap(({ clusterId, datacenter }) =>
         clusterId === null || datacenter === null ? [] : [{ clusterId, datacenter }],

@@ -4,11 +4,12 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useLayoutEffect, useMemo } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { foundKeysQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import popup from "#app/_ui/popup.module.css";
 import { exactName } from "#app/_ui/snapshot-name.ts";
 import css from "./find.module.css";
 import { type Find, findsOf } from "./finds.ts";
+import { useFoundKeys } from "./use-found-keys.ts";
 
 type Props = {
   id: string;
@@ -34,8 +35,7 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
     enabled: asked !== "",
     refetchInterval: false,
   });
-  const keys = useQuery({ ...foundKeysQuery(asked), enabled: asked !== "" });
-  const isSettled = asked === typed.trim() && !snapshots.isFetching && !keys.isFetching;
+  const keys = useFoundKeys(asked, data?.datacenters ?? []);
   const finds = useMemo(() => {
     const now = Date.now();
     const taken = (snapshots.data?.rows ?? []).map((row) => ({
@@ -44,30 +44,40 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
       hint: "snapshot",
       href: `/snapshots/${row.id}`,
     }));
-    return findsOf(typed, data?.datacenters ?? [], { keys: keys.data?.rows ?? [], snapshots: taken }, now);
-  }, [typed, data, snapshots.data, keys.data]);
+    return findsOf(typed, data?.datacenters ?? [], { keys: keys.rows, snapshots: taken }, now);
+  }, [typed, data, snapshots.data, keys.rows]);
+  // Enter doesn't wait for the last datacenter if something has been found.
+  const hasAnswer = !keys.isSearching || (keys.hasBegun && finds[0]?.isFallback !== true);
+  const isSettled = asked === typed.trim() && !snapshots.isFetching && hasAnswer;
   // Before the list is painted, so that an arrow key works immediately.
   useLayoutEffect(() => onFinds(finds, isSettled), [finds, isSettled, onFinds]);
   if (finds.length === 0) return null;
   return (
-    <div id={id} role="listbox" aria-label="Search results" className={css.finds}>
-      {finds.map((find, place) => (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
-        // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
-        <div
-          key={find.id}
-          id={optionId(id, place)}
-          role="option"
-          aria-selected={place === at}
-          className={`${popup.item} ${css.find}`}
-          // Prevents the field from losing the focus, which would close the list.
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={() => onChoose(find)}
-        >
-          <span className="trunc">{find.label}</span>
-          <span className={`${popup.hint} nowrap`}>{find.hint}</span>
-        </div>
-      ))}
+    <div className={css.finds}>
+      <div id={id} role="listbox" aria-label="Search results">
+        {finds.map((find, place) => (
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
+          // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
+          <div
+            key={find.id}
+            id={optionId(id, place)}
+            role="option"
+            aria-selected={place === at}
+            className={`${popup.item} ${css.find}`}
+            // Prevents the field from losing the focus, which would close the list.
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => onChoose(find)}
+          >
+            <span className="trunc">{find.label}</span>
+            <span className={`${popup.hint} nowrap`}>{find.hint}</span>
+          </div>
+        ))}
+      </div>
+      {keys.note !== null && (
+        <p className={popup.note} role="status">
+          {keys.note}
+        </p>
+      )}
     </div>
   );
 }

@@ -43,6 +43,15 @@ describe("search results", () => {
     );
     expect(findsOf("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, now)[0]?.hint).toBe("folder");
   });
+  it("reach every datacenter of a fleet, and the keys of each", () => {
+    const fleet = ["site-30", "site-31", "site-32", "site-33", "site-34", "site-3"].map(dc);
+    const hrefs = (typed: string) => findsOf(typed, fleet).map(({ href }) => href);
+    expect(hrefs("SITE-3")[0]).toBe("/datacenters/c-1/site-3");
+    expect(hrefs("prod 34")[0]).toBe("/datacenters/c-1/site-34");
+    expect(hrefs("site")).toContain("/?filter=site");
+    expect(hrefs("prod/")[0]).toBe("/?key=prod%2F");
+    expect(hrefs("Site-34  a b/")[0]).toBe("/datacenters/c-1/site-34?key=a+b%2F");
+  });
   it("includes pages, datacenters and their snapshots by name", () => {
     expect(found("eu")).toEqual([
       "eu-west",

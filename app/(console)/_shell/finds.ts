@@ -1,5 +1,6 @@
 import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { placeName } from "#app/_client/place-name.ts";
+import { withQuery } from "#app/_client/with-query.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
@@ -17,6 +18,8 @@ export type Find = {
   href: string;
   /** The datacenter of the snapshot to take. */
   take?: Pick<DatacenterHealth, "clusterId" | "datacenter">;
+  /** It is offered for any text. */
+  isFallback?: true;
 };
 
 const perKind = 4;
@@ -56,7 +59,7 @@ export function findsOf(
     pattern.test(words) ? [{ id: `id ${words}`, label: words, hint, href: href(words) }] : [],
   );
   if (ids.length > 0) return ids;
-  const near = datacenters.filter((one) => placeName(one).toLowerCase().includes(lower));
+  const near = nearOf(lower, datacenters);
   const acts = "take snapshot".includes(lower) ? datacenters : near;
   const held = [...keys.map((key) => keyFind(key, datacenters, now)), ...snapshots];
   const named = [
@@ -70,6 +73,7 @@ export function findsOf(
       hint: "datacenter",
       href: datacenterHref(one),
     })),
+    ...(near.length > perKind ? [allNear(words, near.length)] : []),
   ];
   return [
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
@@ -80,12 +84,7 @@ export function findsOf(
       href: "/snapshots",
       take: { clusterId: one.clusterId, datacenter: one.datacenter },
     })),
-    ...datacenters.slice(0, perKind).map((one) => ({
-      id: `key ${one.clusterId}/${one.datacenter}`,
-      label: `History of ${words} in ${placeName(one)}`,
-      hint: "key, in all snapshots",
-      href: timelineHref(one, { key: words }),
-    })),
+    ...historyFinds(keySearchOf(words, datacenters)),
     {
       id: "history",
       label: `Snapshots with ${words}`,
@@ -93,6 +92,66 @@ export function findsOf(
       href: `/snapshots?${new URLSearchParams({ q: words })}`,
     },
   ];
+}
+
+/** By name, or by the name of the cluster. An exact name comes first, then one that starts with the text. */
+function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): DatacenterHealth[] {
+  const rankOf = ({ datacenter, clusterName }: DatacenterHealth): number => {
+    const name = datacenter.toLowerCase();
+    const full = `${clusterName.toLowerCase()}/${name}`;
+    const hasWords = lower.split(/\s+/).every((word) => full.includes(word));
+    // A text that ends with a slash is a folder of keys, even if a cluster has the same name.
+    return [
+      name === lower || full === lower,
+      name.startsWith(lower),
+      hasWords && !lower.endsWith("/"),
+    ].indexOf(true);
+  };
+  return datacenters
+    .map((one) => ({ one, rank: rankOf(one) }))
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ one }) => one);
+}
+
+const allNear = (words: string, count: number): Find => ({
+  id: "datacenters",
+  label: `All ${formatCount(count, "datacenter")} with ${words}`,
+  hint: "overview",
+  href: withQuery("/", { filter: words }),
+});
+
+type KeySearch = { q: string; among: readonly DatacenterHealth[]; isNarrowed: boolean };
+
+/** `eu-west payments/` searches only `eu-west`. */
+export function keySearchOf(words: string, datacenters: readonly DatacenterHealth[]): KeySearch {
+  const lower = words.toLowerCase();
+  const namesOf = (one: DatacenterHealth) => [one.datacenter, `${one.clusterName}/${one.datacenter}`];
+  const leads = (name: string) => lower.startsWith(`${name.toLowerCase()} `);
+  const among = datacenters.filter((one) => namesOf(one).some(leads));
+  const name = among.flatMap(namesOf).find(leads);
+  if (name === undefined) return { q: words, among: datacenters, isNarrowed: false };
+  return { q: words.slice(name.length).trim(), among, isNarrowed: true };
+}
+
+function historyFinds({ q, among }: KeySearch): Find[] {
+  if (among.length > perKind)
+    return [
+      {
+        id: "key",
+        label: `History of ${q} in…`,
+        hint: "choose a datacenter",
+        isFallback: true,
+        href: withQuery("/", { key: q }),
+      },
+    ];
+  return among.map((one) => ({
+    id: `key ${one.clusterId}/${one.datacenter}`,
+    label: `History of ${q} in ${placeName(one)}`,
+    hint: "key, in all snapshots",
+    isFallback: true,
+    href: timelineHref(one, { key: q }),
+  }));
 }
 
 function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], now: number): Find {
