@@ -12,7 +12,7 @@ const onBoth = [
   "core/changes/{changes,growth,removals}",
   "core/clusters/seen",
   "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
-  "core/datacenters/{page,year}",
+  "core/datacenters/{fleet,page,year}",
   "core/evidence/year",
   "core/retention/{holds,retention}",
   "core/runtime/{limited-roles,never-lose}",

@@ -1,5 +1,7 @@
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
+import { startFleetFront } from "#testing/fleet-front.ts";
 import { stored, take } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -58,15 +60,14 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
       expect(answer.ok()).toBe(true);
     }
     await page.goto("/");
-    const attention = page.getByRole("list", { name: "Open alerts" });
-    await expect(attention).toContainText("staging/dc1 has no good snapshot.");
-    await expect(attention).toContainText("default/dc1 has no good snapshot.");
+    const attention = page.getByRole("list", { name: "Alerts by cause" });
+    await expect(attention).toContainText("dc1 in staging has no good snapshot.");
+    await expect(attention).toContainText("dc1 in default has no good snapshot.");
     await expect(attention).toContainText("Snapkeep has never connected to typo.");
-    await expect(page.getByRole("heading", { name: "3 of 3 datacenters are in trouble" })).toBeVisible();
-    await expect(page.getByRole("table", { name: "Datacenters" }).getByRole("rowheader")).toHaveText([
-      "dc1 default",
-      "dc1 staging",
-    ]);
+    await expect(page.getByRole("heading", { name: "Both datacenters are in trouble" })).toBeVisible();
+    await expect(
+      page.getByRole("table", { name: "Datacenters" }).getByRole("row", { name: /^dc1/ }),
+    ).toContainText(["default", "staging"]);
 
     const { clusters } = await stored<{ clusters: { id: string; name: string }[] }>(page, "/api/v1/clusters");
     const clusterId = clusters.find(({ name }) => name === "staging")?.id ?? "";
@@ -102,5 +103,75 @@ test("two clusters with a dc1 have different names, also in the confirmation of 
     await context.close();
     await snapkeep.stop();
     await Promise.all([one.stop(), two.stop()]);
+  }
+});
+
+test("among 37 datacenters, each of the four in trouble is found without scrolling", async ({ browser }) => {
+  const consul = await startConsulServer({ dev: true });
+  const front = await startFleetFront(consul.server.httpAddress, 37);
+  front.down.set("site-20", "unreachable").set("site-21", "unreachable").set("site-36", "no_leader");
+  const snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: front.address });
+  const page = await browser.newPage({
+    baseURL: snapkeep.baseUrl,
+    storageState: await signUp(snapkeep),
+    viewport: { width: 1440, height: 900 },
+  });
+  const errors = watchConsole(page);
+  const troubles = [
+    ["site-20", "Unreachable"],
+    ["site-21", "Unreachable"],
+    ["site-36", "No leader"],
+    ["site-37", "No good snapshot"],
+  ] as const;
+  try {
+    for (const datacenter of front.names.filter((name) => !troubles.some(([one]) => one === name))) {
+      if (datacenter === "site-35") await writeKey(consul.target(), "only/here", "x");
+      const data = { clusterId: "c-environment", datacenter };
+      const begun = await page.request.post("/api/v1/snapshots", {
+        headers: { origin: snapkeep.baseUrl },
+        data,
+      });
+      const { id } = (await begun.json()) as { id: string };
+      const state = async () => (await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`)).state;
+      await expect.poll(state, { intervals: [50] }).toBe("verified");
+    }
+    await page.goto("/");
+    await expect(page.getByRole("heading", { name: "4 of 37 datacenters are in trouble" })).toBeVisible();
+    await expect(page.getByRole("list", { name: "Alerts by cause" }).locator("li b")).toHaveText([
+      "site-36 in default has no leader.",
+      "2 datacenters in default are unreachable.",
+      "site-37 in default has no good snapshot.",
+    ]);
+    const table = page.getByRole("table", { name: "Datacenters" });
+    for (const [name, label] of troubles)
+      await expect(table.getByRole("row", { name: `${name} default ${label}` })).toBeInViewport({
+        ratio: 0.9,
+      });
+
+    await page.getByRole("button", { name: "With warnings 33" }).click();
+    await table.getByRole("button", { name: "Datacenter" }).dblclick();
+    await expect(page).toHaveURL("/?state=warnings&sort=-datacenter");
+    await expect(table.getByRole("rowheader").first()).toHaveText("site-35");
+    await table.getByRole("button", { name: "37 with a gap: Retention" }).click();
+    await expect(page).toHaveURL(/gap=retention/);
+
+    await page.goto("/snapshots");
+    await expect(page.getByRole("region", { name: "Trouble" })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole("link", { name: /^Alerts/ })).toBeInViewport({ ratio: 1 });
+    for (const [name, label] of troubles) {
+      const link = page.getByRole("list", { name: "In trouble" }).getByRole("link", { name });
+      await expect(link).toContainText(label);
+      await expect(link).toBeInViewport({ ratio: 1 });
+    }
+    await page.keyboard.press("Control+k");
+    await page.getByRole("combobox", { name: "Search" }).fill("only/");
+    await page.keyboard.press("Enter");
+    await expect(page).toHaveURL("/datacenters/c-environment/site-35?key=only%2F");
+    expect(errors).toEqual([]);
+  } finally {
+    await page.close();
+    await snapkeep.stop();
+    await front.stop();
+    await consul.stop();
   }
 });

@@ -1,5 +1,4 @@
 import type { Metadata } from "next";
-import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { type DatacenterUrl, datacenterParams } from "#app/_client/datacenter-url.ts";
 import { verdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
@@ -23,5 +22,5 @@ export default async function OverviewPage(props: Search) {
 async function queriesOf(url: DatacenterUrl) {
   const list = await prefetched(verdictsQuery);
   const place = list === undefined ? null : onlyDatacenter(list);
-  return place === null ? [alertsQuery] : datacenterQueries(place, url);
+  return place === null ? [] : datacenterQueries(place, url);
 }

@@ -1,7 +1,7 @@
-import { inUnits, unknownText } from "#core/kernel/time-words.ts";
+import { inUnits, objectiveWords, unknownText } from "#core/kernel/time-words.ts";
 import { bytesText } from "#core/kernel/words.ts";
 
-export { unknownText };
+export { objectiveWords as formatObjective, unknownText };
 
 const minus = "−";
 
@@ -63,16 +63,6 @@ export function formatSentence(text: string): string {
 export function formatAge(ms: number | null | undefined, options: { units?: 1 | 2 } = {}): string {
   if (ms === null || ms === undefined) return unknownText;
   return inUnits(Math.max(0, ms), options.units ?? 1);
-}
-
-/** An objective in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
-export function formatObjective(minutes: number): string {
-  if (minutes >= 48 * 60 && minutes % (24 * 60) === 0) return `${minutes / (24 * 60)} d`;
-  const hours = Math.floor(minutes / 60);
-  const rest = minutes % 60;
-  return [hours > 0 ? `${formatNumber(hours)} h` : "", rest > 0 || hours === 0 ? `${rest} min` : ""]
-    .filter((part) => part !== "")
-    .join(" ");
 }
 
 /** First and last four digits: `8c1f…e07a`. The copy button gives all. */

@@ -138,6 +138,8 @@ export const datacenterHealth = z.object({
   leader: z.string().nullable(),
   /** The error of Consul or of the connection, if the state isn't ok. */
   problem: z.string().nullable(),
+  /** Consul's error if it doesn't know the ACL token, or if the token has expired. */
+  tokenProblem: z.string().optional(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
   /** Only with a leader, and if the token has operator:read. */

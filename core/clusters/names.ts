@@ -29,6 +29,15 @@ export function namesAmong(all: readonly { clusterId: string | null; datacenter:
     (clusters.get(datacenter)?.size ?? 0) > 1 ? `${clusterName}/${datacenter}` : datacenter;
 }
 
+type Leading = {
+  leader: string | null;
+  servers?: readonly { name: string; isLeader: boolean }[] | undefined;
+};
+
+/** The node name for a raft address. Only that of the current leader is known, so any other address stays. */
+export const serverName = ({ leader, servers }: Leading, address: string): string =>
+  (address === leader ? servers?.find(({ isLeader }) => isLeader)?.name : undefined) ?? address;
+
 type Somewhere = { clusterId: string; datacenter: string | null };
 
 /** Returns a datacenter's own entry, otherwise that of its whole cluster. A disabled entry counts, too. */

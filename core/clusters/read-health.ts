@@ -49,8 +49,9 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
   } catch (error) {
     const failure = toAppError(error);
     if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
-    // Without operator:read, only the leader is known.
-    return { state: "ok", leader };
+    // Without operator:read, only the leader is known. Such a token can still take snapshots.
+    const isRejected = failure.code === "consul_denied" && !/permission denied/i.test(failure.userMessage);
+    return { state: "ok", leader, ...(isRejected ? { tokenProblem: failure.userMessage } : {}) };
   }
 }
 

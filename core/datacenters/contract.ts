@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { datacenterHealth, serverAnswer, unreachedCluster } from "#core/clusters/contract.ts";
+import { datacenterHealth, serverAnswer } from "#core/clusters/contract.ts";
 import { alertList } from "#core/notifications/contract.ts";
 import { fact } from "#core/protection/contract.ts";
 import { snapshotRow } from "#core/snapshots/contract.ts";
@@ -7,6 +7,7 @@ import { tones } from "./names.ts";
 import { datacenterAction, verdict } from "./verdict-contract.ts";
 
 export type { Fact } from "#core/protection/contract.ts";
+export * from "./fleet-contract.ts";
 export * from "./names.ts";
 export * from "./timeline-contract.ts";
 export * from "./verdict-contract.ts";
@@ -21,20 +22,6 @@ export const datacenterRow = z.object({
   lastGood: snapshotRow.pick({ id: true, takenAt: true, archiveBytes: true }).nullable(),
 });
 export type DatacenterRow = z.infer<typeof datacenterRow>;
-
-/** `limit`: only the worst ones. The summary and the counts are still of all. */
-export const verdictListInput = z.object({ limit: z.coerce.number().int().min(1).optional() });
-export const verdictList = z.object({
-  /** For all datacenters together. */
-  summary: verdict.pick({ tone: true, headline: true, sentence: true }),
-  /** Worst first. */
-  datacenters: z.array(datacenterRow),
-  unreached: z.array(unreachedCluster),
-  /** How many of the datacenters are in trouble. */
-  inTrouble: z.number(),
-  openAlerts: z.number(),
-});
-export type VerdictList = z.infer<typeof verdictList>;
 
 /** A server of a datacenter without a leader. */
 export const serverState = serverAnswer.extend({

@@ -22,3 +22,6 @@ export type Tone = (typeof tones)[number];
 export const timelineRowsMax = 200;
 /** How many names a group of the picked snapshot lists. */
 export const groupNamesMax = 100;
+
+/** How many datacenters in trouble the navigation lists. */
+export const troubleListed = 6;

@@ -1,5 +1,6 @@
 import { lossWords } from "#core/changes/contract.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { serverName } from "#core/clusters/names.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
@@ -77,7 +78,7 @@ function healthText(health: DatacenterHealth): string {
   const { leader, servers = [], serversHealthy, serversTotal, lastContactMs, consulVersion } = health;
   const unhealthy = servers.filter(({ isHealthy }) => !isHealthy).map(({ name }) => name);
   const parts = [
-    leader !== null && `Leader ${servers.find(({ isLeader }) => isLeader)?.name ?? leader}`,
+    leader !== null && `Leader ${serverName(health, leader)}`,
     serversTotal !== null && `${serversHealthy ?? 0} of ${serversTotal} servers healthy`,
     unhealthy.length > 0 && `unhealthy: ${unhealthy.join(", ")}`,
     lastContactMs !== undefined && `last contact ${formatCount(lastContactMs)} ms`,

@@ -102,7 +102,10 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
   }
   return {
     "datacenters.list": operation({
-      api: ["GET /verdicts", "List the verdict and the protection of each datacenter, worst first"],
+      api: [
+        "GET /verdicts",
+        "List the verdict and the protection of each datacenter, and the alerts by cause",
+      ],
       input: verdictListInput,
       output: verdictList,
       ...{ ...reading, target, auditAction: "datacenter.read" },

@@ -176,7 +176,10 @@ describe("the page of a datacenter", () => {
     });
     await expect
       .poll(() => snapkeep().execute("datacenters.list", { limit: 1 }), { timeout: 30_000 })
-      .toMatchObject({ datacenters: [{ clusterName: "other", verdict: { kind: "none" } }], inTrouble: 1 });
+      .toMatchObject({
+        datacenters: [{ clusterName: "other", verdict: { kind: "none" } }],
+        counts: { bad: 1 },
+      });
     const caller = personWith("administrator", { clusterId: other.id, datacenter: null });
     const list = await snapkeep().execute("datacenters.list", {}, caller);
     expect(JSON.stringify(list)).not.toContain(clusterId);

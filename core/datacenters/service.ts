@@ -2,21 +2,14 @@ import type { z } from "zod";
 import type { Losses } from "#core/changes/index.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type {
-  DatacenterPage,
-  DatacenterRow,
-  pickInput,
-  timelineInput,
-  VerdictKind,
-  VerdictList,
-} from "./contract.ts";
+import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
+import { fleetOf } from "./fleet.ts";
 import { createKeyTimeline } from "./key-timeline.ts";
 import { nowOf } from "./now.ts";
 import { createPick } from "./pick.ts";
 import { leadingLoss } from "./situation.ts";
 import { createSituations, type Known, type SituationDeps } from "./situations.ts";
 import { stepsOf } from "./steps.ts";
-import { summaryOf, worstFirst } from "./summary.ts";
 import { createTimeline } from "./timeline.ts";
 import { verdictOf } from "./verdict.ts";
 
@@ -45,17 +38,7 @@ export function createDatacenterService(deps: Deps) {
   const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
 
   return {
-    async list(viewer: Rights | null, limit?: number): Promise<VerdictList> {
-      const { situations: all, unreached, alerts } = await situations.all(viewer);
-      const datacenters = all.map(rowOf).sort((a, b) => worstFirst(a.verdict, b.verdict));
-      const summary = summaryOf(
-        datacenters.map(({ verdict }) => verdict),
-        unreached,
-      );
-      const openAlerts = alerts.filter(({ severity }) => severity !== "notice").length;
-      const inTrouble = datacenters.filter(({ verdict }) => verdict.isInTrouble).length;
-      return { summary, datacenters: datacenters.slice(0, limit), unreached, inTrouble, openAlerts };
-    },
+    list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
     async kinds(viewer: Rights | null): Promise<(place: Datacenter) => VerdictKind> {
       const { situations: all } = await situations.all(viewer);

@@ -10,6 +10,8 @@ export type Situation = {
   name: string;
   health: DatacenterHealth;
   lastGood: { id: string; takenAt: string } | null;
+  /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
+  denial: string | null;
   live: Pick<LiveState, "check" | "losses" | "removal">;
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
   alerts: readonly AlarmView[];

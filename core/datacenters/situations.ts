@@ -16,7 +16,8 @@ import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
 import type { DatacenterStore } from "./store.ts";
 
-export type Known = Situation & Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
+export type Known = Omit<Situation, "facts" | "lastGood"> &
+  Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
 
 export type SituationDeps = {
   store: DatacenterStore;
@@ -54,8 +55,9 @@ export function createSituations(deps: SituationDeps) {
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
-    const [good, proven, lives, alerts] = await Promise.all([
+    const [good, denials, proven, lives, alerts] = await Promise.all([
       lastGoodOf(wanted),
+      store.denials(wanted, new Date(nowMs + slackMs)),
       store.lastProven(),
       only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
       deps.notifications.open(viewer),
@@ -75,6 +77,7 @@ export function createSituations(deps: SituationDeps) {
       return {
         ...{ name: nameOf(health), health, nowMs },
         lastGood: good.get(keyOf(health)) ?? null,
+        denial: denials.get(keyOf(health)) ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
         alerts: places.flatMap((place) => alertsOf.get(keyOf(place)) ?? []),
         facts: facts[at] ?? [],
@@ -82,7 +85,10 @@ export function createSituations(deps: SituationDeps) {
       };
     });
     const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
-    return { situations, unreached, alerts };
+    const sizes = new Map(
+      [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),
+    );
+    return { situations, unreached, alerts, sizes };
   }
 
   async function ask(place: Datacenter, since: string | null): Promise<void> {

@@ -13,11 +13,21 @@ export type DrillEntry = RowOf<"drills">;
 export type RestoreEntry = RowOf<"restores">;
 export type PartialRestoreEntry = RowOf<"partialRestores">;
 
+const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
+
 /** The same snapshot as in the summary of core/snapshots, with one step in an index for each datacenter. */
 const lastGoodSql = (words: SqlWords): string => `
   SELECT "clusterId", "datacenter", "id", "takenAt", "archiveBytes" FROM "Snapshot" WHERE "id" IN (
     SELECT (SELECT "id" FROM "Snapshot" WHERE "state" = 'verified' AND "clusterId" = "place"."value" ->> 0
       AND "datacenter" = "place"."value" ->> 1 AND "mode" <> 'file' AND "takenAt" <= ? ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
+    FROM ${words.elements("?", "place")})`;
+
+/** The same attempt as in the alerts of core/notifications, if Consul refused it. */
+const deniedSql = (words: SqlWords): string => `
+  SELECT "clusterId", "datacenter", "failureText" FROM "Snapshot" WHERE "failureCode" = 'consul_denied' AND "id" IN (
+    SELECT (SELECT "id" FROM "Snapshot" ${words.indexedBy(byDatacenter)} WHERE "clusterId" = "place"."value" ->> 0
+      AND "datacenter" = "place"."value" ->> 1 AND "mode" <> 'file' AND "state" NOT IN ('taking', 'deleting', 'cancelled')
+      AND "takenAt" <= ? ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
     FROM ${words.elements("?", "place")})`;
 
 /** Starts from the drills and restores, because there are far fewer of them than snapshots. */
@@ -31,6 +41,8 @@ const listed = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
 };
 const within = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
+const toPairs = (places: readonly Datacenter[]): string =>
+  JSON.stringify(places.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
 const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
 
 /** Reads what other features have stored about datacenters. Lists are newest first. */
@@ -39,8 +51,7 @@ export function createDatacenterStore({ prisma, words }: Database) {
     /** The latest good snapshot of each datacenter up to a time, by `keyOf`. */
     async lastGood(places: readonly Datacenter[], until: Date) {
       type Row = Datacenter & { id: string; takenAt: StoredTime; archiveBytes: bigint | number | null };
-      const wanted = JSON.stringify(places.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
-      const rows = await prisma.$queryRawUnsafe<Row[]>(lastGoodSql(words), until, wanted);
+      const rows = await prisma.$queryRawUnsafe<Row[]>(lastGoodSql(words), until, toPairs(places));
       return new Map<string, DatacenterRow["lastGood"]>(
         rows.map(({ id, takenAt, archiveBytes, ...place }) => [
           keyOf(place),
@@ -51,6 +62,12 @@ export function createDatacenterStore({ prisma, words }: Database) {
           },
         ]),
       );
+    },
+    /** Consul's words for each datacenter whose latest snapshot failed because of the ACL token, by `keyOf`. */
+    async denials(places: readonly Datacenter[], until: Date): Promise<Map<string, string>> {
+      type Row = Datacenter & { failureText: string | null };
+      const rows = await prisma.$queryRawUnsafe<Row[]>(deniedSql(words), until, toPairs(places));
+      return new Map(rows.map((row) => [keyOf(row), row.failureText ?? ""]));
     },
     /** When a drill or a restore last proved a snapshot of each datacenter, by `keyOf`. */
     async lastProven(): Promise<Map<string, { at: string }>> {

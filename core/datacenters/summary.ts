@@ -1,60 +1,55 @@
 import type { UnreachedCluster } from "#core/clusters/contract.ts";
-import { sentence } from "#core/kernel/sentence.ts";
-import { formatCount } from "#core/kernel/words.ts";
-import { type DatacenterVerdict, tones, type VerdictList, verdictKinds } from "./contract.ts";
+import { formatCount, someOf } from "#core/kernel/words.ts";
+import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 
-type Summary = VerdictList["summary"];
-const namedMax = 3;
+type Counts = VerdictList["counts"];
+type Ranked = Pick<DatacenterVerdict, "tone" | "kind">;
 
-export const worstFirst = (a: DatacenterVerdict, b: DatacenterVerdict): number =>
+export const worstFirst = (a: Ranked, b: Ranked): number =>
   tones.indexOf(b.tone) - tones.indexOf(a.tone) ||
   verdictKinds.indexOf(a.kind) - verdictKinds.indexOf(b.kind);
 
-/**
- * One headline for several datacenters.
- * @param verdicts worst first
- */
-export function summaryOf(
-  verdicts: readonly DatacenterVerdict[],
-  unreached: readonly UnreachedCluster[],
-): Summary {
-  const never = unreached.map(
-    ({ clusterName, problem }): Summary => ({
-      tone: "bad",
-      headline: `Snapkeep has never connected to ${clusterName}`,
-      sentence: `${sentence(problem)} Check the address.`,
-    }),
-  );
-  const all = [...never, ...verdicts];
-  const [worst] = all;
-  if (worst === undefined) return { tone: "neutral", headline: "No datacenters yet", sentence: "" };
-  const troubled = all.filter(({ tone }) => tone === "bad");
-  const urgent =
-    troubled.length > 0 ? troubled : verdicts.filter(({ kind }) => kind === "loss" || kind === "warning");
-  // An alert of a cluster or of Snapkeep itself is the headline of several datacenters.
-  const headlines = [...new Set(urgent.map(({ headline }) => headline))];
-  if (all.length === 1 || headlines.length === 1) return urgent[0] ?? worst;
-  const outOf = (count: number) => `${formatCount(count)} of ${formatCount(all.length)} datacenters`;
-  if (headlines.length > 1) {
-    const more = headlines.length > namedMax ? "The list has the others." : "";
+export function countTones(verdicts: readonly Ranked[]): Counts {
+  const counts = { good: 0, neutral: 0, warning: 0, bad: 0 };
+  for (const { tone } of verdicts) counts[tone] += 1;
+  return counts;
+}
+
+const predicates: Record<Tone, readonly [one: string, more: string]> = {
+  bad: ["is in trouble", "are in trouble"],
+  warning: ["has warnings", "have warnings"],
+  neutral: ["isn't checked yet", "aren't checked yet"],
+  good: ["is protected", "are protected"],
+};
+
+/** One headline for several datacenters: how many have the worst tone. The sentence counts the others. */
+export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]): VerdictList["summary"] {
+  const [worst, ...others] = tones.toReversed().filter((tone) => counts[tone] > 0);
+  const total = tones.reduce((sum, tone) => sum + counts[tone], 0);
+  const predicate = (tone: Tone) => predicates[tone][counts[tone] === 1 ? 0 : 1];
+  const rest = others.map((tone, at) => {
+    const lead = tone === "good" ? "The remaining" : "Another";
+    return `${at === 0 || tone === "good" ? `${lead} ` : ""}${formatCount(counts[tone])} ${predicate(tone)}.`;
+  });
+  const never =
+    unreached.length === 0
+      ? null
+      : `Snapkeep has never connected to ${someOf(unreached.map(({ clusterName }) => clusterName))}`;
+  if (worst === undefined)
     return {
-      tone: worst.tone,
-      headline: `${outOf(urgent.length)} ${troubled.length > 0 ? "are in trouble" : "need attention"}`,
-      sentence: sentences(...headlines.slice(0, namedMax).map(sentence), more),
+      tone: never === null ? "neutral" : "bad",
+      headline: never ?? "No datacenters yet",
+      sentence: "",
     };
-  }
-  const every = all.length === 2 ? "Both datacenters" : `All ${formatCount(all.length)} datacenters`;
-  if (worst.tone === "good") return { tone: "good", headline: `${every} are protected`, sentence: "" };
-  const gaps = verdicts.filter(({ kind }) => kind === "gap").length;
-  const count = gaps > 0 ? gaps : verdicts.filter(({ kind }) => kind === "unknown").length;
-  const [one, many] =
-    gaps > 0
-      ? ["has a gap in its protection", "have gaps in their protection"]
-      : ["isn't fully checked", "aren't fully checked"];
-  return {
-    tone: worst.tone,
-    headline: `${count === all.length ? every : outOf(count)} ${count === 1 ? one : many}`,
-    sentence: "Each has a good snapshot within its objective.",
-  };
+  const headline = `${shareWords(counts[worst], total)} ${predicate(worst)}`;
+  if (never === null) return { tone: worst, headline, sentence: sentences(...rest) };
+  const [first, second] = worst === "bad" ? [headline, never] : [never, headline];
+  return { tone: "bad", headline: first, sentence: sentences(`${second}.`, ...rest) };
+}
+
+function shareWords(count: number, total: number): string {
+  if (count < total) return `${formatCount(count)} of ${formatCount(total)} datacenters`;
+  if (total === 1) return "1 datacenter";
+  return total === 2 ? "Both datacenters" : `All ${formatCount(total)} datacenters`;
 }

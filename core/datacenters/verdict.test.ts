@@ -4,7 +4,7 @@ import type { AlarmView } from "#core/notifications/contract.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
-import { summaryOf, worstFirst } from "./summary.ts";
+import { countTones, summaryOf } from "./summary.ts";
 import { verdictOf } from "./verdict.ts";
 
 const at = (time: string) => `2026-07-23T${time}:00.000Z`;
@@ -31,6 +31,7 @@ const fine: Situation = {
     ...{ objectiveMinutes: 120, isListed: true, removal: null },
   },
   lastGood: { id: "s-1", takenAt: at("02:32") },
+  denial: null,
   live: {
     check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
     losses: [],
@@ -161,18 +162,33 @@ it("offers the plan of a loss, and a full restore first if nodes are lost", () =
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
 
+it("names a rejected ACL token, and is never green with one", () => {
+  const denied = { ...fine, denial: "ACL not found" };
+  const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
+  expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
+    "warning: dc1 can be restored to 02:32 UTC, but Consul rejected the ACL token of cluster prod",
+    "bad: Snapkeep has taken no good snapshot of dc1: Consul rejected the ACL token of cluster prod",
+    "bad: dc1 has had no good snapshot since 02:32 UTC: Consul rejected the ACL token of cluster prod",
+  ]);
+});
+
+it("writes the objective as its form does", () => {
+  const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
+  expect(sentence).toContain("The objective is 24 h.");
+});
+
 it("sums up several datacenters by the worst of them", () => {
   const [good, lost] = [verdictOf(fine), verdictOf(live({ losses: [lossOf(keys)] }))];
-  const none = (name: string) => verdictOf({ ...fine, name, lastGood: null });
-  const gap = verdictOf({ ...fine, facts: [{ name: "copy", state: "gap", title: "" }] });
-  const sum = (...all: (typeof good)[]) => summaryOf(all.sort(worstFirst), []).headline;
-  expect(sum(good, good)).toBe("Both datacenters are protected");
-  expect(sum(good, gap, good)).toBe("1 of 3 datacenters has a gap in its protection");
-  expect(sum(gap, lost)).toBe("dc1 lost payments/routes/");
-  expect(sum(lost, none("eu"), none("us"))).toBe("2 of 3 datacenters are in trouble");
+  const none = verdictOf({ ...fine, lastGood: null });
   const typo = { clusterId: "c-2", clusterName: "typo", problem: "Refused", since: at("03:00") };
-  expect(summaryOf([good], [typo])).toMatchObject({
-    tone: "bad",
-    headline: "Snapkeep has never connected to typo",
-  });
+  const sum = (all: (typeof good)[], ...unreached: (typeof typo)[]) =>
+    Object.values(summaryOf(countTones(all), unreached)).join(" | ");
+  expect(sum([good, good])).toBe("good | Both datacenters are protected | ");
+  expect(sum([good, lost, good])).toBe(
+    "warning | 1 of 3 datacenters has warnings | The remaining 2 are protected.",
+  );
+  expect(sum([good, lost, none, none])).toBe(
+    "bad | 2 of 4 datacenters are in trouble | Another 1 has warnings. The remaining 1 is protected.",
+  );
+  expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
 });

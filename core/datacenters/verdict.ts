@@ -2,9 +2,10 @@ import { type Loss, lossWords, type Removal } from "#core/changes/contract.ts";
 import { conditionOf } from "#core/clusters/names.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { ageWords, utcShort } from "#core/kernel/time-words.ts";
+import { ageWords, objectiveWords, utcShort } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/notifications/contract.ts";
+import { kindOf } from "#core/notifications/index.ts";
 import type { FactName } from "#core/protection/names.ts";
 import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } from "./contract.ts";
 import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
@@ -17,6 +18,7 @@ type Found = { tone: Tone; label: string; headline: Phrase; sentence: string; ac
 type Rule = (situation: Situation) => Found | null;
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
+export const replaceToken = { kind: "link", label: "Replace token…", href: "/clusters" } as const;
 const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
 
 function unsavedText(all: Situation): string {
@@ -27,7 +29,7 @@ function unsavedText(all: Situation): string {
 function ageText({ lastGood, health, nowMs }: Situation): string {
   const ageMs = nowMs - Date.parse(lastGood?.takenAt ?? "");
   const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
-  return `The latest good snapshot is ${age} old. The objective is ${ageWords(health.objectiveMinutes * minuteMs)}.`;
+  return `The latest good snapshot is ${age} old. The objective is ${objectiveWords(health.objectiveMinutes)}.`;
 }
 
 const unreachable: Rule = (all) => {
@@ -93,28 +95,42 @@ const removal: Rule = (all) => {
   };
 };
 
-const none: Rule = ({ name, lastGood }) =>
-  lastGood !== null
-    ? null
-    : {
-        ...{ tone: "bad", label: "No good snapshot", actions: [take] },
-        headline: say(`Snapkeep has taken no good snapshot of ${name}`),
-        sentence: "Until there is one, a restore needs an uploaded or imported snapshot.",
-      };
+export const deniedText = ({ clusterName }: { clusterName: string }): string =>
+  `Consul rejected the ACL token of cluster ${clusterName}`;
+
+/** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
+function withDenial(found: Found, { denial, health }: Situation): Found {
+  if (denial === null) return found;
+  return {
+    ...found,
+    label: "ACL token rejected",
+    headline: say(found.headline, found.tone === "bad" ? ": " : ", but ", deniedText(health)),
+    sentence: sentences(sentence(denial), found.sentence),
+    actions: [replaceToken, ...found.actions],
+  };
+}
+
+const none: Rule = (all) => {
+  if (all.lastGood !== null) return null;
+  const found: Found = {
+    ...{ tone: "bad", label: "No good snapshot", actions: [take] },
+    headline: say(`Snapkeep has taken no good snapshot of ${all.name}`),
+    sentence: "Until there is a good snapshot, a restore needs an uploaded or imported one.",
+  };
+  return withDenial(found, all);
+};
 
 const overdue: Rule = (all) => {
   const { name, health, lastGood, live, nowMs } = all;
   if (lastGood === null || conditionOf(health, lastGood.takenAt, nowMs).overdueMs === null) return null;
   const loss = leadingLoss(live);
-  return {
-    ...{
-      tone: "bad",
-      label: "Overdue",
-      actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
-    },
+  const found: Found = {
+    ...{ tone: "bad", label: "Overdue" },
+    actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
     headline: say(`${name} has had no good snapshot since ${time(lastGood.takenAt, all)}`),
     sentence: sentences(ageText(all), loss === undefined ? "" : `It also lost ${lossWords(loss.parts)}.`),
   };
+  return withDenial(found, all);
 };
 
 const loss: Rule = (all) => {
@@ -134,15 +150,21 @@ const judgedAbove: readonly ConditionName[] = [
   "loss",
 ];
 
-const warning: Rule = ({ name, health, alerts }) => {
+const warning: Rule = (all) => {
+  const { name, health, alerts } = all;
   const open = alerts.filter((one) => one.severity !== "notice" && !judgedAbove.includes(one.condition));
   const worst = open.find(({ severity }) => severity === "critical") ?? open[0];
+  if (all.denial !== null && worst?.severity !== "critical") {
+    const headline = say(restorable(all));
+    return withDenial({ tone: "warning", label: "", headline, sentence: ageText(all), actions: [take] }, all);
+  }
   if (worst === undefined) return null;
   const title = withoutStop(worst.title).replace(`${health.datacenter} in ${health.clusterName}`, () => name);
   const more =
     open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
   return {
-    ...{ tone: worst.severity === "critical" ? "bad" : "warning", label: title, headline: say(title) },
+    ...{ tone: worst.severity === "critical" ? "bad" : "warning", headline: say(title) },
+    label: kindOf(worst.condition).label,
     sentence: sentences(sentence(worst.detail), more),
     actions: worst.action === null ? [take] : [worst.action, ...(worst.action.kind === "take" ? [] : [take])],
   };
@@ -160,12 +182,19 @@ const restorable = (all: Situation): string =>
   `${all.name} can be restored to ${time(all.lastGood?.takenAt ?? "", all)}`;
 
 const gap: Rule = (all) => {
-  const [worst] = Object.keys(gapWords).flatMap((name) =>
+  const gaps = Object.keys(gapWords).flatMap((name) =>
     all.facts.filter((fact) => fact.name === name && fact.state === "gap"),
   );
+  const [worst] = gaps;
   if (worst === undefined) return null;
   const headline = say(`${restorable(all)}, but ${gapWords[worst.name]}`);
-  return { tone: "warning", label: worst.title, headline, sentence: ageText(all), actions: [take] };
+  return {
+    tone: "warning",
+    label: countOf(gaps.length, "gap"),
+    headline,
+    sentence: ageText(all),
+    actions: [take],
+  };
 };
 
 const unknown: Rule = (all) => {

@@ -73,3 +73,11 @@ export function inUnits(ms: number, units: number): string {
 
 /** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds beside minutes only make a page restless. */
 export const ageWords = (ms: number): string => inUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
+
+/** An objective in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
+export function objectiveWords(minutes: number): string {
+  if (minutes >= 48 * 60 && minutes % (24 * 60) === 0) return `${minutes / (24 * 60)} d`;
+  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
+  if (hours === 0) return `${rest} min`;
+  return rest === 0 ? `${hours} h` : `${hours} h ${rest} min`;
+}

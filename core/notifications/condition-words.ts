@@ -81,7 +81,5 @@ export function endings(all: readonly Ending[], nowMs: number, what: string, det
 }
 
 export const utc = (at: string): string => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
-export const hoursText = (minutes: number): string =>
-  minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;
 
 export const toDestinations = link("Destinations", "/destinations");

@@ -2,6 +2,7 @@ import { textForAll } from "#core/approvals/index.ts";
 import { conditionOf, datacenterHref, troubleOf } from "#core/clusters/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { objectiveWords } from "#core/kernel/time-words.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
 import { staleText } from "#core/new-servers/index.ts";
 import { openRepairsOf } from "#core/restore/index.ts";
@@ -11,7 +12,6 @@ import { backupProblems } from "./backup-problems.ts";
 import type { ConditionKind, Found } from "./condition.ts";
 import {
   endings,
-  hoursText,
   importedText,
   inEach,
   link,
@@ -69,7 +69,7 @@ export const conditions = {
       return {
         severity: "critical",
         title: `${name} has had no good snapshot since ${utc(lastGood.takenAt)}.`,
-        detail: `The objective is ${hoursText(objectiveMinutes)}.`,
+        detail: `The objective is ${objectiveWords(objectiveMinutes)}.`,
         action: wayOut(facts),
       };
     }),

@@ -1,4 +1,5 @@
 export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
+export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";
 export { createNotificationOperations } from "./operations.ts";
 export { alertsOf } from "./pending-messages.ts";

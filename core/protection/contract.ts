@@ -17,6 +17,8 @@ export const fact = z.object({
   state: z.enum(factStates),
   /** What is the case: "No copy off this host". */
   title: z.string(),
+  /** The same for a cell of a table: "Hourly", "None". Empty if the age of `at` says it. */
+  short: z.string(),
   /** A few more words, or none: "48 hourly, 30 daily". */
   detail: z.string(),
   /** The time of the latest run, copy, drill or delivery that the title is about. */

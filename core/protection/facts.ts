@@ -25,7 +25,13 @@ export type State = {
 };
 
 /** With an action, it is a gap. */
-type Found = { title: string; detail?: string; at?: Date | undefined; action?: NonNullable<Fact["action"]> };
+type Found = {
+  title: string;
+  short: string;
+  detail?: string;
+  at?: Date | undefined;
+  action?: NonNullable<Fact["action"]>;
+};
 
 const linkTo = (href: string, permission: Permission) => (label: string) =>
   ({ kind: "link", label, href, permission }) as const;
@@ -41,17 +47,31 @@ function timetableWords({ cron, timeZone }: { cron: string; timeZone: string }):
   return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
 }
 
+const frequencies: readonly (readonly [RegExp, string])[] = [
+  [/^\* \* \* \* \*$/, "Every minute"],
+  [/^(?:\*|\d+-59)\/(\d+) \* \* \* \*$/, "Every $1 min"],
+  [/^\d+ \* \* \* \*$/, "Hourly"],
+  [/^\d+ (?:\*|\d+-23)\/(\d+) \* \* \*$/, "Every $1 h"],
+  [/^\d+ \d+ \* \* \*$/, "Daily"],
+  [/^\d+ \d+ \* \* \w+$/, "Weekly"],
+];
+function frequencyOf(cron: string): string {
+  const plain = cron.trim().replace(/\s+/g, " ");
+  const found = frequencies.find(([pattern]) => pattern.test(plain));
+  return found === undefined ? "Custom" : plain.replace(...found);
+}
+
 function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
-  if (schedule === null) return { title: "No schedule", action: toSchedules("Add schedule…") };
+  if (schedule === null) return { title: "No schedule", short: "None", action: toSchedules("Add schedule…") };
   if (!schedule.enabled)
-    return { title: "The schedule is disabled", action: toSchedules("Enable schedule…") };
+    return { title: "The schedule is disabled", short: "Disabled", action: toSchedules("Enable schedule…") };
   const common = { detail: timetableWords(schedule), at: latestRun?.dueAt };
   const action = linkTo("/schedules", "snapshot.read")("View runs");
   if (latestRun?.state === "failed" || latestRun?.state === "retrying")
-    return { title: "The latest scheduled run failed", ...common, action };
+    return { title: "The latest scheduled run failed", short: "Failing", ...common, action };
   if (latestRun?.state === "missed")
-    return { title: "The latest scheduled run was missed", ...common, action };
-  return { title: "Snapshots are scheduled", ...common };
+    return { title: "The latest scheduled run was missed", short: "Missed", ...common, action };
+  return { title: "Snapshots are scheduled", short: frequencyOf(schedule.cron), ...common };
 }
 
 function copyFact({ cluster, destinations }: Protection, state: State): Found {
@@ -61,9 +81,10 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
     return isLatest || nowMs - takenAt.getTime() <= cluster.objectiveMinutes * minuteMs
-      ? { title: "Copied off this host", ...common }
+      ? { title: "Copied off this host", short: destinationName, ...common }
       : {
           title: "The latest copy off this host is too old",
+          short: "Too old",
           ...common,
           action: toDestinations("View destinations"),
         };
@@ -73,19 +94,20 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
   const title = "No copy off this host";
   if (away.length > 0) {
     const detail = `No good copy in ${someOf(away.map(({ name }) => name))}`;
-    return { title, detail, action: toDestinations("View destinations") };
+    return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
   }
   const detail = used.length === 0 ? "" : "Its destinations would be lost with the Snapkeep host";
-  return { title, detail, action: toDestinations("Add destination…") };
+  return { title, short: "None", detail, action: toDestinations("Add destination…") };
 }
 
 function retentionFact({ retention }: Protection): Found {
-  if (!retention?.enabled) return { title: "Retention is off", action: toSchedules("Turn on retention…") };
+  if (!retention?.enabled)
+    return { title: "Retention is off", short: "Off", action: toSchedules("Turn on retention…") };
   const rules = ruleNames.filter((name) => retention[name] > 0);
   const kept = rules.map((name) =>
     name === "last" ? `last ${retention.last}` : `${retention[name]} ${name}`,
   );
-  return { title: "Retention is on", detail: kept.join(", ") };
+  return { title: "Retention is on", short: kept.at(-1) ?? "On", detail: kept.join(", ") };
 }
 
 function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): Found {
@@ -93,11 +115,11 @@ function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): Found
     lastGood === null
       ? linkTo("/drills", "snapshot.read")("Restore drills")
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
-  if (lastProven === null) return { title: "No restore proven yet", action };
+  if (lastProven === null) return { title: "No restore proven yet", short: "Never", action };
   const at = new Date(lastProven.at);
   return nowMs - at.getTime() <= proofDaysMost * dayMs
-    ? { title: "Restore proven", at }
-    : { title: `No restore proven for over ${proofDaysMost} days`, at, action };
+    ? { title: "Restore proven", short: "", at }
+    : { title: `No restore proven for over ${proofDaysMost} days`, short: "", at, action };
 }
 
 /** The alerts of a datacenter in trouble. Different channels can get them. */
@@ -122,15 +144,17 @@ function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Foun
     ({ enabled, alerts }) => enabled && criticalAlerts.some((one) => alerts.has(one)),
   );
   if (told.length === 0)
-    return { title: "No channel gets critical alerts", action: toChannels("Add channel…") };
+    return { title: "No channel gets critical alerts", short: "None", action: toChannels("Add channel…") };
   const action = toChannels("View channels");
-  if (!getAll(told)) return { title: "Some critical alerts reach no channel", detail: kindsOf(told), action };
+  if (!getAll(told))
+    return { title: "Some critical alerts reach no channel", short: "Partly", detail: kindsOf(told), action };
   const broken = told.filter(({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed);
   const working = told.filter((one) => !broken.includes(one));
-  if (getAll(working)) return { title: "Someone is notified", detail: kindsOf(working) };
+  if (getAll(working))
+    return { title: "Someone is notified", short: kindsOf(working), detail: kindsOf(working) };
   const at = broken.map(({ id }) => lastDeliveries.get(id)).find((last) => last?.hasFailed)?.at;
   const title = at === undefined ? "A channel can't send notifications" : "The last notification failed";
-  return { title, detail: kindsOf(broken), at, action };
+  return { title, short: "Failing", detail: kindsOf(broken), at, action };
 }
 
 const finders: Record<FactName, (protection: Protection, state: State) => Found> = {
@@ -148,10 +172,10 @@ export function factsOf(
   marks: Partial<Record<FactName, NotNeeded>>,
 ): Fact[] {
   return factNames.map((name) => {
-    const { title, detail = "", at, action = null } = finders[name](protection, state);
+    const { title, short, detail = "", at, action = null } = finders[name](protection, state);
     const notNeeded = action === null ? null : (marks[name] ?? null);
     const gap = notNeeded === null ? "gap" : "not_needed";
-    const words = { title, detail, at: at?.toISOString() ?? null };
+    const words = { title, short, detail, at: at?.toISOString() ?? null };
     return { name, state: action === null ? "ok" : gap, ...words, action, notNeeded };
   });
 }

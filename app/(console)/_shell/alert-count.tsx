@@ -3,9 +3,9 @@ import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import css from "./shell.module.css";
 
-/** How many alerts are open, beside the link to their page. */
+/** How many causes the open alerts have, without notices and silenced ones, beside the link to their page. */
 export function AlertCount() {
-  const { data: count = 0 } = useQuery({ ...worstVerdictsQuery, select: ({ openAlerts }) => openAlerts });
+  const { data: count = 0 } = useQuery({ ...worstVerdictsQuery, select: ({ openGroups }) => openGroups });
   if (count === 0) return null;
   return (
     <b className={css.alerts}>

@@ -5,23 +5,22 @@ import { Link } from "#app/_ui/link.tsx";
 import { StateIcon } from "#app/_ui/state-text.tsx";
 import { datacenterHref } from "#core/clusters/names.ts";
 import type { VerdictList } from "#core/datacenters/contract.ts";
+import { troubleListed } from "#core/datacenters/names.ts";
 import css from "./shell.module.css";
-
-const linesMax = 6;
 
 type Line = { id: string; href: string; name: string; cluster: string; label: string };
 
 /** The datacenters in trouble, worst first. The overview has all others. */
 export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => void }) {
   const { data } = useQuery(worstVerdictsQuery);
-  const count = data === undefined ? 0 : data.inTrouble + data.unreached.length;
+  const count = data === undefined ? 0 : data.counts.bad + data.unreached.length;
   if (data === undefined || count === 0) return null;
   return (
     <div>
       <h2 className={css.heading}>In trouble</h2>
       <ul aria-label="In trouble">
         {linesOf(data)
-          .slice(0, linesMax)
+          .slice(0, troubleListed)
           .map(({ id, href, name, cluster, label }) => (
             <li key={id}>
               <Link href={href} className={css.dc} title={`${name} ${cluster}: ${label}`} onClick={onChoose}>
@@ -34,9 +33,14 @@ export function InTrouble({ onChoose = () => undefined }: { onChoose?: () => voi
             </li>
           ))}
       </ul>
-      {count > linesMax && (
-        <Link href="/" className={css.item} title="All datacenters" onClick={onChoose}>
-          <span>{count - linesMax} more</span>
+      {count > troubleListed && (
+        <Link
+          href="/?state=trouble"
+          className={css.item}
+          title="All datacenters in trouble"
+          onClick={onChoose}
+        >
+          <span>{count - troubleListed} more</span>
         </Link>
       )}
     </div>

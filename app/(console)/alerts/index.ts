@@ -1,5 +1,4 @@
 export { ConditionAct } from "./_components/condition-act.tsx";
-export { OpenPanel } from "./_components/open-panel.tsx";
 export { SilenceButton } from "./_components/silence-button.tsx";
 export { SilenceNotes } from "./_components/silence-notes.tsx";
 export { silencesQuery } from "./queries.ts";

@@ -5,7 +5,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { openTake, showTakeProgress } from "#app/(console)/snapshots/index.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 
-type Props = { alarm: AlarmView; primary?: boolean };
+type Props = { alarm: Pick<AlarmView, "action" | "clusterId" | "datacenter">; primary?: boolean };
 
 /** The button that helps with an alert. Its page needs a `TakeHost`. */
 export function ConditionAct({ alarm: { action, clusterId, datacenter }, primary = false }: Props) {

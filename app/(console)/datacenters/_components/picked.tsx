@@ -11,6 +11,8 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { snapshotState } from "#app/_ui/states.ts";
 import { useNow } from "#app/_ui/time.tsx";
+import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import { serverName } from "#core/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { SnapshotRow } from "#core/snapshots/contract.ts";
 import { pickQuery } from "../queries.ts";
@@ -20,6 +22,7 @@ import { RestoreChoices } from "./restore-choices.tsx";
 import split from "./split.module.css";
 
 type Props = {
+  health: DatacenterHealth;
   place: Datacenter;
   id: string;
   /** The searched key, or empty. */
@@ -31,7 +34,7 @@ type Props = {
 };
 
 /** What a restore of the picked snapshot would do. */
-export function Picked({ place, id, keyName, onKeep, onSteps }: Props) {
+export function Picked({ health, place, id, keyName, onKeep, onSteps }: Props) {
   const now = useNow(60_000);
   const { data, error, isPlaceholderData } = useQuery(pickQuery(place, id, keyName));
   const row = data?.snapshot;
@@ -62,7 +65,7 @@ export function Picked({ place, id, keyName, onKeep, onSteps }: Props) {
       {error === null && data === undefined && <SkeletonList rows={6} height={36} />}
       {data !== undefined && (
         <>
-          <About row={data.snapshot} />
+          <About row={data.snapshot} health={health} />
           <RestoreChoices
             key={`${data.snapshot.id} ${keyName}`}
             picked={data}
@@ -75,11 +78,11 @@ export function Picked({ place, id, keyName, onKeep, onSteps }: Props) {
   );
 }
 
-function About({ row }: { row: SnapshotRow }) {
+function About({ row, health }: { row: SnapshotRow; health: DatacenterHealth }) {
   const facts = [
     formatBytes(row.archiveBytes),
     ...(row.mode === "consistent" || row.mode === "stale" ? [`${row.mode} mode`] : []),
-    ...(row.leader === null ? [] : [`leader ${row.leader}`]),
+    ...(row.leader === null ? [] : [`leader ${serverName(health, row.leader)}`]),
     ...(row.knownLeader === false ? ["no known leader"] : []),
     ...(row.lastContactMs === null ? [] : [`last contact ${formatDuration(row.lastContactMs)}`]),
   ];

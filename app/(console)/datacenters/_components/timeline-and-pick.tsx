@@ -33,6 +33,7 @@ export function TimelineAndPick({ page, place }: { page: DatacenterPage; place: 
         <div ref={side} className={css.sticky}>
           {pickedId !== null && (
             <Picked
+              health={page.health}
               place={place}
               id={pickedId}
               keyName={url.key}

@@ -7,7 +7,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { datacenterHref } from "#core/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import css from "./overview.module.css";
+import css from "./try-it.module.css";
 
 /** The datacenter in which the demo tells its story. */
 export const demoDatacenter = "dc1";

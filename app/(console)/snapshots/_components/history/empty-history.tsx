@@ -1,13 +1,13 @@
 "use client";
 
-import { Button } from "@mantine/core";
-import { IconCamera, IconPlugConnected, IconUpload } from "@tabler/icons-react";
+import { IconCamera, IconUpload } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { CliStrip } from "#app/_ui/cli-strip.tsx";
+import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
 import { Empty } from "#app/_ui/empty.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -161,28 +161,5 @@ function Step({
       </div>
       {children}
     </li>
-  );
-}
-
-function NoCluster() {
-  return (
-    <Panel>
-      <Empty
-        title="No Consul cluster connected"
-        actions={
-          <Button
-            component={Link}
-            href="/clusters"
-            variant="primary"
-            leftSection={<IconPlugConnected aria-hidden />}
-          >
-            Connect a cluster
-          </Button>
-        }
-      >
-        You need the address of a Consul server and, if ACLs are enabled, a management token. You can upload
-        archives without a cluster.
-      </Empty>
-    </Panel>
   );
 }

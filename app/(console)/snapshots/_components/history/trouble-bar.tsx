@@ -2,34 +2,32 @@
 
 import { IconCircleX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { placeName } from "#app/_client/place-name.ts";
+import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
-import { Utc } from "#app/_ui/time.tsx";
-import { troubleOf } from "#core/clusters/names.ts";
+import { datacenterHref } from "#core/clusters/names.ts";
 import classes from "./history-panel.module.css";
 
-/** Phones have no sidebar, so a datacenter without a leader is shown above the list. */
+/** A datacenter that is down adds no rows, so the latest snapshots can all be green during an outage. */
 export function TroubleBar() {
-  const { data } = useQuery(datacentersQuery);
-  const down = data?.datacenters.find((one) => troubleOf(one) !== null);
-  if (!down) return null;
+  const { data } = useQuery(worstVerdictsQuery);
+  if (data?.summary.tone !== "bad") return null;
+  const troubled = data.datacenters.filter(({ verdict }) => verdict.isInTrouble);
+  const only = troubled.length === 1 && data.unreached.length === 0 ? troubled[0] : undefined;
   return (
-    <div className={classes.trouble}>
+    <section className={classes.trouble} aria-label="Trouble">
       <IconCircleX aria-hidden />
       <span className="grow trunc">
-        <b className="med">
-          {placeName(down)} {down.state === "no_leader" ? "has no leader" : "is unreachable"}
-        </b>{" "}
-        {down.since !== null && (
-          <span className="t2">
-            since <Utc at={down.since} as="short" />
+        <b className="med">{only?.verdict.headline ?? data.summary.headline}</b>{" "}
+        {only === undefined && (
+          <span className="t2 from-768">
+            {troubled.map((one) => `${placeName(one)}: ${one.verdict.label}`).join(" · ")}
           </span>
         )}
       </span>
-      <Link className="link" href="/">
+      <Link className="link" href={only === undefined ? "/" : datacenterHref(only)}>
         Open
       </Link>
-    </div>
+    </section>
   );
 }

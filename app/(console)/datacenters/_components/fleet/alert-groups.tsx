@@ -1,0 +1,99 @@
+"use client";
+
+import { IconChevronDown } from "@tabler/icons-react";
+import { useState } from "react";
+import { shortTitle } from "#app/_client/alert-queries.ts";
+import { placeName } from "#app/_client/place-name.ts";
+import { formatCount } from "#app/_ui/format.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { Panel } from "#app/_ui/panel.tsx";
+import { StateIcon, StateText } from "#app/_ui/state-text.tsx";
+import { Utc } from "#app/_ui/time.tsx";
+import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
+import { datacenterHref } from "#core/clusters/names.ts";
+import type { AlertGroup } from "#core/datacenters/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import css from "./alert-groups.module.css";
+
+/** With more, the table would start below the first screen. */
+const shownFirst = 6;
+
+/** One row for each cause, worst first. */
+export function AlertGroups({ groups }: { groups: readonly AlertGroup[] }) {
+  const [isWhole, setWhole] = useState(false);
+  const folded = groups.slice(shownFirst);
+  const critical = folded.filter(({ severity }) => severity === "critical").length;
+  return (
+    <Panel className={css.panel}>
+      <ul aria-label="Alerts by cause">
+        {(isWhole ? groups : groups.slice(0, shownFirst)).map((group) => (
+          <Group key={group.id} group={group} />
+        ))}
+      </ul>
+      {folded.length > 0 && (
+        <button type="button" className={css.more} aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+          {isWhole ? "Show fewer" : `Show ${folded.length} more`}
+          {!isWhole && critical > 0 && <span className="c-bad">{critical} critical</span>}
+          <IconChevronDown size={12} aria-hidden />
+        </button>
+      )}
+    </Panel>
+  );
+}
+
+function Group({ group }: { group: AlertGroup }) {
+  const { severity, title, detail, since, action, datacenters, alerts } = group;
+  const [isOpen, setOpen] = useState(false);
+  const only = datacenters.length === 1 ? datacenters[0] : undefined;
+  return (
+    <li className={css.group}>
+      <StateText state={severity} className={css.severity ?? ""} />
+      <p className={css.words}>
+        <b className="med">{title}</b> <span className="t3">{detail}</span>
+      </p>
+      <div className={css.where}>
+        {only !== undefined && <Link href={datacenterHref(only)}>{placeName(only)}</Link>}
+        {datacenters.length > 1 && (
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {formatCount(datacenters.length, "datacenter")}
+            <IconChevronDown size={12} aria-hidden />
+          </button>
+        )}
+      </div>
+      <span className={css.since}>
+        since <Utc at={since} as="short" />
+      </span>
+      <div className={css.act}>
+        <ConditionAct alarm={{ clusterId: null, datacenter: null, ...only, action }} />
+      </div>
+      <div className={css.silence}>
+        <SilenceButton alerts={alerts} />
+      </div>
+      {isOpen && datacenters.length > 1 && <Members group={group} />}
+    </li>
+  );
+}
+
+/** Each datacenter with its first alert. An alert of the cluster has no more to say about one of them. */
+function Members({ group: { datacenters, alerts, action } }: { group: AlertGroup }) {
+  const firstOf = new Map(alerts.toReversed().map((alert) => [keyOf(alert), alert]));
+  return (
+    <ul className={css.members}>
+      {datacenters.map((place) => {
+        const alert = firstOf.get(keyOf(place));
+        return (
+          <li key={keyOf(place)}>
+            {alert !== undefined && <StateIcon state={alert.severity} size={14} label={alert.severity} />}
+            <p className="grow">
+              <Link className="link" href={datacenterHref(place)}>
+                {alert === undefined ? placeName(place) : shortTitle(alert)}
+              </Link>{" "}
+              <span className="t3">{alert?.detail}</span>
+            </p>
+            {alert !== undefined && action === null && <ConditionAct alarm={alert} />}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

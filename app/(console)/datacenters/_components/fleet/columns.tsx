@@ -1,0 +1,98 @@
+import type { ReactNode } from "react";
+import { type DatacenterUrl, timelineHref } from "#app/_client/datacenter-url.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { StateIcon } from "#app/_ui/state-text.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { Ago, useTicking } from "#app/_ui/time.tsx";
+import type { FleetRow } from "#core/datacenters/contract.ts";
+import { tones } from "#core/datacenters/names.ts";
+import { ageWords } from "#core/kernel/time-words.ts";
+import { type FactName, factLabels, factNames } from "#core/protection/names.ts";
+import { stateOfTone } from "../../_lib/tones.ts";
+import { factOf } from "./filters.ts";
+import css from "./fleet-table.module.css";
+
+type Fact = FleetRow["facts"][number];
+
+/** Gaps first. */
+const factOrder: Record<Fact["state"], number> = { gap: 0, not_needed: 1, ok: 2 };
+
+/** @param afterHead the count of gaps in the heading of a fact */
+export const fleetColumns = (
+  url: Partial<DatacenterUrl>,
+  afterHead: (name: FactName) => ReactNode,
+): Column<FleetRow>[] => [
+  {
+    head: "Datacenter",
+    rowHead: true,
+    sortBy: ({ datacenter }) => datacenter,
+    cell: (row) => (
+      <Link className="med" href={timelineHref(row, url)} data-opens>
+        {row.datacenter}
+      </Link>
+    ),
+  },
+  {
+    head: "Cluster",
+    className: "t3",
+    phone: "value",
+    sortBy: ({ clusterName }) => clusterName,
+    cell: ({ clusterName }) => clusterName,
+  },
+  {
+    head: "State",
+    phone: "side",
+    sortFirst: "descending",
+    // Within a tone, the rows keep the server's order.
+    sortBy: ({ verdict }) => tones.indexOf(verdict.tone),
+    cell: ({ verdict: { tone, label, headline } }) => (
+      <span className={css.state} data-tone={tone} title={headline}>
+        <StateIcon state={stateOfTone[tone]} />
+        <span className="trunc">{label}</span>
+      </span>
+    ),
+  },
+  {
+    head: "Latest snapshot",
+    numeric: true,
+    className: "t2",
+    columnClass: css.age,
+    sortFirst: "descending",
+    // By age. Having none is the worst.
+    sortBy: ({ lastGoodAt }) => (lastGoodAt === null ? 0 : -Date.parse(lastGoodAt)),
+    cell: ({ lastGoodAt }) => (lastGoodAt === null ? "None" : <Age at={lastGoodAt} />),
+  },
+  ...factNames.map(
+    (name): Column<FleetRow> => ({
+      id: name,
+      head: factLabels[name],
+      afterHead: afterHead(name),
+      className: css.factCell,
+      sortBy: (row) => {
+        const fact = factOf(row, name);
+        if (fact === undefined) return null;
+        return `${factOrder[fact.state]} ${fact.short === "" ? `~${fact.at}` : fact.short}`;
+      },
+      cell: (row) => {
+        const fact = factOf(row, name);
+        return fact === undefined ? null : <FactCell fact={fact} />;
+      },
+    }),
+  ),
+];
+
+/** Without seconds beside minutes, which would make hundreds of rows render every second. */
+function Age({ at }: { at: string }) {
+  const text = useTicking((now) => ageWords(now - Date.parse(at)));
+  return <time dateTime={at}>{text}</time>;
+}
+
+/** Its icon is drawn by CSS, because a fleet has thousands of these cells. */
+function FactCell({ fact: { state, title, short, at } }: { fact: Fact }) {
+  return (
+    <span className={css.fact} data-state={state} title={title}>
+      {state === "gap" && <span className="sr-only">Gap: </span>}
+      {state === "not_needed" ? "Not needed" : short === "" ? <Ago at={at} suffix=" ago" /> : short}
+    </span>
+  );
+}

@@ -1,0 +1,27 @@
+import { datacenterParams } from "#app/_client/datacenter-url.ts";
+import { oneOf, textParam } from "#app/_client/url-params.ts";
+import type { FleetRow, Tone } from "#core/datacenters/contract.ts";
+import { type FactName, factNames } from "#core/protection/names.ts";
+
+/** The tones of verdicts, worst first, with their names in the address and on the page. */
+export const standings = [
+  { name: "trouble", tone: "bad", label: "In trouble" },
+  { name: "warnings", tone: "warning", label: "With warnings" },
+  { name: "unchecked", tone: "neutral", label: "Not checked" },
+  { name: "protected", tone: "good", label: "Protected" },
+] as const satisfies readonly { name: string; tone: Tone; label: string }[];
+export type Standing = (typeof standings)[number]["name"];
+
+/** `key` and `since` come from a link to a key's history that names no datacenter. The user chooses one here. */
+export const fleetParams = {
+  state: oneOf(standings.map(({ name }) => name)),
+  cluster: textParam,
+  gap: oneOf(factNames),
+  key: datacenterParams.key,
+  since: datacenterParams.since,
+};
+
+export const factOf = (row: FleetRow, name: FactName) => row.facts.find((fact) => fact.name === name);
+export const hasGap = (row: FleetRow, name: FactName): boolean => factOf(row, name)?.state === "gap";
+export const hasStanding = (row: FleetRow, standing: Standing): boolean =>
+  standings.some(({ name, tone }) => name === standing && tone === row.verdict.tone);

@@ -1,0 +1,136 @@
+"use client";
+
+import { IconAlertTriangle } from "@tabler/icons-react";
+import { useMemo } from "react";
+import { useUrlState } from "#app/_client/use-url-state.ts";
+import { FilterChip, ToggleChip } from "#app/_ui/chip.tsx";
+import { formatNumber } from "#app/_ui/format.ts";
+import { Note } from "#app/_ui/note.tsx";
+import { Panel } from "#app/_ui/panel.tsx";
+import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import type { FleetRow } from "#core/datacenters/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { type FactName, factLabels, factNames } from "#core/protection/names.ts";
+import { fleetColumns } from "./columns.tsx";
+import { fleetParams, hasGap, hasStanding, type Standing, standings } from "./filters.ts";
+import css from "./fleet-table.module.css";
+
+const filter = {
+  label: "Filter by name",
+  text: ({ clusterName, datacenter }: FleetRow) => `${clusterName}/${datacenter}`,
+};
+
+/** Every datacenter with its verdict and its five facts. The filters and the order are in the address. */
+export function FleetTable({ rows: all }: { rows: readonly FleetRow[] }) {
+  const [{ state, cluster, gap, key, since }, change] = useUrlState(fleetParams);
+  const inCluster = useMemo(
+    () => all.filter(({ clusterId }) => cluster === null || clusterId === cluster),
+    [all, cluster],
+  );
+  const rows = useMemo(
+    () =>
+      inCluster.filter(
+        (row) => (state === null || hasStanding(row, state)) && (gap === null || hasGap(row, gap)),
+      ),
+    [inCluster, state, gap],
+  );
+  // As a text, so that new data with the same counts keeps the columns, and only changed rows render again.
+  const gapCounts = factNames.map((name) => inCluster.filter((row) => hasGap(row, name)).length).join();
+  const columns = useMemo(
+    () =>
+      fleetColumns({ key, since }, (name) => (
+        <GapCount
+          name={name}
+          count={Number(gapCounts.split(",")[factNames.indexOf(name)])}
+          isOn={gap === name}
+          onClick={() => change({ gap: gap === name ? null : name, state: null }, "push")}
+        />
+      )),
+    [key, since, gap, gapCounts, change],
+  );
+  const clusters = [...new Map(all.map((row) => [row.clusterId, row.clusterName]))]
+    .map(([value, label]) => ({ value, label }))
+    .sort((a, b) => a.label.localeCompare(b.label, "en"));
+  const toolbar = (
+    <>
+      <Standings
+        rows={inCluster}
+        value={state}
+        onChange={(next) => change({ state: next, gap: null }, "push")}
+      />
+      {(clusters.length > 1 || cluster !== null) && (
+        <FilterChip
+          label="Cluster"
+          anyText={`all ${clusters.length}`}
+          value={cluster}
+          options={clusters}
+          onChange={(next) => change({ cluster: next }, "push")}
+        />
+      )}
+      {gap !== null && (
+        <ToggleChip label={`Gap: ${factLabels[gap]}`} on onChange={() => change({ gap: null }, "push")} />
+      )}
+    </>
+  );
+  return (
+    <>
+      {key !== "" && (
+        <Note>
+          Choose a datacenter to see the history of <bdi className="mono">{key}</bdi>.
+        </Note>
+      )}
+      <Panel>
+        <SortableTable
+          label="Datacenters"
+          density="compact"
+          className={css.table}
+          defaultSort="-state"
+          rowKey={keyOf}
+          empty={<p className={css.empty}>No datacenter matches these filters.</p>}
+          {...{ rows, columns, filter, toolbar }}
+        />
+      </Panel>
+    </>
+  );
+}
+
+type StandingsProps = {
+  rows: readonly FleetRow[];
+  value: Standing | null;
+  onChange: (value: Standing | null) => void;
+};
+
+function Standings({ rows, value, onChange }: StandingsProps) {
+  const counted = standings
+    .map(({ name, label }) => ({ name, label, count: rows.filter((row) => hasStanding(row, name)).length }))
+    .filter(({ name, count }) => name !== "unchecked" || count > 0 || name === value);
+  return (
+    <fieldset className={css.standings} aria-label="State">
+      {[{ name: null, label: "All", count: rows.length }, ...counted].map(({ name, label, count }) => (
+        <button key={label} type="button" aria-pressed={name === value} onClick={() => onChange(name)}>
+          {label} <span>{formatNumber(count)}</span>
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+type GapProps = { name: FactName; count: number; isOn: boolean; onClick: () => void };
+
+function GapCount({ name, count, isOn, onClick }: GapProps) {
+  if (count === 0) return null;
+  const label = `${formatNumber(count)} with a gap: ${factLabels[name]}`;
+  return (
+    <button
+      type="button"
+      className={css.gaps}
+      aria-label={label}
+      title={label}
+      aria-pressed={isOn}
+      onClick={onClick}
+    >
+      <IconAlertTriangle size={11} aria-hidden />
+      {formatNumber(count)}
+    </button>
+  );
+}

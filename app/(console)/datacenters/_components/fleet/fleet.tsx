@@ -1,0 +1,38 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import { IconBellOff } from "@tabler/icons-react";
+import { formatCount } from "#app/_ui/format.ts";
+import { Link } from "#app/_ui/link.tsx";
+import { TakeHost } from "#app/(console)/snapshots/index.ts";
+import type { VerdictList } from "#core/datacenters/contract.ts";
+import { Approvals } from "../approvals.tsx";
+import { demoDatacenter, TryIt } from "../try-it.tsx";
+import { VerdictHead } from "../verdict-head.tsx";
+import { AlertGroups } from "./alert-groups.tsx";
+import { FleetTable } from "./fleet-table.tsx";
+
+type Props = { list: VerdictList; demo: string | null; isOld: boolean };
+
+/** One verdict for several datacenters, the alerts by cause, and a table with the five facts. */
+export function Fleet({ list, demo, isOld }: Props) {
+  const { tone, headline, sentence } = list.summary;
+  const demoPlace = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
+  return (
+    <>
+      {/* An old verdict may no longer be true, so it isn't green. */}
+      <VerdictHead tone={isOld && tone === "good" ? "neutral" : tone} headline={headline} sentence={sentence}>
+        {list.silencedAlerts > 0 && (
+          <Button component={Link} href="/alerts" variant="ghost" leftSection={<IconBellOff aria-hidden />}>
+            {formatCount(list.silencedAlerts, "silenced alert")}
+          </Button>
+        )}
+      </VerdictHead>
+      {demo !== null && demoPlace !== undefined && <TryIt demo={demo} place={demoPlace} />}
+      <Approvals />
+      {list.groups.length > 0 && <AlertGroups groups={list.groups} />}
+      {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} />}
+      <TakeHost />
+    </>
+  );
+}
