@@ -1,5 +1,4 @@
-import { keepPreviousData } from "@tanstack/react-query";
-import type { ChangeAnswer, FoundKeys } from "#core/changes/contract.ts";
+import type { ChangeAnswer } from "#core/changes/contract.ts";
 import type {
   ListInput,
   SnapshotDetail,
@@ -7,7 +6,7 @@ import type {
   SnapshotRow,
   SnapshotSummary,
 } from "#core/snapshots/contract.ts";
-import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "./api-query.ts";
+import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { isInProgress } from "./snapshot-facts.ts";
 
@@ -36,20 +35,6 @@ export const snapshotChangeQuery = (id: string) =>
   apiQuery<ChangeAnswer>("snapshots", apiPath`/snapshots/${id}/changes`, {
     every: (answer) => (answer?.change === null ? pollInterval(quietMs) : false),
   });
-
-/** Finds keys by a part of their name, including recently removed keys. Each page has further datacenters. */
-export const foundKeysQuery = (input: {
-  q: string;
-  limit: number;
-  clusterId?: string;
-  datacenter?: string;
-}) => ({
-  // Not repeated after every snapshot, because a search can read the indexes of hundreds of datacenters.
-  ...apiPagesQuery<FoundKeys>("found-keys", "/keys", input),
-  placeholderData: keepPreviousData,
-  refetchOnWindowFocus: false,
-  gcTime: 0,
-});
 
 /** Snapshots in progress. */
 export function runningSnapshots(summary: SnapshotSummary | undefined): SnapshotRow[] {

@@ -1,6 +1,7 @@
-import { useInfiniteQuery } from "@tanstack/react-query";
+import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
-import { foundKeysQuery } from "#app/_client/snapshot-queries.ts";
+import { apiPagesQuery } from "#app/_client/api-query.ts";
+import type { FoundKeys } from "#core/changes/contract.ts";
 import { bestKeysFirst } from "#core/changes/names.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import { keySearchOf } from "./finds.ts";
@@ -13,7 +14,11 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const [first, second] = isNarrowed ? among : [];
   const where = first && { datacenter: first.datacenter, ...(second ? {} : { clusterId: first.clusterId }) };
   const { data, isError, isFetching, isPlaceholderData, hasNextPage, fetchNextPage } = useInfiniteQuery({
-    ...foundKeysQuery({ q, limit, ...where }),
+    // No change has this topic, because a search can read the indexes of hundreds of datacenters.
+    ...apiPagesQuery<FoundKeys>("found-keys", "/keys", { q, limit, ...where }),
+    placeholderData: keepPreviousData,
+    refetchOnWindowFocus: false,
+    gcTime: 0,
     enabled: q !== "",
   });
   const goesOn = hasNextPage && !isPlaceholderData && !isError;

@@ -56,7 +56,7 @@ export function History() {
   return (
     <>
       <HistoryHead page={list.data} wide={wide} quietTake={empty} />
-      <TroubleBar />
+      {!empty && <TroubleBar />}
       {list.isError && list.data !== undefined && <StaleBanner error={list.error} at={list.dataUpdatedAt} />}
       {list.isError && list.data === undefined && (
         <ErrorPanel title="Could not load snapshots" error={list.error} onRetry={() => void list.refetch()}>
