@@ -6,12 +6,15 @@ import { shortTitle } from "#app/_client/alert-queries.ts";
 import { placeName } from "#app/_client/place-name.ts";
 import { formatCount } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
+import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
+import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { StateIcon, StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
 import { datacenterHref } from "#core/clusters/names.ts";
 import type { AlertGroup } from "#core/datacenters/contract.ts";
+import { topicHref } from "#core/kernel/manual.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import css from "./alert-groups.module.css";
 
@@ -49,7 +52,15 @@ function Group({ group }: { group: AlertGroup }) {
     <li className={css.group}>
       <StateText state={severity} className={css.severity ?? ""} />
       <p className={css.words}>
-        <b className="med">{title}</b> <span className="t3">{detail}</span>
+        <b className="med">
+          <ShortTimes text={title} />
+        </b>{" "}
+        <span className="t3">
+          <ShortTimes text={detail} />
+        </span>{" "}
+        {alerts[0] !== undefined && (
+          <ManualLink href={topicHref("alert", alerts[0].condition)} about={title} />
+        )}
       </p>
       <div className={css.where}>
         {only !== undefined && <Link href={datacenterHref(only)}>{placeName(only)}</Link>}
@@ -86,9 +97,11 @@ function Members({ group: { datacenters, alerts, action } }: { group: AlertGroup
             {alert !== undefined && <StateIcon state={alert.severity} size={14} label={alert.severity} />}
             <p className="grow">
               <Link className="link" href={datacenterHref(place)}>
-                {alert === undefined ? placeName(place) : shortTitle(alert)}
+                {alert === undefined ? placeName(place) : <ShortTimes text={shortTitle(alert)} />}
               </Link>{" "}
-              <span className="t3">{alert?.detail}</span>
+              <span className="t3">
+                <ShortTimes text={alert?.detail ?? ""} />
+              </span>
             </p>
             {alert !== undefined && action === null && <ConditionAct alarm={alert} />}
           </li>
