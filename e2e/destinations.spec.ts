@@ -12,7 +12,7 @@ import path from "node:path";
 import type { CopyPage, DestinationList } from "#core/copies/contract.ts";
 import { writeArchive } from "#testing/archive-writer.ts";
 import { stored, take } from "./support/acts.ts";
-import { expect, test } from "./support/fixtures.ts";
+import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 test("a second place is added, tried out, filled and encrypted", async ({ page }) => {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-copies-"));
@@ -97,8 +97,11 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
 });
 
 test("after an upgrade, a form offers a reload and keeps its input, but stores no secret", async ({
-  page,
+  browser,
+  world,
 }) => {
+  const page = await browser.newPage({ baseURL: world.snapkeep.baseUrl, storageState: world.state });
+  const errors = watchConsole(page, [409]);
   await page.goto("/destinations");
   await page.getByRole("button", { name: "Add destination…" }).click();
   const dialog = page.getByRole("dialog");
@@ -133,6 +136,8 @@ test("after an upgrade, a form offers a reload and keeps its input, but stores n
   const storedText = await page.evaluate(() => window.name);
   expect(storedText).toContain("off site");
   expect(storedText).not.toContain("never-stored");
+  expect(errors).toEqual([]);
+  await page.close();
 });
 
 test("a destination for one datacenter is encrypted before its first file, and gets the database only by choice", async ({

@@ -1,6 +1,5 @@
 "use client";
 import { useState } from "react";
-import { isUpgradeError, keepInput } from "#app/_client/upgrade.ts";
 import { PlainButton } from "./plain-button.tsx";
 import { ReloadButton, reloadHint } from "./reload-button.tsx";
 
@@ -14,7 +13,7 @@ type Props = {
 
 /** Replaces a page that failed. The digest identifies the error in the log. */
 export function BrokenPage({ title, untouched, error, reset }: Props) {
-  if (isUpgradeError(error) || error.name === "ChunkLoadError") return <OutdatedPage />;
+  if (["UnrecognizedActionError", "ChunkLoadError"].includes(error.name)) return <OutdatedPage />;
   return (
     <div className="stack" style={{ gap: 12, maxWidth: 720 }} role="alert">
       <h1 style={{ fontSize: 16, lineHeight: "24px" }}>{title}</h1>
@@ -34,8 +33,9 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
 
 /** A new version doesn't have the code that the page of an older one loads on demand. */
 function OutdatedPage() {
-  // During the first render, the replaced page and its fields are still in the document.
-  useState(keepInput);
+  // During the first render, the replaced page and its fields are still in the document. The shell saves them, so
+  // that pages don't load that code twice.
+  useState(() => window.dispatchEvent(new Event("snapkeep:outdated")));
   return (
     <div className="stack" style={{ gap: 12, alignItems: "start" }} role="alert">
       <h1 style={{ fontSize: 16, lineHeight: "24px" }}>This page needs a reload</h1>

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect } from "react";
-import { isPageOutdated, keptInputKey } from "#app/_client/upgrade.ts";
+import { isPageOutdated, keepInput, keptInputKey } from "#app/_client/upgrade.ts";
 import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/reload-button.tsx";
 import { toast } from "#app/_ui/toast.ts";
 
@@ -16,6 +16,10 @@ export function AfterUpgrade(): null {
   const isOutdated = isPageOutdated.useValue((value) => value);
   // The page also works if storage is forbidden.
   useEffect(() => void refillKept().catch(() => undefined), []);
+  useEffect(() => {
+    window.addEventListener("snapkeep:outdated", keepInput);
+    return () => window.removeEventListener("snapkeep:outdated", keepInput);
+  }, []);
   useEffect(() => {
     if (!isOutdated) return;
     const message = (

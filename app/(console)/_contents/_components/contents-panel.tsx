@@ -88,7 +88,8 @@ const columnsOf = (totalBytes: number, onOpen: Props["onOpen"]): Column<Row>[] =
   {
     head: "Record type",
     cell: ({ name, kind, isPart }) => {
-      const words = typeWords[name] ?? (kind === undefined || kind === "unknown" ? name : kindWords[kind]);
+      const [ofType = "unknown"] = kindsOfType(name);
+      const words = typeWords[name] ?? (isPart || ofType === "unknown" ? name : kindWords[ofType]);
       return (
         // Consul's own name, as in `consul snapshot inspect`.
         <span title={isPart ? undefined : name}>

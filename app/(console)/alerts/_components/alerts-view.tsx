@@ -30,7 +30,7 @@ export function AlertsView() {
           <>
             <SilenceButton />
             <Button component={Link} href="/alerts/history">
-              {mayManage ? "Past alerts and notifications" : "Past alerts"}
+              Past alerts
             </Button>
             {mayManage && (
               <Button

@@ -17,7 +17,7 @@ const fields: Record<PlaceKind, readonly Field[]> = {
     { name: "region", label: "Region", placeholder: "us-east-1" },
     { name: "endpoint", label: "Endpoint (leave empty for AWS)", placeholder: "https://s3.example.com" },
     { name: "prefix", label: "Prefix", placeholder: "snapkeep/" },
-    { name: "accessKeyId", label: "Access key (leave empty to use the environment)" },
+    { name: "accessKeyId", label: "Access key", placeholder: "from the environment" },
     { name: "secretAccessKey", label: "Secret key", secret: true },
     { name: "sessionToken", label: "Session token (only for temporary keys)", secret: true, rare: true },
     { name: "kmsKeyId", label: "KMS key, optional", rare: true },
