@@ -24,6 +24,7 @@ const onBoth = [
 /** Integration tests that start the built app. Only these wait for `next build`. */
 const needBuild = [
   "core/cli/admin/commands",
+  "core/cli/server/server",
   "server/{actions,api,doors,matrix-doors,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */

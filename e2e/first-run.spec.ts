@@ -21,7 +21,7 @@ async function onFirstStart(
   }
 }
 
-test("the setup creates the administrator with the printed token, connects a cluster and takes a snapshot", async ({
+test("the setup creates the administrator with the printed link, connects a cluster and takes a snapshot", async ({
   browser,
   world,
 }) => {
@@ -32,10 +32,17 @@ test("the setup creates the administrator with the printed token, connects a clu
     await page.getByLabel("Password", { exact: true }).fill(admin.password);
     await page.getByRole("button", { name: "Create administrator" }).click();
     await expect(page.getByText("Wrong setup token.")).toBeVisible();
-    await page.getByLabel("Setup token").fill(snapkeep.setupToken);
+    await page.goto("about:blank");
+    await page.goto(snapkeep.setupLink);
+    await expect(page.getByLabel("Setup token")).toHaveValue(snapkeep.setupToken);
+    await expect(page.getByLabel("Username")).toBeFocused();
+    await expect(page).toHaveURL(/\/setup$/);
+    await page.getByLabel("Username").fill(admin.username);
+    await page.getByLabel("Password", { exact: true }).fill(admin.password);
     await page.getByRole("button", { name: "Create administrator" }).click();
 
     await page.getByLabel("Cluster name").fill("prod-us");
+    await expect(page).toHaveURL(/\/setup$/);
     await page
       .getByLabel(/Consul address/)
       .first()

@@ -34,6 +34,8 @@ function homeFolder() {
 if (isPacked && !process.env.SNAPKEEP_DATA?.trim()) {
   const shared = process.env.XDG_DATA_HOME || path.join(homeFolder(), ".local", "share");
   process.env.SNAPKEEP_DATA = path.join(shared, "snapkeep");
+  // A command can then prefer the data of this host's service (core/cli/service/settings.ts).
+  Object.assign(globalThis, { [Symbol.for("snapkeep.defaultData")]: true });
 }
 
 if (isPacked && (isServer || isDemo || program === recordsProgram)) {

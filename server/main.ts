@@ -8,6 +8,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
 import { buildRuntime, databaseUrl, type Runtime, removeFormerPrograms } from "#core/runtime/index.ts";
+import { offerCommandAccess } from "./command-access.ts";
 import { createListener, type PageHandler, serverWith } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { listenForMetrics } from "./metrics.ts";
@@ -115,8 +116,9 @@ async function main(): Promise<void> {
     throw error;
   }
   standby?.serveWith(listener, databaseFault);
+  offerCommandAccess(runtime, server, env);
   say(`Snapkeep is ready at ${runtime.baseUrl}`);
-  for (const line of setupTokenLines(runtime.setupToken, env)) say(line);
+  for (const line of setupTokenLines(runtime, env)) say(line);
   const { version, dataFolder } = runtime;
   log.info({ version, commit, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {

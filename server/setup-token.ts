@@ -1,6 +1,9 @@
 import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { setupLink } from "#core/access/names.ts";
+import { reachable } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import type { Runtime } from "#core/runtime/index.ts";
 
 /** systemd names the journal by device and inode, and processes below a service inherit the name: only a match counts. */
 function goesToJournal({ JOURNAL_STREAM: journal }: Env): boolean {
@@ -12,7 +15,10 @@ function goesToJournal({ JOURNAL_STREAM: journal }: Env): boolean {
  * The message about the setup token while there is no account. If the log is stored and forwarded, the token goes into
  * a file instead.
  */
-export function setupTokenLines(token: string | null, env: Env): string[] {
+export function setupTokenLines(
+  { setupToken: token, baseUrl }: Pick<Runtime, "setupToken" | "baseUrl">,
+  env: Env,
+): string[] {
   const file = path.resolve(env.SNAPKEEP_DATA, "setup-token");
   rmSync(file, { force: true });
   if (token === null) return [];
@@ -20,7 +26,8 @@ export function setupTokenLines(token: string | null, env: Env): string[] {
     env.SNAPKEEP_SETUP_TOKEN === undefined ? goesToJournal(env) : env.SNAPKEEP_SETUP_TOKEN === "file";
   if (!inFile)
     return [
-      "Snapkeep isn't set up yet. Open it in a browser and create the first administrator with this one-time token:",
+      "Snapkeep isn't set up yet. Open this one-time link, and create the first administrator:",
+      `Setup link: ${setupLink(reachable(baseUrl), token)}`,
       `Setup token: ${token}`,
     ];
   writeFileSync(file, `${token}\n`, { mode: 0o600 });

@@ -3,7 +3,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { archiveFindingCodes } from "#core/archive/contract.ts";
-import { helpTexts } from "#core/cli/help.ts";
+import { commandTable } from "#core/cli/commands/index.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/notifications/conditions.ts";
@@ -128,7 +128,7 @@ it("lists every check of the preflight, and every warning of a partial restore",
 
 it("lists every command, every finding of a verification, and every error with its status", () => {
   const commands = readPage("cli.md");
-  expect(Object.keys(helpTexts).filter((name) => !commands.includes(`\`${name}\``))).toEqual([]);
+  expect(Object.keys(commandTable).filter((name) => !commands.includes(`\`${name}\``))).toEqual([]);
   const format = readPage("archive-format.md");
   expect(archiveFindingCodes.filter((code) => !format.includes(code))).toEqual([]);
   const errors = readPage("api.md").match(/^\| \d{3}.*$/gm) ?? [];

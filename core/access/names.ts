@@ -20,3 +20,7 @@ export const recommendedPolicy = { twoFactor: "secrets", recentMinutes: 15, idle
 
 /** Marks the requests that an open page makes to stay up to date. They don't keep a session from being idle. */
 export const backgroundHeader = "x-snapkeep-background";
+
+/** The link that fills in the setup token. Browsers send the part after # to no server, so no log can contain it. */
+export const setupLink = (baseUrl: string, token: string): string =>
+  `${baseUrl}/setup#${new URLSearchParams({ token })}`;

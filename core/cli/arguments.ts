@@ -66,6 +66,14 @@ export function oneOf<const Choice extends string>(
   throw new UsageError(`Invalid value '${value}' for --${flag}. Use ${choices.join(", ")}.`);
 }
 
+/** The output format. `--json` is the same as `--format json`. @throws UsageError */
+export function formatOf<const Format extends string>(
+  values: { format?: string | undefined; json?: boolean | undefined },
+  { format: { choices } }: { format: { choices: readonly [Format, ...Format[]] } },
+): Format {
+  return oneOf("format", values.format ?? (values.json === true ? "json" : undefined), choices, choices[0]);
+}
+
 /** A whole number, from 0 if there is no range. @throws UsageError */
 export function wholeNumber(
   flag: string,

@@ -1,36 +1,34 @@
 import { parseKeyId, type WantedKey } from "#core/archive/contents-index/index.ts";
 import { findArchive, unreadable } from "./archive-file.ts";
-import { names, oneOf, parseArguments } from "./arguments.ts";
+import { formatOf, names, parseArguments } from "./arguments.ts";
+import { browse } from "./commands/files.ts";
 import { type ExitCode, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 import { parseKind } from "./kinds.ts";
 
-const flags = {
-  format: { type: "string" },
-  get: { type: "string" },
-  "get-id": { type: "string" },
-  search: { type: "string" },
-  records: { type: "string" },
-  reveal: { type: "boolean" },
-} as const;
-
-/** `snapkeep browse FILE`: the keys below a prefix, a single value, keys by pattern, or records of a kind. */
+/** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, flags);
+  const { values, positionals } = parseArguments(args, browse.flags);
   const [name = "", prefix] = names(positionals, 1, 2, "FILE and optionally a key PREFIX");
   const { get, "get-id": getId, search, records, reveal } = values;
   const asked = [prefix, get, getId, search, records].filter((each) => each !== undefined);
   if (asked.length > 1)
     throw new UsageError("Use only one of PREFIX, --get, --get-id, --search and --records.");
+  if (values.export === true && asked.length > (prefix === undefined ? 0 : 1))
+    throw new UsageError(
+      "--export only works with a PREFIX, not with --get, --get-id, --search or --records.",
+    );
   if (reveal === true && records === undefined) throw new UsageError("--reveal requires --records.");
   const key = toKey(get, getId);
-  if (key !== undefined && values.format !== undefined) {
-    throw new UsageError("--get prints the raw value and can't be combined with --format.");
+  if (key !== undefined && (values.format ?? values.json) !== undefined) {
+    throw new UsageError("--get prints the raw value and can't be combined with --format or --json.");
   }
-  const format = oneOf("format", values.format, ["pretty", "json"], "pretty");
+  const format = formatOf(values, browse.flags);
   const kind = records === undefined ? null : parseKind("records", records);
   const archive = await findArchive(name, io);
   try {
+    if (values.export === true)
+      return await (await import("./browse-export.ts")).exportKeys(archive, prefix ?? "", io);
     if (key !== undefined) return await (await import("./browse-value.ts")).writeValue(archive, key, io);
     if (kind === "kv") throw new UsageError("To list keys, omit --records: snapkeep browse FILE [PREFIX].");
     if (kind !== null) {
@@ -53,6 +51,6 @@ function toKey(text: string | undefined, id: string | undefined): WantedKey | un
   try {
     return parseKeyId(id);
   } catch {
-    throw new UsageError("--get-id needs a keyId from the --format json output.");
+    throw new UsageError("--get-id needs a keyId from the --json output.");
   }
 }

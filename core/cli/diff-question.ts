@@ -1,6 +1,7 @@
 import type { Difference } from "#core/archive/compare/index.ts";
 import type { RecordKind } from "#core/archive/contract.ts";
-import { names, oneOf, parseArguments } from "./arguments.ts";
+import { formatOf, names, parseArguments } from "./arguments.ts";
+import { diff } from "./commands/files.ts";
 import { UsageError } from "./exit.ts";
 import { parseKind } from "./kinds.ts";
 
@@ -18,24 +19,15 @@ export type DiffQuestion = {
   readonly reveal: boolean;
 };
 
-const flags = {
-  format: { type: "string" },
-  type: { type: "string", multiple: true },
-  prefix: { type: "string" },
-  "include-churn": { type: "boolean" },
-  values: { type: "boolean" },
-  reveal: { type: "boolean" },
-} as const;
-
 /** @throws UsageError */
 export function parseDiffQuestion(args: readonly string[]): DiffQuestion {
-  const { values, positionals } = parseArguments(args, flags);
+  const { values, positionals } = parseArguments(args, diff.flags);
   const [a = "", b = ""] = names(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
   const question: DiffQuestion = {
     a,
     b,
-    format: oneOf("format", values.format, ["pretty", "json", "jsonl"], "pretty"),
+    format: formatOf(values, diff.flags),
     kinds: new Set((values.type ?? []).map((name) => parseKind("type", name))),
     prefix: values.prefix === undefined ? null : Buffer.from(values.prefix),
     includeChurn: values["include-churn"] === true,

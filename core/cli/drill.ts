@@ -14,20 +14,20 @@ import {
   type ThrowawayPhase,
 } from "#core/throwaway/index.ts";
 import { type ArchiveFile, findArchive, readEnvOf, unreadable } from "./archive-file.ts";
-import { names, oneOf, parseArguments } from "./arguments.ts";
+import { formatOf, names, parseArguments } from "./arguments.ts";
+import { drill as command } from "./commands/files.ts";
 import { type DrillFound, writeDrill } from "./drill-text.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
 
-const flags = { format: { type: "string" }, json: { type: "boolean" } } as const;
 const readBytes = 1024 * 1024;
 /** The exit code of a shell for SIGTERM. */
 const terminated = 143;
 
 /** `snapkeep drill FILE`. Needs a consul program and some disk space, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, flags);
-  const format = oneOf("format", values.format, ["pretty", "json"], values.json === true ? "json" : "pretty");
+  const { values, positionals } = parseArguments(args, command.flags);
+  const format = formatOf(values, command.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   const archive = await findArchive(name, io);
   const { readEnv } = await import("#core/kernel/env.ts");

@@ -26,3 +26,14 @@ export class PipeClosed extends Error {
 export class OutputFailed extends Error {
   override readonly name = "OutputFailed";
 }
+
+/** Snapkeep's server can't be reached, or has refused a request. */
+export class RequestFailed extends Error {
+  override readonly name = "RequestFailed";
+  /** Whether the same request may succeed later, for example after a restart. */
+  readonly isPassing: boolean;
+  constructor(message: string, isPassing: boolean) {
+    super(message);
+    this.isPassing = isPassing;
+  }
+}

@@ -85,3 +85,41 @@ describe("a snapshot that consul saved", () => {
     expect(out).toMatch(/^~ kv +web\/<a>&b {2}value 1 B → 7 B\n\n.*: 1 listed\n/);
   });
 });
+
+describe("browse --export", () => {
+  const save = (name: string) => fetchArchive(server.target()).then((bytes) => room.write(name, bytes));
+  const consulExport = () => runConsul(["kv", "export", "export/"], server.target());
+  const set = (keys: [key: string, value: Buffer][]) =>
+    callConsul(
+      server.target(),
+      "PUT",
+      "/v1/txn",
+      keys.map(([Key, value]) => ({ KV: { Verb: "set", Key, Value: value.toString("base64") } })),
+    );
+
+  it("writes what consul kv export writes, and consul kv import restores the keys from it", async () => {
+    await set([
+      ["export/", Buffer.alloc(0)],
+      ["export/binary", Buffer.from(Array.from({ length: 256 }, (_, at) => at))],
+      ['export/größe <a>&"b"\\ 100%?#', Buffer.from("text")],
+    ]);
+    await runConsul(["kv", "put", "-flags=18446744073709551615", "export/flags"], server.target());
+    const before = await consulExport();
+    await save("export.snap");
+    const { code, out } = await room.run(["browse", "export.snap", "/export/", "--export"]);
+    expect({ code, out }).toEqual({ code: 0, out: before });
+    await runConsul(["kv", "delete", "-recurse", "export/"], server.target());
+    expect((await room.run(["browse", "export.snap", "none/", "--export"])).out).toBe(await consulExport());
+    await room.write("keys.json", out);
+    await runConsul(["kv", "import", `@${path.join(room.folder, "keys.json")}`], server.target());
+    expect(await consulExport()).toBe(before);
+  });
+
+  it("names the keys that the import can't write, and gives it nothing of a damaged archive", async () => {
+    const { code, out, errors } = await room.run(["browse", "a.snap", "größe/", "--export"]);
+    expect({ code, out }).toEqual({ code: 1, out: "[]\n" });
+    expect(errors).toMatch(/Left out 1 key .*\n {2}größe\/.*isn't printable/);
+    const stdin = (await fetchArchive(server.target())).subarray(0, -20);
+    expect(await room.run(["browse", "-", "--export"], { stdin })).toMatchObject({ code: 1, out: "" });
+  });
+});

@@ -2,23 +2,17 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Inspection, inspectArchive, inspectState, toConsulInspectJson } from "#core/archive/index.ts";
 import { type ArchiveFile, findArchive, unreadable } from "./archive-file.ts";
-import { names, oneOf, parseArguments, wholeNumber } from "./arguments.ts";
+import { formatOf, names, parseArguments, wholeNumber } from "./arguments.ts";
+import { inspect } from "./commands/files.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
 import type { CommandIo } from "./io.ts";
 
-const flags = {
-  format: { type: "string" },
-  "kv-details": { type: "boolean" },
-  "kv-depth": { type: "string" },
-  "kv-filter": { type: "string" },
-} as const;
-
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, flags);
-  const format = oneOf("format", values.format, ["pretty", "json", "full"], "pretty");
+  const { values, positionals } = parseArguments(args, inspect.flags);
+  const format = formatOf(values, inspect.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   const options = { kvDepth: wholeNumber("kv-depth", values["kv-depth"]), kvFilter: values["kv-filter"] };
   const archive = await findArchive(name, io);

@@ -15,3 +15,13 @@ export async function complain(io: CommandIo, sentence: string): Promise<void> {
   await io.errors.write(`snapkeep: ${sentence}\n`);
   await io.errors.flush();
 }
+
+/** Prints what a command has done: as sentences, or as JSON with the sentences in `lines`. */
+export async function writeResult(
+  io: CommandIo,
+  format: "text" | "json",
+  result: object,
+  lines: readonly string[],
+): Promise<void> {
+  await io.out.write(`${format === "json" ? JSON.stringify({ ...result, lines }) : lines.join("\n")}\n`);
+}

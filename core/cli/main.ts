@@ -5,6 +5,7 @@ import { exitCodes } from "./exit.ts";
 import { createOutput } from "./output.ts";
 import { createProgress } from "./progress.ts";
 import { runCommandLine } from "./run.ts";
+import { applyServiceSettings } from "./service/settings.ts";
 
 const progress = createProgress(process.stderr);
 // No cleanup is necessary: commands only read, a drill's Consul ends with the process, and a restore prints its own
@@ -13,10 +14,13 @@ process.on("SIGINT", () => {
   progress.hide();
   process.exit(exitCodes.interrupted);
 });
+const hint = applyServiceSettings(process.argv.slice(2), "folders");
 const code = await runCommandLine(process.argv.slice(2), {
   out: createOutput(process.stdout, progress.hide),
   errors: createOutput(process.stderr, progress.hide),
   progress,
 });
+// Most of these commands need no data folder, so the hint only follows a failure.
+if (hint !== null && code === exitCodes.wrongUse) process.stderr.write(`${hint}\n`);
 // Exits immediately, because an open file or pipe would keep the process alive.
 process.exit(code);

@@ -1,7 +1,7 @@
 import { fullText, isAppError } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { type ExitCode, exitCodes, OutputFailed, PipeClosed, UsageError } from "./exit.ts";
+import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { visible } from "./visible-text.ts";
 
@@ -16,10 +16,14 @@ const fileCommands: Commands = {
   browse: () => import("./browse.ts"),
   drill: () => import("./drill.ts"),
   restore: () => import("./restore/restore.ts"),
+  take: () => import("./server/take.ts"),
+  list: () => import("./server/list.ts"),
+  completion: () => import("./completion.ts"),
 };
 
 /** All commands, also those of core/cli/admin. They need the database and are therefore a separate program. */
-const allCommands = async (): Promise<string[]> => Object.keys((await import("./help.ts")).helpTexts);
+const allCommands = async (): Promise<string[]> =>
+  Object.keys((await import("./commands/index.ts")).commandTable);
 
 /** Runs a command line. Never rejects: errors are printed on stderr and determine the exit code. */
 export async function runCommandLine(
@@ -59,9 +63,12 @@ async function dispatch(args: readonly string[], io: CommandIo, commands: Comman
 
 /** Requested help goes to stdout. If the command is missing, it goes to stderr. */
 async function help(name: string | undefined, io: CommandIo): Promise<ExitCode> {
-  const { generalHelp, helpTexts } = await import("./help.ts");
-  const found = Object.entries(helpTexts).find(([command]) => command === name);
-  await (name === undefined ? io.errors : io.out).write(found?.[1] ?? generalHelp);
+  const { commandHelp, generalHelp } = await import("./help.ts");
+  const { commandTable } = await import("./commands/index.ts");
+  const found = Object.entries(commandTable).find(([command]) => command === name);
+  await (name === undefined ? io.errors : io.out).write(
+    found === undefined ? generalHelp() : commandHelp(...found),
+  );
   await io.errors.flush();
   return name === undefined ? exitCodes.wrongUse : exitCodes.fine;
 }
@@ -73,7 +80,7 @@ async function explain(error: unknown, command: string, io: CommandIo): Promise<
     const isCommand = (await allCommands()).includes(command);
     await complain(io, error.message);
     await io.errors.write(`Run snapkeep ${isCommand ? `${command} ` : ""}--help for usage.\n`);
-  } else if (error instanceof OutputFailed) {
+  } else if (error instanceof OutputFailed || error instanceof RequestFailed) {
     await complain(io, error.message);
   } else if (isAppError(error) || (error instanceof Error && "syscall" in error)) {
     await complain(io, visible(isAppError(error) ? fullText(error) : sentence(error.message)));

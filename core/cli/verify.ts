@@ -1,7 +1,8 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { findArchive, unreadable } from "./archive-file.ts";
-import { names, oneOf, parseArguments } from "./arguments.ts";
+import { formatOf, names, parseArguments } from "./arguments.ts";
+import { verify } from "./commands/files.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { writeFindings } from "./findings-text.ts";
 import { type CommandIo, complain } from "./io.ts";
@@ -11,8 +12,8 @@ import { visible } from "./visible-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, { format: { type: "string" } });
-  const format = oneOf("format", values.format, ["pretty", "json"], "pretty");
+  const { values, positionals } = parseArguments(args, verify.flags);
+  const format = formatOf(values, verify.flags);
   const files = names(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
   let worst: ExitCode = exitCodes.fine;

@@ -22,8 +22,11 @@ export function noteArchivesFolder(env: Env): void {
   else if (folder !== notedFolder(env)) writeFileSync(noteOf(env), `${folder}\n`, { mode: 0o600 });
 }
 
-/** The settings of a command. Without SNAPKEEP_ARCHIVES, it uses the archive folder of the server's last start. */
-export function readCommandEnv(): Env {
-  const env = readEnv();
-  return { ...env, SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? notedFolder(env) };
-}
+/** Without SNAPKEEP_ARCHIVES, a command uses the archive folder of the server's last start. */
+export const withNotedArchives = (env: Env): Env => ({
+  ...env,
+  SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? notedFolder(env),
+});
+
+/** The settings of a command. */
+export const readCommandEnv = (): Env => withNotedArchives(readEnv());

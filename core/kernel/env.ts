@@ -246,6 +246,9 @@ const schema = z.object({
   SNAPKEEP_AUDIT_ANCHOR_MINUTES: whole(1, 7 * 24 * 60).default(60),
   /** Moves older entries into archive files, in whole segments. If unset, all entries stay. */
   SNAPKEEP_AUDIT_KEEP_DAYS: whole(1).optional(),
+  /** For `snapkeep take` and `snapkeep list`: the address of a server, and an API token for it. */
+  SNAPKEEP_ADDR: text,
+  SNAPKEEP_TOKEN: text,
   /** The Consul program for drills. If unset, `consul` on the PATH. */
   CONSUL_BIN: text,
   PATH: text,

@@ -7,6 +7,7 @@ import { allOrNone } from "./all-or-none.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";
 import { createChainWatch } from "./chain-watch.ts";
+import { createCommandCaller } from "./command-caller.ts";
 import { createConsulApi } from "./consul-api.ts";
 import { checkDatabaseOrigin } from "./database-origin.ts";
 import { removeDeletedElsewhere } from "./deleted-elsewhere.ts";
@@ -108,6 +109,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   for (const worker of workers) worker.start();
 
   const sessions = createSessions(base);
+  const commands = createCommandCaller();
   let isStopping = false;
 
   return {
@@ -140,7 +142,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     logFailure,
     operations,
     sessions,
-    callerOf: createCallerOf({ ...base, sessions }),
+    callerOf: createCallerOf({ ...base, sessions, commands }),
+    /** For commands on this host. */
+    commandToken: commands.token,
     changes,
     limits,
     endpoints,

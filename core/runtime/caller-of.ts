@@ -6,6 +6,7 @@ import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
 import type { Person, TicketOwner } from "#core/kernel/operation.ts";
 import { tokenPrefix } from "#core/tokens/contract.ts";
 import type { TokenService } from "#core/tokens/index.ts";
+import type { CommandCaller } from "./command-caller.ts";
 
 /** One entry per token in this time, because a program with an old token could fill the log. */
 const refusalEveryMs = 24 * 3_600_000;
@@ -29,10 +30,11 @@ export function bearerIn(authorization: string | null | undefined): { text: stri
 export function createCallerOf(deps: {
   sessions: { authenticate(headers: Headers): Promise<Person | null> };
   tokens: TokenService;
+  commands: CommandCaller;
   audit: AuditService;
   clock: Clock;
 }) {
-  const { sessions, tokens, audit, clock } = deps;
+  const { sessions, tokens, commands, audit, clock } = deps;
   /** By the IDs of existing and former tokens, so callers can't make it grow. */
   const loggedMs = new Map<string, number>();
 
@@ -78,7 +80,7 @@ export function createCallerOf(deps: {
       const userMessage = `Send the API token in this header: "Authorization: Bearer ${tokenPrefix}…".`;
       throw new AppError({ code: "unauthenticated", userMessage });
     }
-    const caller = await tokens.authenticate(bearer.text, address);
+    const caller = commands.authenticate(bearer.text) ?? (await tokens.authenticate(bearer.text, address));
     if (caller !== null) return caller;
     await writeRefusal(bearer.text, headers, address, requestId);
     throw new AppError({

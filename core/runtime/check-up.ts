@@ -3,6 +3,7 @@ import { statfs } from "node:fs/promises";
 import path from "node:path";
 import { checkDatabase, damagedWords } from "#core/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import { reachable } from "#core/kernel/command-access.ts";
 import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -107,7 +108,7 @@ async function found(name: string, work: () => Promise<string>): Promise<Finding
 }
 
 async function askServer(env: Env): Promise<Finding> {
-  const address = ownAddress(env).replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:");
+  const address = reachable(ownAddress(env));
   try {
     const answer = await fetch(`${address}/readyz`, {
       headers: { accept: "application/json" },

@@ -16,4 +16,6 @@ export { type Rotation, rotateKey } from "./keyring/rotate.ts";
 export { type LocalRuntime, openLocal } from "./local.ts";
 export { moveRecords } from "./move-records.ts";
 export type { Operations } from "./operations.ts";
+export { ownAddress } from "./records.ts";
 export { readAgentFile } from "./settings-file/agent.ts";
+export { readSettings } from "./settings-file/form.ts";

@@ -26,8 +26,8 @@ afterAll(async () => {
 
 const open = (dataFolder: string) => startRuntime({ consulAddress: consul.server.httpAddress, dataFolder });
 
-const move = (dataFolder: string, to: string) =>
-  run(process.execPath, [bundledProgram("cli/snapkeep-admin"), "records", "--to", to], {
+const move = (dataFolder: string, to: string, ...flags: string[]) =>
+  run(process.execPath, [bundledProgram("cli/snapkeep-admin"), "records", "--to", to, ...flags], {
     env: { NODE_ENV: "test", PATH: process.env.PATH, SNAPKEEP_DATA: dataFolder },
   }).then(
     ({ stdout }) => ({ code: 0, text: stdout }),
@@ -88,7 +88,7 @@ describe.skipIf(!hasPostgres)("an installation that moves to PostgreSQL", () => 
       await snapkeep.stop();
     }
     const [first = "", second = ""] = folders;
-    expect((await move(first, url)).code).toBe(0);
+    expect(JSON.parse((await move(first, url, "--json")).text).counts.AuditEntry).toBeTypeOf("number");
     expect(await move(second, url)).toMatchObject({
       code: 2,
       text: expect.stringContaining("already has data"),

@@ -31,7 +31,7 @@ function inWords(error: unknown, root: string): unknown {
 function faultOf(code: string, message: string, root: string): string {
   // systemd makes every path read-only that its unit doesn't list, regardless of the owner.
   if (code === "EROFS")
-    return `${root} is read-only for Snapkeep. If systemd runs it, add ReadWritePaths=${root} to the unit.`;
+    return `${root} is read-only for Snapkeep. If systemd runs it, add ReadWritePaths=${root} to the unit. For a saved destination, snapkeep service install does that.`;
   return ["EACCES", "EPERM"].includes(code)
     ? `Snapkeep can't read and write in ${root}: ${message}.`
     : `Can't use ${root}: ${message}.`;

@@ -12,6 +12,7 @@ export type Snapkeep = {
   baseUrl: string;
   dataFolder: string;
   setupToken: string;
+  setupLink: string;
   /** Restarts it with the same data and address. */
   restart(): Promise<void>;
   stop(): Promise<void>;
@@ -55,6 +56,7 @@ export async function startSnapkeep(
   return {
     baseUrl,
     dataFolder,
+    setupLink: /Setup link: (\S+)/.exec(output)?.[1] ?? "",
     setupToken: /Setup token: (\S+)/.exec(output)?.[1] ?? "",
     restart: async () => {
       await end(child);

@@ -9,6 +9,8 @@ const sources = {
   "snapkeep-admin": ["core", "package-lock.json", "package.json"],
   snapkeep: [
     "core/cli",
+    "core/access/names.ts",
+    "core/snapshots/names.ts",
     "core/archive",
     "core/consul",
     "core/throwaway",

@@ -13,6 +13,7 @@ const recordsCommands = [
   "records",
   "key",
   "doctor",
+  "service",
 ];
 
 export const recordsProgram = "snapkeep-admin";

@@ -33,7 +33,7 @@ export function readSecrets(files) {
 export function findSecrets(secrets, files) {
   return files.flatMap((file) => {
     // The first start intentionally prints the setup token for the administrator.
-    const text = readFileSync(file, "utf8").replaceAll(/^Setup token: \S+$/gm, "");
+    const text = readFileSync(file, "utf8").replaceAll(/^Setup (?:token|link): \S+$/gm, "");
     return [...secrets]
       .filter(([form]) => text.includes(form))
       .map(([form, plain]) => ({ file, hint: `${plain.slice(0, 4)}…`, near: near(text, form, secrets) }));

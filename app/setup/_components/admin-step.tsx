@@ -1,7 +1,7 @@
 "use client";
 import { Button, PasswordInput, Switch, TextInput } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import type { FormEvent } from "react";
+import { type FormEvent, useEffect, useRef } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { fieldErrors, formError } from "#app/_client/field-errors.ts";
@@ -15,8 +15,31 @@ import { StepActions, StepBody } from "./step.tsx";
 
 const fields = ["setupToken", "username", "password"] as const;
 
+/** Fills in the token of a setup link, and removes it from the address. */
+function useTokenOfLink() {
+  const token = useRef<HTMLInputElement>(null);
+  const username = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    const fillIn = () => {
+      const { hash, pathname, search } = window.location;
+      const found = new URLSearchParams(hash.slice(1)).get("token");
+      if (found === null || token.current === null) return;
+      token.current.value = found;
+      username.current?.focus();
+      // Next's router has to learn the new address, or it would bring back the old one. It listens after this effect.
+      queueMicrotask(() => window.history.replaceState(null, "", `${pathname}${search}`));
+    };
+    fillIn();
+    // A link that is pasted into an open setup page doesn't load it again.
+    window.addEventListener("hashchange", fillIn);
+    return () => window.removeEventListener("hashchange", fillIn);
+  }, []);
+  return { token, username };
+}
+
 /** The setup token proves that the user can read Snapkeep's output, and so may create the first account. */
 export function AdminStep() {
+  const inputs = useTokenOfLink();
   const queries = useQueryClient();
   const create = useMutation({
     mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>
@@ -44,16 +67,18 @@ export function AdminStep() {
         <TextInput
           label="Setup token"
           name="setupToken"
+          ref={inputs.token}
           required
           autoFocus
           autoComplete="off"
           spellCheck={false}
           error={errors.setupToken}
-          description="Printed in Snapkeep's output at startup. Valid until the first account is created."
+          description="Part of the link that Snapkeep prints at startup. Valid until the first account is created."
         />
         <TextInput
           label="Username"
           name="username"
+          ref={inputs.username}
           required
           autoComplete="username"
           autoCapitalize="none"

@@ -1,5 +1,6 @@
 import type { ChainReport } from "#core/audit/contract.ts";
-import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
+import { audit } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
@@ -14,8 +15,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function verify(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, { format: { type: "string" } });
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const { values, positionals } = parseArguments(args, audit.actions.verify.flags);
+  const format = formatOf(values, audit.actions.verify.flags);
   return withRecords(async (local) => {
     if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
@@ -63,7 +64,8 @@ function wordsOf(report: ChainReport): string {
 }
 
 async function archive(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, { "keep-days": { type: "string" } });
+  const { values, positionals } = parseArguments(args, audit.actions.archive.flags);
+  formatOf(values, audit.actions.archive.flags);
   names(positionals, 0, 0, "only --keep-days N");
   const keepDays = wholeNumber("keep-days", values["keep-days"]);
   if (keepDays === undefined)

@@ -1,8 +1,5 @@
 import { UsageError } from "../exit.ts";
 
-/** The flags that choose one of the backups in a destination. */
-export const choiceFlags = { installation: { type: "string" }, at: { type: "string" } } as const;
-
 const timePattern = /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.\d+)?)? *(Z|UTC|[+-]\d\d:\d\d)?$/;
 
 /** @throws UsageError */

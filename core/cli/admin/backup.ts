@@ -15,28 +15,22 @@ import {
 import type { PlaceConfig } from "#core/storage/contract.ts";
 import { placeOfAddress } from "#core/storage/index.ts";
 import { readEnvOf } from "../archive-file.ts";
-import { names, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { backup } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeResult } from "../io.ts";
 import { formatBytes } from "../numbers.ts";
 import { visible } from "../visible-text.ts";
-import { choiceFlags, parseChoice } from "./backup-choice.ts";
+import { parseChoice } from "./backup-choice.ts";
 import { withRecords } from "./with-records.ts";
-
-const flags = {
-  restore: { type: "boolean" },
-  rehearsal: { type: "boolean" },
-  "without-archives": { type: "boolean" },
-  "recovery-key": { type: "string" },
-  ...choiceFlags,
-} as const;
 
 const rehearsalText =
   "This is a rehearsal: it runs no schedules, sends nothing, and only reads destinations and Consul. You can start it while production runs. To end it, stop it and delete its data folder.";
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, flags);
+  const { values, positionals } = parseArguments(args, backup.flags);
+  const format = formatOf(values, backup.flags);
   const [file = ""] = names(positionals, 1, 1, "one FILE");
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const isRehearsal = values.rehearsal === true;
@@ -53,17 +47,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const place = values.restore === true ? placeNamed(file) : null;
     if (place === null && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
-    if (values.restore !== true) return await write(options, io);
-    const lines =
-      place !== null
-        ? placeLines(
-            await restoreFromPlace({ env, config: place, identities, onBytes, ...choice }),
-            hasSecret,
-          )
-        : restoredLines(await restoreBackup(options), options);
+    if (values.restore !== true) return await write(options, format, io);
+    const done =
+      place === null
+        ? await restoreBackup(options)
+        : await restoreFromPlace({ env, config: place, identities, onBytes, ...choice });
+    const lines = "laterCopies" in done ? placeLines(done, hasSecret) : restoredLines(done, options);
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
-    await io.out.write(`${lines.join("\n")}\n`);
+    await writeResult(io, format, done, lines);
     return exitCodes.fine;
   } catch (error) {
     // The user of this command can read the cloud's own words.
@@ -106,7 +98,7 @@ function placeLines(done: PlaceRestore, hasSecret: boolean): string[] {
   ];
 }
 
-async function write(options: BackupOptions, io: CommandIo): Promise<ExitCode> {
+async function write(options: BackupOptions, format: "text" | "json", io: CommandIo): Promise<ExitCode> {
   const done = await writeBackup(options);
   const lines = writtenLines(visible(done.file), done, options.withArchives);
   if (done.file !== options.file)
@@ -120,7 +112,7 @@ async function write(options: BackupOptions, io: CommandIo): Promise<ExitCode> {
     lines.push(`Could not write the audit log entry. ${error.message}`);
   }
   io.progress.hide();
-  await io.out.write(`${lines.join("\n")}\n`);
+  await writeResult(io, format, done, lines);
   return done.missing > 0 ? exitCodes.found : exitCodes.fine;
 }
 

@@ -1,6 +1,7 @@
 import type { LiveState, Loss, MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
 import { lossWords } from "#core/changes/names.ts";
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { changes } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
@@ -9,14 +10,9 @@ import { withRecords } from "./with-records.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, {
-    since: { type: "string" },
-    datacenter: { type: "string" },
-    "exit-code": { type: "boolean" },
-    format: { type: "string" },
-  });
+  const { values, positionals } = parseArguments(args, changes.flags);
   names(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const format = formatOf(values, changes.flags);
   const { since = "24h", datacenter } = values;
   return withRecords(async (local) => {
     await local.assertDatacenter(datacenter);

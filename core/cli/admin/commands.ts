@@ -11,5 +11,6 @@ export const adminCommands: Commands = {
   doctor: () => import("./doctor.ts"),
   backup: () => import("./backup.ts"),
   key: () => import("./key.ts"),
+  service: () => import("../service/install.ts"),
   records: () => import("./records.ts"),
 };

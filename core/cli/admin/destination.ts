@@ -1,4 +1,5 @@
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { destination } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
@@ -12,8 +13,8 @@ export async function run([act, ...rest]: readonly string[], io: CommandIo): Pro
 }
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, { format: { type: "string" } });
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const { values } = parseArguments(args, destination.actions.list.flags);
+  const format = formatOf(values, destination.actions.list.flags);
   return withRecords(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
     if (format === "json") await io.out.write(`${JSON.stringify(destinations)}\n`);

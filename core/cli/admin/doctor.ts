@@ -1,7 +1,8 @@
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { checkUp } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
-import { names, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { doctor } from "../commands/host.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";
@@ -11,7 +12,8 @@ const marks = { pass: "✓", warning: "!", block: "✗" };
 
 /** snapkeep doctor */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, { json: { type: "boolean" } });
+  const { values, positionals } = parseArguments(args, doctor.flags);
+  const format = formatOf(values, doctor.flags);
   names(positionals, 0, 0, "no names");
   let code: ExitCode = exitCodes.fine;
   for await (const finding of checkUp({
@@ -21,7 +23,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (finding.result === "block") code = exitCodes.found;
     const { name, result, text } = finding;
     const line = `${marks[result]} ${visible(name).padEnd(12)} ${visible(text)}`;
-    await io.out.write(`${values.json === true ? JSON.stringify(finding) : line}\n`);
+    await io.out.write(`${format === "json" ? JSON.stringify(finding) : line}\n`);
     await io.out.flush();
   }
   return code;

@@ -1,24 +1,17 @@
 import { evidenceInput } from "#core/evidence/contract.ts";
 import { readInput } from "#core/kernel/input-words.ts";
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, {
-    from: { type: "string" },
-    to: { type: "string" },
-    cluster: { type: "string" },
-    datacenter: { type: "string" },
-    reviewer: { type: "string" },
-    note: { type: "string" },
-    format: { type: "string" },
-  });
+  const { values, positionals } = parseArguments(args, evidence.flags);
   names(positionals, 0, 0, "only flags, such as --cluster NAME");
-  const format = oneOf("format", values.format, ["html", "json"], "html");
-  const { cluster, ...rest } = values;
+  const format = formatOf(values, evidence.flags);
+  const { cluster, json: _, ...rest } = values;
   return withRecords(async (local) => {
     const found = (await local.clusters.list()).find(({ id, name }) => id === cluster || name === cluster);
     if (cluster !== undefined && found === undefined)

@@ -2,12 +2,6 @@ import { roles } from "#core/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
-export const grantFlags = {
-  role: { type: "string" },
-  cluster: { type: "string" },
-  datacenter: { type: "string" },
-} as const;
-
 type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
 
 /** Parses `--role R [--cluster NAME [--datacenter DC]]`. @throws UsageError */

@@ -5,7 +5,8 @@ import { decodeText } from "#core/kernel/text-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { unreadable as toUsageError } from "../archive-file.ts";
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { importCommand } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
@@ -14,18 +15,10 @@ import { importAgent } from "./import-agent.ts";
 import { type FileImport, importFile, readStart } from "./import-file.ts";
 import { withRecords } from "./with-records.ts";
 
-const flags = {
-  cluster: { type: "string" },
-  "dry-run": { type: "boolean" },
-  "reduce-backups": { type: "boolean" },
-  format: { type: "string" },
-  json: { type: "boolean" },
-} as const;
-
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, flags);
-  const format = oneOf("format", values.format, ["text", "json"], values.json === true ? "json" : "text");
+  const { values, positionals } = parseArguments(args, importCommand.flags);
+  const format = formatOf(values, importCommand.flags);
   const [source = ""] = names(positionals, 1, 1, "one FOLDER or FILE, or the agent's configuration");
   const { cluster, "dry-run": isDry = false, "reduce-backups": mayReduce = false } = values;
   if (cluster?.trim() === "") throw new UsageError("--cluster needs a name.");

@@ -3,8 +3,10 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { rotateKey } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { key } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeResult } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import { rotationLines, shortReason } from "./key-text.ts";
 import { migrationsFolder } from "./with-records.ts";
@@ -12,18 +14,32 @@ import { migrationsFolder } from "./with-records.ts";
 const rehearsalText =
   "This is a rehearsal, so production keeps its key. Don't follow the steps below there: they only show what a rotation needs.";
 
+/** The message must not repeat an argument, which may be a key. */
+function parseFormat(args: readonly string[]): "text" | "json" {
+  try {
+    const { values, positionals } = parseArguments(args, key.actions.rotate.flags);
+    names(positionals, 0, 0, "only flags");
+    return formatOf(values, key.actions.rotate.flags);
+  } catch {
+    throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
+  }
+}
+
 /** snapkeep key rotate */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [act, ...rest] = args;
   if (act !== "rotate") throw new UsageError("Use key rotate.");
-  // The message must not repeat an argument, which may be a key.
-  if (rest.length > 0)
-    throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
+  const format = parseFormat(rest);
   try {
     const options = { env: readEnvOf(readCommandEnv), log: createLogger("silent") };
     const done = await rotateKey({ ...options, migrationsFolder: migrationsFolder() });
     const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...rotationLines(done)];
-    await io.out.write(`${lines.map((line) => visible(line)).join("\n")}\n`);
+    await writeResult(
+      io,
+      format,
+      { counts: done.counts, keyFile: done.keyFile },
+      lines.map((line) => visible(line)),
+    );
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);

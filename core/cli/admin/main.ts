@@ -5,6 +5,7 @@ import { exitCodes } from "../exit.ts";
 import { createOutput } from "../output.ts";
 import { createProgress } from "../progress.ts";
 import { runCommandLine } from "../run.ts";
+import { applyServiceSettings } from "../service/settings.ts";
 import { adminCommands } from "./commands.ts";
 
 const progress = createProgress(process.stderr);
@@ -12,6 +13,8 @@ process.on("SIGINT", () => {
   progress.hide();
   process.exit(exitCodes.interrupted);
 });
+const hint = applyServiceSettings(process.argv.slice(2), "all");
+if (hint !== null) process.stderr.write(`${hint}\n`);
 const code = await runCommandLine(
   process.argv.slice(2),
   {

@@ -4,15 +4,17 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { moveRecords } from "#core/runtime/index.ts";
 import { readEnvOf } from "../archive-file.ts";
-import { names, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { records } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeResult } from "../io.ts";
 import { visible } from "../visible-text.ts";
 import { migrationsFolder } from "./with-records.ts";
 
 /** snapkeep records --to postgresql://… */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, { to: { type: "string" } });
+  const { values, positionals } = parseArguments(args, records.flags);
+  const format = formatOf(values, records.flags);
   names(positionals, 0, 0, "no names");
   const { to } = values;
   if (to === undefined || !/^postgres(ql)?:\/\//.test(to))
@@ -30,7 +32,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       `${visible(file)} is unchanged. To go back, delete ${visible(addressFile)}. Changes made since are then lost.`,
       "Snapkeep no longer backs up its database, neither to destinations nor before an upgrade. Schedule pg_dump now: see docs/postgresql.md.",
     ];
-    await io.out.write(`${lines.join("\n")}\n`);
+    await writeResult(io, format, { counts, file, addressFile }, lines);
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);

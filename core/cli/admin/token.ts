@@ -1,9 +1,10 @@
 import { lifeDaysMax, type TokenView } from "#core/tokens/contract.ts";
-import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
+import { token as command } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { grantFlags, readGrant } from "./grant-flags.ts";
+import { readGrant } from "./grant-flags.ts";
 import { withRecords } from "./with-records.ts";
 
 const lifeDaysDefault = 90;
@@ -18,17 +19,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, {
-    ...grantFlags,
-    name: { type: "string" },
-    days: { type: "string" },
-    never: { type: "boolean" },
-    format: { type: "string" },
-  });
+  const { values, positionals } = parseArguments(args, command.actions.create.flags);
   names(positionals, 0, 0, "only flags, such as --cluster NAME");
   const { name } = values;
   if (name === undefined) throw new UsageError("--name is required: what the token is for.");
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const format = formatOf(values, command.actions.create.flags);
   if (values.never === true && values.days !== undefined)
     throw new UsageError("Use either --days or --never, not both.");
   const lifeDays =
@@ -62,8 +57,8 @@ function grantWords({ grants }: TokenView): string {
 }
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, { format: { type: "string" } });
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const { values } = parseArguments(args, command.actions.list.flags);
+  const format = formatOf(values, command.actions.list.flags);
   return withRecords(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(tokens)}\n`);

@@ -1,17 +1,15 @@
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/access/names.ts";
-import { names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { withRecords } from "./with-records.ts";
 
 /** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
 export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, {
-    "two-factor": { type: "string" },
-    recent: { type: "string" },
-    idle: { type: "string" },
-  });
+  const { values, positionals } = parseArguments(args, user.actions.policy.flags);
   names(positionals, 0, 0, "only flags");
+  const format = formatOf(values, user.actions.policy.flags);
   return withRecords(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
     const policy = {
@@ -19,10 +17,10 @@ export function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitC
       recentMinutes: parseMinutes("recent", values.recent, before.recentMinutes),
       idleMinutes: parseMinutes("idle", values.idle, before.idleMinutes),
     };
-    if (Object.keys(values).length > 0) await local.execute("people.setSignInPolicy", policy);
-    await io.out.write(
-      `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}\n`,
-    );
+    if ((values["two-factor"] ?? values.recent ?? values.idle) !== undefined)
+      await local.execute("people.setSignInPolicy", policy);
+    const text = `Two-factor authentication: ${policy.twoFactor}\nRecent sign-in: ${minutesText(policy.recentMinutes)}\nIdle timeout: ${minutesText(policy.idleMinutes)}`;
+    await io.out.write(`${format === "json" ? JSON.stringify(policy) : text}\n`);
     return exitCodes.fine;
   });
 }

@@ -1,8 +1,9 @@
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { writeTable } from "../table.ts";
-import { grantFlags, readGrant } from "./grant-flags.ts";
+import { readGrant } from "./grant-flags.ts";
 import { runPolicy } from "./user-policy.ts";
 import { withRecords } from "./with-records.ts";
 
@@ -15,10 +16,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     case "create":
       return create(rest, io);
     case "reset":
-      return onPerson(rest, io, async (local, { id, name }) => {
-        const { password } = await local.execute("people.resetPassword", { id });
-        return `One-time password for ${name}. All sessions were ended.\n${password}`;
-      });
+      return reset(rest, io);
     case "reset-second-factor":
       return onPerson(rest, io, async (local, { id, name }) => {
         await local.execute("people.resetSecondFactor", { id });
@@ -46,24 +44,43 @@ async function onPerson(
   const { positionals } = parseArguments(args, {});
   const [wanted = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
-    const { people } = await local.execute("people.list", {});
-    const found = people.find((person) => person.name === wanted || person.id === wanted);
-    if (found === undefined) throw new UsageError(`No user named ${wanted}.`);
-    await io.out.write(`${await work(local, found)}\n`);
+    await io.out.write(`${await work(local, await findPerson(local, wanted))}\n`);
+    return exitCodes.fine;
+  });
+}
+
+async function findPerson(local: Local, wanted: string): Promise<{ id: string; name: string }> {
+  const { people } = await local.execute("people.list", {});
+  const found = people.find((person) => person.name === wanted || person.id === wanted);
+  if (found === undefined) throw new UsageError(`No user named ${wanted}.`);
+  return found;
+}
+
+async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, user.actions.reset.flags);
+  const format = formatOf(values, user.actions.reset.flags);
+  const [wanted = ""] = names(positionals, 1, 1, "the username");
+  return withRecords(async (local) => {
+    const { id, name } = await findPerson(local, wanted);
+    const { password } = await local.execute("people.resetPassword", { id });
+    const text = `One-time password for ${name}. All sessions were ended.\n${password}`;
+    await io.out.write(`${format === "json" ? JSON.stringify({ name, password }) : text}\n`);
     return exitCodes.fine;
   });
 }
 
 async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, {
-    ...grantFlags,
-    "break-glass": { type: "boolean" },
-  });
+  const { values, positionals } = parseArguments(args, user.actions.create.flags);
+  const format = formatOf(values, user.actions.create.flags);
   const [name = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
     const grants = [await readGrant(local, values)];
     const breakGlass = values["break-glass"] === true;
     const created = await local.execute("people.create", { name, grants, breakGlass });
+    if (format === "json") {
+      await io.out.write(`${JSON.stringify({ name: created.name, password: created.password })}\n`);
+      return exitCodes.fine;
+    }
     await io.errors.write(`One-time password for ${created.name}:\n`);
     await io.errors.flush();
     await io.out.write(`${created.password}\n`);
@@ -72,8 +89,8 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
 }
 
 async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, { format: { type: "string" } });
-  const format = oneOf("format", values.format, ["text", "json"], "text");
+  const { values } = parseArguments(args, user.actions.list.flags);
+  const format = formatOf(values, user.actions.list.flags);
   return withRecords(async (local) => {
     const { people } = await local.execute("people.list", {});
     if (format === "json") await io.out.write(`${JSON.stringify(people)}\n`);

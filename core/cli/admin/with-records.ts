@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
+import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { sentence } from "#core/kernel/sentence.ts";
@@ -23,12 +24,11 @@ export function migrationsFolder(): string {
  */
 export async function withRecords<T>(
   work: (local: LocalRuntime) => Promise<T>,
-  { mayMigrate = true } = {},
+  { mayMigrate = true, env }: { mayMigrate?: boolean; env?: Env } = {},
 ): Promise<T> {
   try {
-    const env = readCommandEnv();
     const local = await openLocal({
-      env,
+      env: env ?? readCommandEnv(),
       log: createLogger("silent"),
       migrationsFolder: migrationsFolder(),
       mayMigrate,

@@ -1,6 +1,7 @@
 import { readSecretFile } from "#core/kernel/secret-file.ts";
-import { names, oneOf, parseArguments } from "../arguments.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
 import { hasTerminal } from "../ask.ts";
+import { restore } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
 
 export type RestoreOptions = {
@@ -19,26 +20,12 @@ export type RestoreOptions = {
   readonly format: "pretty" | "json";
 };
 
-const flags = {
-  datacenter: { type: "string" },
-  dc: { type: "string" },
-  confirm: { type: "string" },
-  "without-safety": { type: "string" },
-  "safety-out": { type: "string" },
-  "token-after": { type: "string" },
-  "repair-nodes": { type: "boolean" },
-  "repair-only": { type: "boolean" },
-  "end-sessions": { type: "boolean" },
-  format: { type: "string" },
-  json: { type: "boolean" },
-} as const;
-
 /** @throws UsageError or AppError before anything is read or requested */
 export function readRestoreOptions(args: readonly string[]): RestoreOptions {
   // Accepts a single dash, like Consul's own command line.
   const known = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
-  const { values, positionals } = parseArguments(known, flags);
-  const format = oneOf("format", values.format, ["pretty", "json"], values.json === true ? "json" : "pretty");
+  const { values, positionals } = parseArguments(known, restore.flags);
+  const format = formatOf(values, restore.flags);
   const [name = ""] = names(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   if (values.dc !== undefined && values.dc !== (values.datacenter ?? values.dc))

@@ -1,0 +1,53 @@
+/** A flag, for the parser, the help and the completion. */
+export type Flag = {
+  readonly type: "string" | "boolean";
+  readonly multiple?: boolean;
+  /** What the help calls its value. The shells complete FILE with file names. */
+  readonly value?: string;
+  readonly choices?: readonly string[];
+  readonly text: string;
+};
+
+/** What follows the name of a command, or of one of its actions. */
+export type Action = {
+  readonly summary: string;
+  /** One line for each way to call it, without the flags that are optional. The shells complete FILE and FOLDER. */
+  readonly usage: readonly string[];
+  readonly flags: { readonly [name: string]: Flag };
+};
+
+export type Command = (
+  | Action
+  | { readonly summary: string; readonly actions: { readonly [name: string]: Action } }
+) & {
+  /** The help between the usage and the flags. */
+  readonly about: string;
+  readonly examples: readonly string[];
+  /** The end of the help. */
+  readonly notes: string;
+};
+
+export const toggle = (text: string) => ({ type: "boolean", text }) as const;
+
+export const valued = (value: string, text: string) => ({ type: "string", value, text }) as const;
+
+export const choice = <const Choices extends readonly string[]>(choices: Choices, text: string) =>
+  ({ type: "string", value: choices.join("|"), choices, text }) as const;
+
+/**
+ * The flags of everything that prints data.
+ * @param formats the first one is the default
+ */
+export const dataFlags = <const Formats extends readonly [string, ...string[]]>(
+  formats: Formats,
+  json: string,
+  others = "json is the same as --json",
+) => ({ json: toggle(json), format: choice(formats, others) });
+
+export const textOrJson = (json: string) => dataFlags(["text", "json"], json);
+
+export const exitCodesText = `Exit codes: 0 success, 1 invalid archive or differences found, 2 usage error or unreadable input,
+130 interrupted (Ctrl-C), 141 output closed.`;
+
+export const fileText = `FILE is a path, - for stdin, or the ID of a snapshot stored on this host
+(in SNAPKEEP_ARCHIVES, default SNAPKEEP_DATA/archives). Read-only; safe to run next to the server.`;

@@ -1,0 +1,156 @@
+import { type Command, dataFlags, exitCodesText, fileText, toggle, valued } from "./definition.ts";
+
+// The commands for archives. They need no Snapkeep server.
+
+const notes = `${fileText}\n${exitCodesText}`;
+
+export const verify = {
+  summary: "check that archives are complete and intact",
+  usage: ["FILE…"],
+  about:
+    "Checks gzip, tar, both checksums and every record. Reports each problem with a code, a position and a description.",
+  flags: dataFlags(["pretty", "json"], "one JSON object per file and line"),
+  examples: [
+    "snapkeep verify backups/*.snap",
+    'curl -s "$CONSUL_HTTP_ADDR/v1/snapshot" | snapkeep verify -',
+    "snapkeep verify --json backup.snap | jq -r '.findings[].code'",
+  ],
+  notes,
+} as const satisfies Command;
+
+export const inspect = {
+  summary: "like consul snapshot inspect, with more details",
+  usage: ["FILE"],
+  about: "A state.bin from Consul's raft folder is read together with the meta.json next to it.",
+  flags: {
+    "kv-details": toggle("sizes per key prefix"),
+    "kv-depth": valued("N", "number of path segments in a prefix (default 2)"),
+    "kv-filter": valued("PREFIX", "only keys that start with PREFIX"),
+    ...dataFlags(
+      ["pretty", "json", "full"],
+      "exactly what consul snapshot inspect -format=json prints",
+      "full has all details as JSON",
+    ),
+  },
+  examples: [
+    "snapkeep inspect backup.snap",
+    "snapkeep inspect --kv-details --kv-depth 1 --json backup.snap",
+    "snapkeep inspect /opt/consul/raft/snapshots/2-13-1602222343947/state.bin",
+  ],
+  notes,
+} as const satisfies Command;
+
+export const diff = {
+  summary: "compare two snapshots",
+  usage: ["FILE FILE"],
+  about: `Lists what was added (+), changed (~) and removed (-) from the first snapshot to the second.
+Exits with 1 if there are differences.`,
+  flags: {
+    type: {
+      ...valued("KIND", "only records of this type: kv, services, tokens, …; can be repeated"),
+      multiple: true,
+    },
+    prefix: valued("PREFIX", "only keys that start with PREFIX"),
+    "include-churn": toggle("also list automatic changes by Consul and records rewritten unchanged (=)"),
+    values: toggle("show what changed in each record; secrets appear as fingerprints"),
+    reveal: toggle("with --values: show secrets in plain text"),
+    ...dataFlags(
+      ["pretty", "json", "jsonl"],
+      "one JSON object",
+      "jsonl has one line per difference, and a last line with the overall result",
+    ),
+  },
+  examples: [
+    "snapkeep diff monday.snap tuesday.snap",
+    "snapkeep diff --prefix checkout/ --values monday.snap tuesday.snap",
+    "consul snapshot save /dev/stdout | snapkeep diff monday.snap -",
+  ],
+  notes,
+} as const satisfies Command;
+
+export const browse = {
+  summary: "list keys, values and records, or export keys",
+  usage: [
+    "FILE [PREFIX]",
+    "FILE [PREFIX] --export",
+    "FILE --search PATTERN",
+    "FILE --get KEY",
+    "FILE --records KIND",
+  ],
+  about: "Lists the direct children of PREFIX with key counts and value sizes.",
+  flags: {
+    export: toggle("write all keys that start with PREFIX, with their values, for consul kv import"),
+    search: valued(
+      "PATTERN",
+      "search all keys: * matches anything including /, ? one character; else a prefix",
+    ),
+    get: valued("KEY", "print the exact bytes of a value"),
+    "get-id": valued("KEYID", "the same for keys that can't be typed, by the keyId from --json"),
+    records: valued("KIND", "services, tokens, policies, config-entries, …; secrets appear as fingerprints"),
+    reveal: toggle("with --records: show secrets in plain text"),
+    ...dataFlags(["pretty", "json"], "one JSON object"),
+  },
+  examples: [
+    "snapkeep browse backup.snap checkout/",
+    "snapkeep browse backup.snap checkout/ --export | consul kv import -",
+    "snapkeep browse backup.snap --search 'checkout/*_key'",
+    "snapkeep browse backup.snap --get checkout/db/url > url.txt",
+    "snapkeep browse backup.snap --records tokens",
+  ],
+  notes: `--export leaves out keys that consul kv import can't write, names them, and then exits with 1.\n\n${notes}`,
+} as const satisfies Command;
+
+export const drill = {
+  summary: "test a restore in a temporary Consul server",
+  usage: ["FILE"],
+  about: `Starts a temporary Consul server on this host, restores FILE into it, compares every record, reads a sample of keys
+back and removes the server with its data. It listens on loopback only and joins no cluster. Uses CONSUL_BIN, or consul
+on the PATH; use the same version as your cluster.`,
+  flags: dataFlags(
+    ["pretty", "json"],
+    "one JSON object with result, counts per type, versions and durations",
+  ),
+  examples: [
+    "snapkeep drill backup.snap",
+    "CONSUL_BIN=/opt/consul-1.21/consul snapkeep drill s-7f3k2m9qa0b1",
+    'curl -s "$CONSUL_HTTP_ADDR/v1/snapshot" | snapkeep drill --json -',
+  ],
+  notes: `Needs free space of four times the state size in TMPDIR. Stops after SNAPKEEP_DRILL_TIMEOUT_MS (default 10 minutes).
+Exits with 0 only if the restore is proven, and with 1 if there are differences or Consul rejects the archive.
+
+${notes}`,
+} as const satisfies Command;
+
+export const restore = {
+  summary: "replace the data of a datacenter and verify the result",
+  usage: ["FILE"],
+  about: `Replaces all data of a datacenter with FILE. Verifies FILE, saves a safety snapshot of the current data, sends FILE to
+Consul and compares the result. Works without a Snapkeep server. Reads Consul's variables: CONSUL_HTTP_ADDR (default
+http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_CACERT, …`,
+  flags: {
+    datacenter: valued("NAME", "default: the agent's datacenter"),
+    dc: valued("NAME", "the same, also as -dc"),
+    confirm: valued("NAME", "confirm with the datacenter name instead of typing it"),
+    "safety-out": valued("FILE", "where to save the safety snapshot; default ./before-restore-DC-TIME.snap"),
+    "without-safety": valued("REASON", "skip the safety snapshot, if no snapshot can be taken"),
+    "token-after": valued(
+      "FILE",
+      "management token from the snapshot, to verify the result if the current one stops working",
+    ),
+    "repair-nodes": toggle(
+      "afterwards, give rebuilt nodes with old names their live IDs and addresses; needs node:write",
+    ),
+    "repair-only": toggle("do only that, after an earlier restore of FILE; exits with 1 if it fails"),
+    "end-sessions": toggle(
+      "with either: also end the sessions of the old hosts that have no TTL; needs session:write",
+    ),
+    ...dataFlags(["pretty", "json"], "one JSON object with outcome, text, verdict and counts per type"),
+  },
+  examples: [
+    "snapkeep restore backup.snap",
+    "snapkeep restore --token-after old-token -dc dc1 --confirm dc1 backup.snap",
+  ],
+  notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul or no safety
+snapshot. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't provably match FILE, or
+--repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.`,
+} as const satisfies Command;

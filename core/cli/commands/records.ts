@@ -1,0 +1,181 @@
+import { roles, twoFactorScopes } from "#core/access/names.ts";
+import { type Command, choice, dataFlags, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
+
+// The commands that work on Snapkeep's database, also while the server runs.
+
+const notes = `Works on the database in SNAPKEEP_DATA, also while the server runs, and is recorded in the audit log.
+Access to that folder is the only permission you need.
+${exitCodesText}`;
+
+const grantFlags = {
+  role: { ...choice(roles, roles.join(", ")), value: "ROLE" },
+  cluster: valued("NAME", "only for this cluster (default: all)"),
+  datacenter: valued("NAME", "with --cluster: only for this datacenter"),
+} as const;
+
+export const changes = {
+  summary: "what changed from snapshot to snapshot",
+  usage: [""],
+  about: `Lists what changed from each snapshot to the next, the latest at the top. Below are the losses that the server last
+saw, also those since the latest snapshot, and all removed keys that this snapshot lacks.`,
+  flags: {
+    since: valued("SPAN", "30m, 24h, 7d, 1w or a time such as 2026-07-23T03:00:00Z or …+02:00 (default 24h)"),
+    datacenter: valued("NAME", "only this datacenter"),
+    "exit-code": toggle("exit with 1 if a snapshot shows a change, or hasn't been compared yet"),
+    ...textOrJson("one JSON object, with all counts by record type"),
+  },
+  examples: ["snapkeep changes --since 7d --datacenter dc1"],
+  notes,
+} as const satisfies Command;
+
+export const token = {
+  summary: "API tokens: create, list, revoke",
+  about: "create prints the new token to stdout once, and everything else to stderr.",
+  actions: {
+    create: {
+      summary: "create a token",
+      usage: ["--role ROLE --name NAME"],
+      flags: {
+        name: valued("NAME", "what the token is for"),
+        ...grantFlags,
+        days: valued("N", "how long it is valid (default 90)"),
+        never: toggle("it never expires"),
+        ...textOrJson("one JSON object, with the token in text"),
+      },
+    },
+    list: { summary: "list all tokens", usage: [""], flags: textOrJson("a JSON list") },
+    revoke: { summary: "revoke a token", usage: ["ID|NAME"], flags: {} },
+  },
+  examples: [
+    "snapkeep token create --role operator --name ci",
+    'curl -H "Authorization: Bearer $TOKEN" http://127.0.0.1:8680/api/v1/snapshots',
+    "",
+    "snapkeep token create --role backup --cluster prod --name cron-prod",
+    "CONSUL_HTTP_ADDR=http://127.0.0.1:8680 CONSUL_HTTP_TOKEN=$TOKEN consul snapshot save backup.snap",
+  ],
+  notes,
+} as const satisfies Command;
+
+const passwordFlags = textOrJson("one JSON object with name and password");
+
+export const user = {
+  summary: "users: list, create, reset, the sign-in policy",
+  about: "Manages users without signing in, for example if no administrator can.",
+  actions: {
+    list: { summary: "list all users", usage: [""], flags: textOrJson("a JSON list") },
+    create: {
+      summary: "create a user, and print a one-time password",
+      usage: ["NAME --role ROLE"],
+      flags: {
+        ...grantFlags,
+        "break-glass": toggle("the user can sign in with a password even if others can't"),
+        ...passwordFlags,
+      },
+    },
+    reset: { summary: "set a one-time password and end all sessions", usage: ["NAME"], flags: passwordFlags },
+    "reset-second-factor": {
+      summary: "remove authenticator app and passkeys, e.g. after losing a phone",
+      usage: ["NAME"],
+      flags: {},
+    },
+    "revoke-sessions": { summary: "end all sessions of a user", usage: ["NAME"], flags: {} },
+    policy: {
+      summary: "show or change the sign-in policy",
+      usage: [""],
+      flags: {
+        "two-factor": choice(twoFactorScopes, "who needs two-factor authentication"),
+        recent: valued("MINUTES|off", "when sensitive actions ask for a sign-in again"),
+        idle: valued("MINUTES|off", "when idle sessions expire"),
+        ...textOrJson("the policy as a JSON object"),
+      },
+    },
+  },
+  examples: [
+    "snapkeep user create break-glass --role administrator --break-glass",
+    "snapkeep user reset ada",
+  ],
+  notes,
+} as const satisfies Command;
+
+export const audit = {
+  summary: "the audit log: verify, archive",
+  about: `verify reports the first broken entry, and exits with 1 if there is one. With FILE, it checks only those archive files.`,
+  actions: {
+    verify: {
+      summary: "check the hash chain, the archive files and the anchors",
+      usage: ["[FILE…]"],
+      flags: textOrJson("one JSON object, or one per FILE and line"),
+    },
+    archive: {
+      summary: "move old segments to archive files",
+      usage: ["--keep-days N"],
+      flags: {
+        "keep-days": valued("N", "the number of days to keep in the log"),
+        ...dataFlags(["json"], "one JSON object, which is also the default"),
+      },
+    },
+  },
+  examples: ["snapkeep audit verify", "snapkeep audit verify .snapkeep/audit/*.jsonl.gz"],
+  notes,
+} as const satisfies Command;
+
+export const evidence = {
+  summary: "a report of a period for auditors",
+  usage: [""],
+  about: `Writes a report of a period for auditors: the verdict and its exceptions, then rules, runs, copies, drills, restores,
+losses, critical alerts, and who can restore, delete or download snapshots. Without --from and --to, it covers the
+previous quarter, but nothing before the installation. The audit log records the SHA-256 of the report.`,
+  flags: {
+    from: valued("DAY", "first day, in UTC, such as 2026-10-01"),
+    to: valued("DAY", "last day"),
+    cluster: valued("NAME", "only this cluster"),
+    datacenter: valued("NAME", "only this datacenter"),
+    reviewer: valued("NAME", "name for the signature"),
+    note: valued("TEXT", "text for the end of the report"),
+    ...dataFlags(["html", "json"], "the report as a JSON object"),
+  },
+  examples: ["snapkeep evidence --from 2026-10-01 --to 2026-12-31 > evidence.html"],
+  notes,
+} as const satisfies Command;
+
+export const destination = {
+  summary: "where copies go: list, confirm",
+  about: `A destination is on hold when Snapkeep finds something unexpected there: an empty folder where copies were, another
+installation, or another running instance. Nothing is written or deleted there until that ends or you confirm the
+location.`,
+  actions: {
+    list: { summary: "list all destinations", usage: [""], flags: textOrJson("a JSON list") },
+    confirm: { summary: "confirm the location of one that is on hold", usage: ["NAME"], flags: {} },
+  },
+  examples: ["snapkeep destination confirm offsite"],
+  notes,
+} as const satisfies Command;
+
+export const importCommand = {
+  summary: "rebuild the snapshot history from archives",
+  usage: ["FOLDER|FILE", "agent.json"],
+  about: `Rebuilds the snapshot history from archives. Every valid archive in FOLDER and its subfolders is imported, whatever its
+name, also from inside of gzip and tar files; all other files are reported. FOLDER can be the archive folder itself: its
+archives keep their location and ID. Archives that are already in the history are skipped, so you can run it again.
+
+From a Consul Enterprise snapshot agent configuration, creates a cluster, a schedule and retention rules, and reports
+what was done with each setting.`,
+  flags: {
+    cluster: valued(
+      "NAME",
+      'cluster the archives belong to (default "imported", for a configuration "consul")',
+    ),
+    "dry-run": toggle(
+      "for a configuration: show the result, with old and new values, without changing anything",
+    ),
+    "reduce-backups": toggle(
+      "for an existing cluster: accept fewer snapshots, later alerts, other addresses or destination settings",
+    ),
+    ...textOrJson("one JSON object per line, for each file or setting"),
+  },
+  examples: ["snapkeep import /mnt/backup/archives --cluster prod-eu"],
+  notes: `Exits with 1 if there is no archive, or if one is invalid or unreadable. Valid archives are still imported. With a
+configuration, exits with 1 if it needs --reduce-backups, or if a storage or a login can't be taken over.
+
+${notes}`,
+} as const satisfies Command;

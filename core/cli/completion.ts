@@ -1,0 +1,123 @@
+import { names, parseArguments } from "./arguments.ts";
+import type { Action, Flag } from "./commands/definition.ts";
+import { allActions, commandTable } from "./commands/index.ts";
+import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
+import type { CommandIo } from "./io.ts";
+
+/** `snapkeep completion bash|zsh|fish` */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const [shell] = names(parseArguments(args, {}).positionals, 1, 1, "bash, zsh or fish");
+  const script = Object.entries({ bash, zsh, fish }).find(([name]) => name === shell)?.[1];
+  if (script === undefined) throw new UsageError("Use completion bash, zsh or fish.");
+  await io.out.write(script());
+  return exitCodes.fine;
+}
+
+type Named = readonly [name: string, { readonly summary: string }];
+
+const commands: Named[] = Object.entries(commandTable);
+/** The commands that have actions, with them. */
+const parents = Object.entries(commandTable).flatMap(([name, command]): [string, Named[]][] =>
+  "actions" in command ? [[name, Object.entries(command.actions)]] : [],
+);
+const help: Flag = { type: "boolean", text: "flags and examples" };
+const flagsOf = (action: Action): [string, Flag][] => Object.entries({ ...action.flags, help });
+const takesFiles = ({ usage }: Action): boolean => usage.some((line) => /FILE|FOLDER/.test(line));
+const namesOf = (all: readonly Named[]): string => all.map(([name]) => name).join(" ");
+const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+
+/** Also for bash 3.2 of macOS, and without the package bash-completion. Without a match, bash offers files. */
+function bash(): string {
+  const values = allActions.flatMap(([call, action]) =>
+    flagsOf(action)
+      .filter(([, flag]) => flag.type === "string")
+      .map(([name, { choices = [], value }]) => {
+        const what = value === "FILE" ? "return" : `words='${choices.join(" ")}'`;
+        return `    '${call} --${name}') ${what} ;;`;
+      }),
+  );
+  const flags = allActions.map(([call, action]) => {
+    const words = flagsOf(action).map(([name]) => `--${name}`);
+    const orFile = takesFiles(action) ? "[[ $cur == -* ]] || return; " : "";
+    return `        '${call}') ${orFile}words='${words.join(" ")}' ;;`;
+  });
+  return `_snapkeep() {
+  local cur=\${COMP_WORDS[COMP_CWORD]} prev=\${COMP_WORDS[COMP_CWORD-1]} call=\${COMP_WORDS[1]} words=
+  COMPREPLY=()
+  # bash splits --flag=value into three words.
+  if [[ $cur == = ]]; then cur=; elif [[ $prev == = ]]; then prev=\${COMP_WORDS[COMP_CWORD-2]}; fi
+  case $call in ${parents.map(([name]) => name).join("|")}) ((COMP_CWORD > 2)) && call+=" \${COMP_WORDS[2]}" ;; esac
+  ((COMP_CWORD == 1)) && call=
+  case "$call $prev" in
+${values.join("\n")}
+    *)
+      case $call in
+        '') words='${namesOf(commands)} --help --version' ;;
+${parents.map(([name, actions]) => `        ${name}) words='${namesOf(actions)}' ;;`).join("\n")}
+${flags.join("\n")}
+      esac ;;
+  esac
+  compopt +o default 2>/dev/null
+  COMPREPLY=($(compgen -W "$words" -- "$cur"))
+}
+complete -o default -F _snapkeep snapkeep
+`;
+}
+
+/** Works with `source`, and as the file `_snapkeep` in a folder of `fpath`. */
+function zsh(): string {
+  const offer = (all: readonly Named[]) =>
+    `all=(${all.map(([name, { summary }]) => quoted(`${name}:${summary}`)).join(" ")}); _describe command all`;
+  const calls = allActions.map(([call, action]) => {
+    const specs = [...flagsOf(action).map(zshFlag), takesFiles(action) ? "*:file:_files" : "*:name:()"];
+    return `    '${call}') _arguments ${specs.map(quoted).join(" ")} ;;`;
+  });
+  return `#compdef snapkeep
+_snapkeep() {
+  local call=$words[2] all
+  if ((CURRENT == 2)); then ${offer(commands)}; return; fi
+  shift words; ((CURRENT--))
+  case $call in
+    ${parents.map(([name]) => name).join("|")}) if ((CURRENT > 2)); then call+=" $words[2]"; shift words; ((CURRENT--)); fi ;;
+  esac
+  case $call in
+${parents.map(([name, actions]) => `    ${name}) ${offer(actions)} ;;`).join("\n")}
+${calls.join("\n")}
+  esac
+}
+if [[ $funcstack[1] == _snapkeep ]]; then _snapkeep "$@"; else compdef _snapkeep snapkeep; fi
+`;
+}
+
+function zshFlag([name, { type, multiple, value, choices, text }]: [string, Flag]): string {
+  const about = `[${text.replaceAll(/[[\]:\\]/g, "\\$&")}]`;
+  if (type === "boolean") return `--${name}${about}`;
+  const offer = choices === undefined ? (value === "FILE" ? "_files" : " ") : `(${choices.join(" ")})`;
+  return `${multiple === true ? "*" : ""}--${name}=${about}:${name}:${offer}`;
+}
+
+function fish(): string {
+  const line = (condition: string, rest: string) => `complete -c snapkeep -n '${condition}' ${rest}`;
+  const offer = (after: string, all: readonly Named[]) =>
+    all.map(([name, { summary }]) => line(`__snapkeep_after ""${after}`, `-a ${name} -d ${quoted(summary)}`));
+  const calls = allActions.flatMap(([call, action]) =>
+    [...flagsOf(action).map(fishFlag), ...(takesFiles(action) ? ["-F"] : [])].map((rest) =>
+      line(`__snapkeep_after "*" ${call}`, rest),
+    ),
+  );
+  return `# Whether the command line has these words, and then what the pattern matches.
+function __snapkeep_after --argument-names pattern
+    set -l wanted (string join ' ' -- snapkeep $argv[2..])
+    set -l typed (commandline -opc)
+    string match -q -- "$wanted $pattern" (string join ' ' -- snapkeep $typed[2..] '')
+end
+complete -c snapkeep -f
+${[...offer("", commands), ...parents.flatMap(([name, actions]) => offer(` ${name}`, actions)), ...calls].join("\n")}
+`;
+}
+
+function fishFlag([name, { type, value, choices, text }]: [string, Flag]): string {
+  const offer =
+    choices === undefined ? (value === "FILE" ? " -r -F" : " -x") : ` -x -a '${choices.join(" ")}'`;
+  return `-l ${name}${type === "boolean" ? "" : offer} -d ${quoted(text)}`;
+}

@@ -1,0 +1,88 @@
+import path from "node:path";
+import { readCommandAccess, tokenOfUser } from "#core/kernel/command-access.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { connectionFault, faultWords } from "#core/kernel/network-faults.ts";
+import { userName } from "#core/kernel/owner.ts";
+import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
+import { unquoted } from "#core/kernel/typed-text.ts";
+import { RequestFailed, UsageError } from "../exit.ts";
+import { visible } from "../visible-text.ts";
+
+const answerMs = 60_000;
+
+/** Calls the JSON API, with POST if there is a body. @throws RequestFailed */
+export type Api = <Answer>(path: string, body?: object) => Promise<Answer>;
+
+type Flags = { address?: string | undefined; "token-file"?: string | undefined };
+type Server = { address: string; token: string; isLocal: boolean };
+
+/** @throws UsageError or AppError for wrong flags or variables */
+export function connect(flags: Flags): Api {
+  const env = readEnv();
+  const address = flags.address ?? env.SNAPKEEP_ADDR;
+  const file = flags["token-file"];
+  const token =
+    file === undefined ? env.SNAPKEEP_TOKEN : readSecretFile("--token-file", file, { isToken: true });
+  if (address === undefined && token === undefined)
+    // Read for each request, because a restart changes the token.
+    return async (path, body) => request(onThisHost(env.SNAPKEEP_DATA), path, body);
+  if (address === undefined)
+    throw new UsageError("A token needs an address. Use --address or SNAPKEEP_ADDR.");
+  if (token === undefined)
+    throw new UsageError("An address needs an API token. Use --token-file or SNAPKEEP_TOKEN.");
+  if (!isToken(token)) throw new UsageError("SNAPKEEP_TOKEN must contain only a token.");
+  const server = { address: parseAddress(address), token, isLocal: false };
+  return (path, body) => request(server, path, body);
+}
+
+/** Without a scheme, only this host gets the token unencrypted. */
+function parseAddress(typed: string): string {
+  const text = unquoted(typed);
+  const scheme = /^(?:localhost|127\.0\.0\.1|\[::1\])(?:[:/]|$)/i.test(text) ? "http" : "https";
+  const full = text.includes("://") ? text : `${scheme}://${text}`;
+  const url = URL.canParse(full) ? new URL(full) : null;
+  if (url === null || !/^https?:$/.test(url.protocol))
+    throw new UsageError("Invalid address. Use a URL like https://snapkeep.example.com.");
+  return url.origin;
+}
+
+const otherwise = "Start it, or use --address and an API token.";
+
+function onThisHost(dataFolder: string): Server {
+  const access = readCommandAccess(dataFolder);
+  if (access === null)
+    throw new RequestFailed(
+      `No Snapkeep server runs with ${visible(path.resolve(dataFolder))}. ${otherwise}`,
+      true,
+    );
+  return { address: access.address, token: tokenOfUser(access.token, userName()), isLocal: true };
+}
+
+async function request<Answer>(server: Server, path: string, body?: object): Promise<Answer> {
+  const { address, token, isLocal } = server;
+  const response = await fetch(`${address}/api/v1${path}`, {
+    method: body === undefined ? "GET" : "POST",
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    body: body === undefined ? null : JSON.stringify(body),
+    redirect: "manual",
+    signal: AbortSignal.timeout(answerMs),
+  }).catch((error: unknown) => {
+    const why = visible(connectionFault(error) ?? faultWords(error));
+    throw new RequestFailed(
+      `Can't reach Snapkeep at ${address}: ${why}.${isLocal ? ` ${otherwise}` : ""}`,
+      true,
+    );
+  });
+  const { ok, status } = response;
+  const json: unknown = await response.json().catch(() => null);
+  if (ok && typeof json === "object" && json !== null) return json as Answer;
+  if (isLocal && status === 401)
+    throw new RequestFailed(
+      `The active server at ${address} has another data folder. Use --address and an API token.`,
+      true,
+    );
+  const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
+  const words = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
+  const other = `${address} responded with ${status}, but not like Snapkeep. Check the address and the proxy.`;
+  throw new RequestFailed(words === "" ? other : visible(words), ok || status === 429 || status >= 500);
+}

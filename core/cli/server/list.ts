@@ -1,0 +1,66 @@
+import type { ClusterView } from "#core/clusters/contract.ts";
+import type { SnapshotPage, SnapshotRow } from "#core/snapshots/contract.ts";
+import { isMissing, snapshotStates } from "#core/snapshots/names.ts";
+import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
+import { list } from "../commands/server.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { formatBytes } from "../numbers.ts";
+import { type Row, writeTable } from "../table.ts";
+import { visible } from "../visible-text.ts";
+import { type Api, connect } from "./connect.ts";
+
+const pageRowsMax = 200;
+const headings = ["ID", "Taken, UTC", "Cluster", "Datacenter", "State", { right: "Size" }, "Note"];
+
+/** `snapkeep list` */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, list.flags);
+  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
+  const format = formatOf(values, list.flags);
+  const limit = wholeNumber("limit", values.limit, [1, 999_999]) ?? 20;
+  const query = new URLSearchParams();
+  if (values.state !== undefined)
+    query.set("state", oneOf("state", values.state, snapshotStates, "verified"));
+  if (values.datacenter !== undefined) query.set("datacenter", values.datacenter.trim());
+  const api = connect(values);
+  if (values.cluster !== undefined) query.set("clusterId", await findCluster(api, values.cluster.trim()));
+  const rows: SnapshotRow[] = [];
+  let page: SnapshotPage;
+  do {
+    query.set("limit", String(Math.min(pageRowsMax, limit - rows.length)));
+    page = await api<SnapshotPage>(`/snapshots?${query}`);
+    rows.push(...page.rows);
+    query.set("cursor", page.nextCursor ?? "");
+  } while (page.nextCursor !== null && rows.length < limit);
+  if (format === "json") await io.out.write(`${JSON.stringify(rows)}\n`);
+  else if (rows.length === 0) await io.errors.write("No snapshots found.\n");
+  else await writeTable(io.out.write, headings, rows.map(toCells));
+  if (page.nextCursor !== null && values.limit === undefined)
+    await io.errors.write(`These are the latest ${rows.length} of ${page.total}. For more, use --limit.\n`);
+  return exitCodes.fine;
+}
+
+async function findCluster(api: Api, wanted: string): Promise<string> {
+  const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
+  const found = clusters.find(({ id, name }) => id === wanted || name === wanted);
+  if (found !== undefined) return found.id;
+  const known = clusters.map(({ name }) => name).join(", ") || "none yet";
+  throw new UsageError(visible(`No cluster named ${wanted}. Clusters: ${known}.`));
+}
+
+function toCells(row: SnapshotRow): Row {
+  const state = [
+    isMissing(row) ? "missing" : row.state,
+    ...(row.loadProblem === null ? [] : [row.loadProblem.isCertain ? "can't be loaded" : "may not load"]),
+    ...(row.pinned ? ["pinned"] : []),
+  ];
+  const takenAt = row.takenAt.slice(0, 19).replace("T", " ");
+  return [
+    ...[row.id, takenAt, row.clusterName, row.datacenter ?? "", state.join(", ")].map((text) =>
+      visible(text),
+    ),
+    { right: row.archiveBytes === null ? "" : formatBytes(row.archiveBytes) },
+    visible(row.note),
+  ];
+}

@@ -1,0 +1,117 @@
+import { statSync } from "node:fs";
+import path from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { readCommandAccess } from "#core/kernel/command-access.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
+import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { findConsul } from "#testing/consul-binary.mjs";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { noteSecret } from "#testing/evidence.ts";
+import { makeToken } from "#testing/records-command.ts";
+import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
+import { adminCommands } from "../admin/commands.ts";
+import { allActions } from "../commands/index.ts";
+
+let consul: SingleServer;
+let server: ServerProcess;
+let room: CommandRoom;
+
+beforeAll(async () => {
+  [consul, room] = await Promise.all([startConsulServer({ dev: true }), openCommandRoom()]);
+  server = await startServerProcess({ CONSUL_HTTP_ADDR: consul.target().httpAddress });
+});
+afterAll(() => Promise.all([server?.stop(), consul?.stop(), room?.close()]));
+
+const onHost = (...args: string[]) => room.run(args, { env: { SNAPKEEP_DATA: server.dataFolder } });
+const withToken = (token: string, ...args: string[]) =>
+  room.run([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
+
+describe("snapkeep take and list", () => {
+  it("need no token on this host, and the history names the user", async () => {
+    const { code, out } = await onHost("take", "--note", "before \u001b[31mrelease", "--pin");
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringMatching(/^s-\w+\n$/) });
+    expect((await onHost("verify", out.trim())).code).toBe(0);
+    expect(JSON.parse((await onHost("list", "--json")).out)).toMatchObject([
+      {
+        id: out.trim(),
+        state: "verified",
+        pinned: true,
+        byName: expect.stringMatching(/^command line \(.+\)$/),
+      },
+    ]);
+    const table = (await onHost("list")).out;
+    expect(table).toMatch(/dc1 +verified, pinned .* before .*release/);
+    expect(table).not.toContain("\u001b");
+  });
+
+  it("use an address and a token, and do only what its role allows", async () => {
+    const token = await makeToken(server.dataFolder, "viewer");
+    expect((await withToken(token, "list")).out).toContain("verified");
+    expect(await withToken(token, "take")).toMatchObject({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("Requires the operator"),
+    });
+  });
+
+  it("the token of this host is only for the owner of the data folder, and goes to no other address", async () => {
+    expect(statSync(path.join(server.dataFolder, "command-access.json")).mode & 0o777).toBe(0o600);
+    const token = noteSecret(readCommandAccess(server.dataFolder)?.token ?? "");
+    expect((await withToken(token.slice(0, -1), "list")).errors).toContain("unknown, expired or revoked");
+    expect((await onHost("list", "--address", server.origin)).errors).toContain("needs an API token");
+  });
+
+  it("takes no snapshot of a datacenter that doesn't exist", async () => {
+    const { code, errors } = await onHost("take", "--datacenter", "dc9");
+    expect({ code, errors }).toEqual({ code: 2, errors: expect.stringContaining("--datacenter dc1") });
+  });
+});
+
+it("every command that has --json prints only JSON with it", async () => {
+  const archive = path.join(server.dataFolder, "archives", `${(await onHost("take")).out.trim()}.snap`);
+  const today = new Date().toISOString().slice(0, 10);
+  const more: Record<string, string[]> = {
+    ...Object.fromEntries(
+      ["verify", "inspect", "browse", "drill", "import"].map((call) => [call, [archive]]),
+    ),
+    diff: [archive, archive],
+    restore: [archive, "--confirm", "dc1"],
+    "token create": ["--role", "viewer", "--name", "json"],
+    "user create": ["ada", "--role", "viewer"],
+    "user reset": ["ada"],
+    "audit archive": ["--keep-days", "400"],
+    evidence: ["--from", today, "--to", today],
+    backup: [path.join(room.folder, "backup.tar")],
+  };
+  const env = {
+    SNAPKEEP_DATA: server.dataFolder,
+    CONSUL_HTTP_ADDR: consul.target().httpAddress,
+    CONSUL_BIN: (await findConsul({ fetch: true })).path,
+  };
+  // These two need a stopped server. The last test here has one of them, and the test of the move the other.
+  const calls = allActions.filter(([call, { flags }]) => "json" in flags && !/^(?:key|records)/.test(call));
+  for (const [call] of calls) {
+    const args = [...call.split(" "), ...(more[call] ?? []), "--json"];
+    const { out, errors } = Object.hasOwn(adminCommands, args[0] ?? "")
+      ? await runInProcess(server.dataFolder, args, env)
+      : await room.run(args, { env });
+    const values = ["doctor", "import"].includes(call) ? out.trim().split("\n") : [out];
+    expect(() => values.map((text) => JSON.parse(text)), `${call}: ${errors}`).not.toThrow();
+  }
+});
+
+it("take fails and prints no ID if Consul is gone", async () => {
+  await consul.stop();
+  expect(await onHost("take")).toMatchObject({
+    code: 1,
+    out: "",
+    errors: expect.stringContaining("isn't good (failed)"),
+  });
+});
+
+it("without the server, take says so, and key rotate prints JSON", async () => {
+  await server.stopKeepingData();
+  expect(await onHost("take")).toMatchObject({ code: 2, errors: expect.stringContaining("Start it") });
+  const { out } = await runInProcess(server.dataFolder, ["key", "rotate", "--json"]);
+  expect(JSON.parse(out).lines[0]).toContain("Rotated the instance key.");
+});

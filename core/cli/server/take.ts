@@ -1,0 +1,93 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { DatacenterList } from "#core/clusters/contract.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { take } from "../commands/server.ts";
+import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { formatBytes } from "../numbers.ts";
+import { visible } from "../visible-text.ts";
+import { type Api, connect } from "./connect.ts";
+
+const pauseMsMax = 1_000;
+/** Long enough for a restart of the server, which then knows the result. */
+const unreachedMsMax = 120_000;
+
+/** `snapkeep take`. Only the ID of a good snapshot goes to stdout, so that a script can't continue with another. */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, take.flags);
+  names(positionals, 0, 0, "only flags, such as --datacenter NAME");
+  const format = formatOf(values, take.flags);
+  const api = connect(values);
+  const place = choose(await api<DatacenterList>("/datacenters"), values);
+  if (!("datacenter" in place)) {
+    await complain(io, visible(`Snapkeep can't reach ${place.clusterName}. ${sentence(place.problem)}`));
+    return exitCodes.found;
+  }
+  const { clusterId, datacenter } = place;
+  const { note, pin } = values;
+  const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, note, pin });
+  const snapshot = await waitForEnd(api, id, io);
+  if (snapshot instanceof RequestFailed) {
+    await complain(io, `The result of ${visible(id)} is unknown. ${snapshot.message}`);
+    return exitCodes.found;
+  }
+  const { isGood, text } = judge(snapshot);
+  if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
+  else if (isGood) await io.out.write(`${visible(id)}\n`);
+  await io.out.flush();
+  await (isGood ? io.errors.write(`${visible(text)}\n`) : complain(io, visible(text)));
+  return isGood ? exitCodes.fine : exitCodes.found;
+}
+
+/** A cluster that has never responded counts, too: it may be the one that is meant. @throws UsageError */
+function choose(
+  { datacenters, unreached }: DatacenterList,
+  wanted: { cluster?: string | undefined; datacenter?: string | undefined },
+) {
+  const all = [...datacenters, ...unreached];
+  const [cluster, datacenter] = [wanted.cluster?.trim(), wanted.datacenter?.trim()];
+  const found = all
+    .filter((one) => cluster === undefined || [one.clusterId, one.clusterName].includes(cluster))
+    .filter((one) => datacenter === undefined || !("datacenter" in one) || one.datacenter === datacenter);
+  const [only, second] = found;
+  if (only !== undefined && second === undefined) return only;
+  if (all.length === 0) throw new UsageError("Snapkeep has no cluster yet, or none for this token.");
+  const ways = (only === undefined ? all : found).map((one) =>
+    visible(`  --cluster ${one.clusterName}${"datacenter" in one ? ` --datacenter ${one.datacenter}` : ""}`),
+  );
+  const fault = only === undefined ? "No such datacenter" : "There are several datacenters";
+  throw new UsageError(`${fault}. Choose one:\n${ways.join("\n")}`);
+}
+
+async function waitForEnd(api: Api, id: string, io: CommandIo): Promise<SnapshotDetail | RequestFailed> {
+  let answeredMs = performance.now();
+  let bytes = 0;
+  for (let pauseMs = 50; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
+    await sleep(pauseMs);
+    try {
+      const snapshot = await api<SnapshotDetail>(`/snapshots/${encodeURIComponent(id)}`);
+      if (snapshot.state !== "taking") return snapshot;
+      answeredMs = performance.now();
+      const { bytesDone = bytes, bytesExpected = null } = snapshot.progress ?? {};
+      io.progress.add(id, bytesDone - bytes, bytesExpected);
+      bytes = bytesDone;
+    } catch (error) {
+      if (!(error instanceof RequestFailed)) throw error;
+      if (!error.isPassing || performance.now() - answeredMs > unreachedMsMax) return error;
+    }
+  }
+}
+
+/** A verified archive that Consul is certain to reject protects no deployment. */
+function judge(snapshot: SnapshotDetail): { isGood: boolean; text: string } {
+  const { id, state, datacenter, clusterName, archiveBytes, failureText, loadProblem } = snapshot;
+  const name = `Snapshot ${id} of ${datacenter} in ${clusterName}`;
+  if (state !== "verified")
+    return { isGood: false, text: `${name} isn't good (${state}). ${failureText ?? ""}`.trim() };
+  const text = `${name} is verified, ${formatBytes(archiveBytes ?? 0)}.`;
+  if (loadProblem === null) return { isGood: true, text };
+  const { isCertain, title, detail, todo } = loadProblem;
+  return { isGood: !isCertain, text: [text, ...[title, detail, todo].map(sentence)].join(" ") };
+}

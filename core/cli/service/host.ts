@@ -1,0 +1,128 @@
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { createServer } from "node:net";
+import path from "node:path";
+import { withNotedArchives } from "#core/kernel/archives-folder.ts";
+import { type Env, readEnv, unknownVariables } from "#core/kernel/env.ts";
+import { isPathSetting } from "#core/kernel/setting-text.ts";
+import { UsageError } from "../exit.ts";
+import { visible } from "../visible-text.ts";
+import type { Variables } from "./environment-file.ts";
+import { foldersInUse } from "./installation.ts";
+import { environmentFile, type Host, serviceUser, stateFolder } from "./plan.ts";
+import { hasInstallation, isDataFolderGiven } from "./settings.ts";
+import { readIfPossible, readUnit, runProgram, unitFile, variablesOf } from "./systemd.ts";
+import type { Program } from "./unit-text.ts";
+
+/** Variables for one start or for commands, which a service must not keep. */
+const passing = /^SNAPKEEP_(?:NEW_\w+|KEY_LOST|ADDR|TOKEN|SETUP_TOKEN|DEV|DEMO)$/;
+
+/**
+ * Looks at this host, and changes nothing.
+ * @param flags the variables that the command's flags stand for
+ * @throws UsageError or AppError if the service can't work here
+ */
+export async function readHost(flags: Variables): Promise<{ host: Host; env: Env }> {
+  const program = findProgram();
+  const unit = readUnit();
+  if (unit?.isMasked === true)
+    throw new UsageError("The service is masked. Run systemctl unmask snapkeep first.");
+  const files = unit?.environmentFiles ?? [environmentFile];
+  const isNewFile = files.includes(environmentFile) && !existsSync(environmentFile);
+  const fromSample = {
+    environment: { SNAPKEEP_DATA: stateFolder },
+    environmentFiles: files,
+    workingFolder: "/",
+  };
+  const existing = variablesOf(unit ?? fromSample);
+  const given = isNewFile ? newSettings(existing, flags) : null;
+  const env = readEnv({ ...existing, ...given });
+  assertFlagsApply(flags, env);
+  const isNewData = !hasInstallation(env.SNAPKEEP_DATA);
+  if (unit === null && isNewData && !isDataFolderGiven()) assertNoEarlierData(env);
+  if (unit?.isRunning !== true) await assertPortFree(env, isNewFile);
+  const sample = (name: string) => readFileSync(path.join(program.root, "deploy", "systemd", name), "utf8");
+  const folders = await foldersInUse(env);
+  const user = unit?.user ?? serviceUser;
+  const host: Host = {
+    program,
+    unit,
+    unitText: unit?.file === unitFile ? readIfPossible(unitFile) : null,
+    samples: { unit: sample("snapkeep.service"), environment: sample("snapkeep.env") },
+    given,
+    hasUser: isKnown("passwd", user),
+    hasGroup: isKnown("group", user),
+    folders,
+    // Beside existing data, a missing folder is a volume that isn't mounted.
+    newFolders: isNewData ? folders.own.filter((folder) => !existsSync(folder)) : [],
+  };
+  return { host, env };
+}
+
+const isKnown = (table: string, name: string): boolean => runProgram(["getent", table, name]).status === 0;
+
+function findProgram(): Program {
+  const root = path.resolve(realpathSync(process.argv[1] ?? ""), "..", "..");
+  const has = (file: string) => existsSync(path.join(root, file));
+  if (!has("scripts/snapkeep.mjs") || !has("deploy/systemd"))
+    throw new UsageError("Run this command from the installed package, or from a checkout.");
+  if (!has("dist/app/main.mjs") && !has("dist/main.mjs"))
+    throw new UsageError(`The service can't build Snapkeep. Run npm run build in ${visible(root)} first.`);
+  return { node: process.execPath, root };
+}
+
+/** Data that was moved to the service keeps the archive folder of its last start. */
+function newSettings(existing: Variables, flags: Variables): Variables {
+  const given = { ...shellSettings(), ...flags };
+  const { SNAPKEEP_ARCHIVES } = withNotedArchives(readEnv({ ...existing, ...given }));
+  return SNAPKEEP_ARCHIVES === undefined ? given : { ...given, SNAPKEEP_ARCHIVES };
+}
+
+/** What `snapkeep serve` would use in this shell. */
+function shellSettings(): Variables {
+  const skipped = [...unknownVariables(), ...(isDataFolderGiven() ? [] : ["SNAPKEEP_DATA"])];
+  const entries = Object.entries(process.env)
+    .filter(([name]) => /^(?:SNAPKEEP_|CONSUL_(?:HTTP_|CA|CLIENT_|TLS_|BIN$))/.test(name))
+    .filter(([name, value = ""]) => !passing.test(name) && !skipped.includes(name) && value.trim() !== "")
+    .map(([name, value = ""]) => {
+      const isRelative =
+        isPathSetting(name) && /^[\w.]/.test(value) && (name !== "CONSUL_BIN" || value.includes("/"));
+      return [name, isRelative ? path.resolve(value) : value];
+    });
+  return Object.fromEntries(entries);
+}
+
+function assertFlagsApply(flags: Variables, env: Env): void {
+  const used: Variables = { SNAPKEEP_PORT: String(env.SNAPKEEP_PORT), SNAPKEEP_HOST: env.SNAPKEEP_HOST };
+  for (const [name, value] of Object.entries(flags))
+    if (used[name] !== value)
+      throw new UsageError(
+        `The service has its settings already. Set ${name}=${visible(value)} in ${environmentFile}, then restart it.`,
+      );
+}
+
+/** An empty service beside the data of `snapkeep serve` would take no snapshots, and look like a loss. */
+function assertNoEarlierData({ SNAPKEEP_DATA: target }: Env): void {
+  const { SUDO_USER: sudoer, SNAPKEEP_DATA: own = ".snapkeep" } = process.env;
+  const home = sudoer === undefined ? undefined : runProgram(["getent", "passwd", sudoer]).out.split(":")[5];
+  const candidates = [path.resolve(own), ...(home === undefined ? [] : [`${home}/.local/share/snapkeep`])];
+  const found = candidates.find(hasInstallation);
+  if (found === undefined) return;
+  throw new UsageError(
+    [
+      `${visible(found)} has the data of a Snapkeep without a service. Stop that one, do one of these, and run this command again:`,
+      `  to keep the data:  sudo mv -T '${visible(found)}' '${visible(target)}'`,
+      `  to start empty:    sudo mv -T '${visible(found)}' '${visible(found)}.old'`,
+    ].join("\n"),
+  );
+}
+
+/** Other faults of the address are left to the server, which explains them. */
+async function assertPortFree({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env, isNewFile: boolean) {
+  const isUsed = await new Promise<boolean>((resolve) => {
+    const server = createServer();
+    server.once("error", (error: NodeJS.ErrnoException) => resolve(error.code === "EADDRINUSE"));
+    server.listen(port, host, () => server.close(() => resolve(false)));
+  });
+  const other = isNewFile ? "choose another one with --port" : `set SNAPKEEP_PORT in ${environmentFile}`;
+  if (isUsed) throw new UsageError(`Port ${port} is already in use. Stop the other process, or ${other}.`);
+}

@@ -1,0 +1,145 @@
+import {
+  appendFileSync,
+  chmodSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  renameSync,
+  writeFileSync,
+} from "node:fs";
+import path from "node:path";
+import { names, parseArguments, wholeNumber } from "../arguments.ts";
+import { service } from "../commands/host.ts";
+import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { type CommandIo, complain } from "../io.ts";
+import { visible } from "../visible-text.ts";
+import { readHost } from "./host.ts";
+import { type Host, type Plan, planInstall, type Step, stateFolder } from "./plan.ts";
+import { waitForStart } from "./started.ts";
+import { hasSystemd, runProgram } from "./systemd.ts";
+import { isHidden, isWithin } from "./unit-text.ts";
+
+/** `snapkeep service install` */
+export async function run([act, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
+  if (act !== "install") throw new UsageError("Use service install.");
+  const { values, positionals } = parseArguments(rest, service.actions.install.flags);
+  names(positionals, 0, 0, "only flags");
+  const port = wholeNumber("port", values.port, [1, 65_535]);
+  const isDry = values["dry-run"] === true;
+  assertPossible(isDry);
+  // Edits of the unit count, even if systemd hasn't loaded them yet.
+  if (!isDry) runProgram(["systemctl", "daemon-reload"]);
+  const { host, env } = await readHost({
+    ...(port === undefined ? {} : { SNAPKEEP_PORT: String(port) }),
+    ...(values.host === undefined ? {} : { SNAPKEEP_HOST: values.host.trim() }),
+  });
+  const plan = planInstall(host, values["no-start"] !== true);
+  if (isDry) {
+    await say(io, [...dryRunLines(plan), ...plan.notes]);
+    return exitCodes.fine;
+  }
+  const since = new Date();
+  const fault =
+    (await perform(plan.first, plan.user, io)) ??
+    ownerFault(host, plan.user) ??
+    (await perform(plan.steps, plan.user, io));
+  if (fault !== null) {
+    await complain(io, visible(fault));
+    return exitCodes.found;
+  }
+  const isSame = plan.first.length + plan.steps.length === 0;
+  await say(io, [...(isSame ? ["Nothing to change."] : []), ...plan.notes, ...folderNotes(host, plan.user)]);
+  if (!plan.runs) return exitCodes.fine;
+  const { isReady, lines } = await waitForStart(env, since);
+  await say(io, ["", ...lines]);
+  return isReady ? exitCodes.fine : exitCodes.found;
+}
+
+const isRoot = (): boolean => process.geteuid?.() === 0;
+
+function assertPossible(isDry: boolean): void {
+  if (!hasSystemd())
+    throw new UsageError("systemd doesn't run on this host. Let its own service manager run snapkeep serve.");
+  if (isRoot() || isDry) return;
+  // sudo has a PATH of its own, without the folders of nvm and similar tools.
+  const sudo = process.execPath.startsWith("/usr/") ? "sudo" : 'sudo env "PATH=$PATH"';
+  throw new UsageError(`Only root can install a service. Run: ${sudo} snapkeep service install`);
+}
+
+async function say(io: CommandIo, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await io.out.write(`${visible(line)}\n`);
+  await io.out.flush();
+}
+
+/** The environment file can have secrets, so its step only names the variables. */
+function dryRunLines({ first, steps }: Plan): string[] {
+  const lines = [...first, ...steps].flatMap((step) => {
+    const detail = "run" in step ? step.run.join(" ") : "isSecret" in step ? "" : step.content;
+    return [
+      `Would ${step.text}`,
+      ...detail.split("\n").flatMap((line) => (line === "" ? [] : [`    ${line}`])),
+    ];
+  });
+  return [
+    ...(lines.length === 0 ? ["Nothing to change."] : lines),
+    ...(isRoot() ? [] : ["Only root can read existing settings and data, so a run as root can differ."]),
+  ];
+}
+
+/** @returns what has failed, or null */
+async function perform(steps: readonly Step[], user: string, io: CommandIo): Promise<string | null> {
+  for (const step of steps) {
+    try {
+      performStep(step, user);
+    } catch (error) {
+      return `Could not ${step.text}: ${error instanceof Error ? error.message : String(error)}`;
+    }
+    await say(io, [`✓ ${step.text}`]);
+  }
+  return null;
+}
+
+function performStep(step: Step, user: string): void {
+  if ("run" in step) {
+    const { status, errors } = runProgram(step.run);
+    if (status !== 0) throw new Error(errors);
+  } else if ("append" in step) {
+    mkdirSync(path.dirname(step.append), { recursive: true });
+    appendFileSync(step.append, `${existsSync(step.append) ? "\n" : ""}${step.content}`);
+  } else {
+    // Half a file would count as an edit of the administrator from then on.
+    const partial = `${step.write}.partial`;
+    writeFileSync(partial, step.content, { mode: 0o600, flush: true });
+    // Commands of the service's user read the environment file, too.
+    if (step.isSecret === true) chownSync(partial, 0, Number(runProgram(["id", "-g", user]).out));
+    chmodSync(partial, step.isSecret === true ? 0o640 : 0o644);
+    renameSync(partial, step.write);
+  }
+}
+
+/** The service reaches a hidden folder without passing its parents. */
+function isClosedTo(user: string, folder: string): boolean {
+  const asUser = [
+    "setpriv",
+    `--reuid=${user}`,
+    `--regid=${runProgram(["id", "-g", user]).out}`,
+    "--init-groups",
+  ];
+  return runProgram([...asUser, "test", "-w", isHidden(folder) ? "." : folder], folder).status === 1;
+}
+
+/** It never changes the owner of existing files, because a wrong setting could name any folder. */
+function ownerFault({ folders }: Host, user: string): string | null {
+  // systemd gives its own folder to the user.
+  const closed = folders.own.find((one) => !isWithin(one, stateFolder) && isClosedTo(user, one));
+  if (closed === undefined) return null;
+  return `The user ${user} can't write to ${closed}. If only Snapkeep uses it, run chown -R ${user}: '${closed}', then this command again.`;
+}
+
+function folderNotes({ folders }: Host, user: string): string[] {
+  return [...new Set(folders.others)].flatMap((folder) => {
+    if (!existsSync(folder))
+      return [`${folder} doesn't exist. Mount or create it, then restart the service.`];
+    return isClosedTo(user, folder) ? [`The user ${user} can't write to ${folder}. Change its owner.`] : [];
+  });
+}

@@ -1,0 +1,55 @@
+import path from "node:path";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { readSettings } from "#core/runtime/index.ts";
+import { withRecords } from "../admin/with-records.ts";
+import { hasInstallation } from "./settings.ts";
+
+export type Folders = {
+  /** Without these, the server can't store snapshots. */
+  readonly own: readonly string[];
+  /** Those of destinations and of the audit log's anchor. */
+  readonly others: readonly string[];
+  readonly faults: readonly string[];
+};
+
+const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The folders that the service writes to. */
+export async function foldersInUse(env: Env): Promise<Folders> {
+  const { SNAPKEEP_AUDIT_ANCHOR_FILE: anchor, SNAPKEEP_SETTINGS: settings } = env;
+  const others = anchor === undefined ? [] : [path.dirname(anchor)];
+  const faults: string[] = [];
+  try {
+    const destinations = settings === undefined ? [] : readSettings(settings).settings.destinations;
+    others.push(...destinations.flatMap(({ config }) => (config?.kind === "folder" ? [config.path] : [])));
+  } catch (error) {
+    faults.push(`Could not read the destinations of the settings file. ${reasonOf(error)}`);
+  }
+  try {
+    if (hasInstallation(env.SNAPKEEP_DATA) || env.SNAPKEEP_DATABASE_URL !== undefined)
+      others.push(...(await foldersOfDestinations(env)));
+  } catch (error) {
+    faults.push(
+      `Could not read the destinations. If one is a folder, run this command again. ${reasonOf(error)}`,
+    );
+  }
+  return { own: [path.resolve(env.SNAPKEEP_DATA), archivesFolderOf(env)], others, faults };
+}
+
+async function foldersOfDestinations(env: Env): Promise<string[]> {
+  const { destinations } = await withRecords((local) => local.plan("copies.destinations", {}), {
+    env,
+    mayMigrate: false,
+  });
+  return destinations.flatMap(({ kind, place }) => (kind === "folder" ? [place] : []));
+}
+
+/** The file with the setup token stays until the next start, so only the database knows this. */
+export async function hasUsers(env: Env): Promise<boolean> {
+  const { people } = await withRecords((local) => local.execute("people.list", {}), {
+    env,
+    mayMigrate: false,
+  });
+  return people.length > 0;
+}

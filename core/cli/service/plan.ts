@@ -1,0 +1,135 @@
+import { isPathSetting } from "#core/kernel/setting-text.ts";
+import { toEnvironmentFile, type Variables } from "./environment-file.ts";
+import type { Folders } from "./installation.ts";
+import { type Unit, unitFile, unitName } from "./systemd.ts";
+import { allowLines, fitsInUnit, isHidden, isUnedited, isWithin, type Program, toUnit } from "./unit-text.ts";
+
+// These three are also in the samples of deploy/systemd.
+export const serviceUser = "snapkeep";
+export const stateFolder = "/var/lib/snapkeep";
+export const environmentFile = "/etc/snapkeep.env";
+const foldersFile = `${unitFile}.d/folders.conf`;
+
+export type Host = {
+  readonly program: Program;
+  readonly unit: Unit | null;
+  /** null if the unit is missing, or in another folder. */
+  readonly unitText: string | null;
+  readonly samples: { readonly unit: string; readonly environment: string };
+  /** The variables for a new environment file. null: none is needed. */
+  readonly given: Variables | null;
+  readonly hasUser: boolean;
+  readonly hasGroup: boolean;
+  readonly folders: Folders;
+  readonly newFolders: readonly string[];
+};
+
+export type Step = { readonly text: string } & (
+  | { readonly run: readonly string[] }
+  | { readonly write: string; readonly content: string; readonly isSecret?: true }
+  | { readonly append: string; readonly content: string }
+);
+
+export type Plan = {
+  readonly user: string;
+  /** The user and the folders. Before the others, the command checks that this user can write there. */
+  readonly first: readonly Step[];
+  readonly steps: readonly Step[];
+  readonly notes: readonly string[];
+  /** Whether the service runs afterwards. */
+  readonly runs: boolean;
+};
+
+/** Adds what is missing. It only replaces a unit that it has written and that is unedited. */
+export function planInstall(host: Host, mayStart: boolean): Plan {
+  const { unit, folders } = host;
+  const user = unit?.user ?? serviceUser;
+  const written =
+    unit === null || isUnedited(host.unitText ?? "") ? toUnit(host.samples.unit, host.program) : null;
+  const changes: Step[] = [
+    ...environmentSteps(host),
+    ...(written === null || written === host.unitText
+      ? []
+      : [{ text: `${unit === null ? "create" : "update"} ${unitFile}`, write: unitFile, content: written }]),
+    ...folderSteps(host),
+  ];
+  const isChanged = changes.length > 0;
+  const isRunning = unit?.isRunning === true;
+  // A disabled service can be that of a second host, which must not run beside the first.
+  const starts = mayStart && (isRunning ? isChanged : unit?.isEnabled !== false);
+  const systemctl = (text: string, ...args: string[]): Step => ({ text, run: ["systemctl", ...args] });
+  const steps = [
+    ...changes,
+    ...(isChanged ? [systemctl("reload systemd", "daemon-reload")] : []),
+    ...(starts && unit === null ? [systemctl("enable the service", "enable", unitName)] : []),
+    ...(starts ? [systemctl(`${isRunning ? "restart" : "start"} the service`, "restart", unitName)] : []),
+  ];
+  const notes = [
+    ...(written === null ? [`${unit?.file} has your own text, and stays as it is.`] : []),
+    ...folders.faults,
+    ...hiddenFiles(host),
+    ...allFolders(host)
+      .filter((folder) => !fitsInUnit(folder))
+      .map((folder) => `The folder ${folder} isn't allowed, because a unit can't name it. Use another one.`),
+    ...(!starts && !isRunning
+      ? ["The service isn't started. To start it: systemctl enable --now snapkeep"]
+      : []),
+    ...(!starts && isRunning && isChanged ? ["To apply the changes: systemctl restart snapkeep"] : []),
+  ];
+  return { user, first: firstSteps(host, user), steps, notes, runs: starts || isRunning };
+}
+
+function firstSteps({ hasUser, hasGroup, newFolders }: Host, user: string): Step[] {
+  const group = hasGroup ? ["--gid", user] : ["--user-group"];
+  const useradd = [
+    "useradd",
+    "--system",
+    ...group,
+    "--home-dir",
+    stateFolder,
+    "--shell",
+    "/usr/sbin/nologin",
+    user,
+  ];
+  return [
+    ...(hasUser ? [] : [{ text: `create the user ${user}`, run: useradd }]),
+    ...newFolders
+      // systemd creates this one, and the server those in its data folder.
+      .filter((folder) => !isWithin(folder, stateFolder))
+      .map((folder) => ({
+        text: `create the folder ${folder}`,
+        run: ["install", "--directory", "--mode=0700", `--owner=${user}`, folder],
+      })),
+  ];
+}
+
+function environmentSteps({ given, samples }: Host): Step[] {
+  if (given === null) return [];
+  const names = Object.keys(given).join(", ");
+  const text = `create ${environmentFile}${names === "" ? "" : `, with ${names}`}`;
+  return [
+    { text, write: environmentFile, content: toEnvironmentFile(samples.environment, given), isSecret: true },
+  ];
+}
+
+const allFolders = ({ folders }: Host): string[] => [...new Set([...folders.own, ...folders.others])];
+
+/** Settings from the shell can name files in a home folder. */
+function hiddenFiles(host: Host): string[] {
+  return Object.entries(host.given ?? {})
+    .filter(([name, file]) => isPathSetting(name) && file.startsWith("/") && isHidden(file))
+    .filter(([, file]) => !allFolders(host).some((folder) => isWithin(file, folder)))
+    .map(
+      ([name, file]) => `The service can't see ${file}. Move it, and change ${name} in ${environmentFile}.`,
+    );
+}
+
+function folderSteps(host: Host): Step[] {
+  const allowed = [...(host.unit?.writable ?? [stateFolder])];
+  const missing: string[] = [];
+  for (const folder of allFolders(host).filter(fitsInUnit))
+    if (![...allowed, ...missing].some((one) => isWithin(folder, one))) missing.push(folder);
+  if (missing.length === 0) return [];
+  const content = `${allowLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;
+  return [{ text: `allow ${missing.join(", ")} in ${foldersFile}`, append: foldersFile, content }];
+}

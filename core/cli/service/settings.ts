@@ -1,0 +1,68 @@
+import { accessSync, constants, existsSync } from "node:fs";
+import path from "node:path";
+import { settingText } from "#core/kernel/setting-text.ts";
+import type { Variables } from "./environment-file.ts";
+import { hasSystemd, readUnit, unitFile, variablesOf } from "./systemd.ts";
+
+type Shell = { readonly [name: string]: string | undefined };
+
+/** False also if the launcher of a package has set SNAPKEEP_DATA to its default (scripts/snapkeep.mjs). */
+export const isDataFolderGiven = (): boolean =>
+  Boolean(process.env.SNAPKEEP_DATA?.trim()) && !(Symbol.for("snapkeep.defaultData") in globalThis);
+
+export const hasInstallation = (dataFolder: string): boolean =>
+  ["snapkeep.db", "database.url", "secret.key"].some((name) => existsSync(path.join(dataFolder, name)));
+
+/**
+ * Gives a command the settings of this host's service. A command that names an installation, or finds one in its
+ * default folder, stays with that.
+ * @param needs `folders` for the commands that work without a database
+ * @returns a hint if this user can't use the service's data
+ */
+export function applyServiceSettings(args: readonly string[], needs: "all" | "folders"): string | null {
+  const { env } = process;
+  if (isDataFolderGiven() || !hasSystemd() || !existsSync(unitFile) || isForOtherData(args, env)) return null;
+  const unit = readUnit();
+  const service = unit === null ? {} : variablesOf(unit);
+  if (service.SNAPKEEP_DATA === undefined) return null;
+  if (!mayUse(settingText("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
+    return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
+  Object.assign(env, settingsFor(needs, service, env));
+  return null;
+}
+
+export function isForOtherData(args: readonly string[], shell: Shell): boolean {
+  return (
+    args[0] === "service" ||
+    args.some((arg) => /^(?:--rehearsal|--address|--help|-h)(?:=|$)/.test(arg)) ||
+    Boolean(shell.SNAPKEEP_DATABASE_URL || shell.SNAPKEEP_DATABASE_URL_FILE) ||
+    hasInstallation(shell.SNAPKEEP_DATA?.trim() || ".snapkeep")
+  );
+}
+
+function mayUse(folder: string): boolean {
+  try {
+    if (process.geteuid?.() !== 0) accessSync(folder, constants.R_OK | constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The variables to set. An empty one counts as not set. */
+export function settingsFor(needs: "all" | "folders", service: Variables, shell: Shell): Variables {
+  // `snapkeep restore` must replace the datacenter that the shell names, and never one from a file that isn't seen.
+  const wanted =
+    needs === "all"
+      ? /^(?:SNAPKEEP|CONSUL|AWS|AZURE)_|_PROXY$/i
+      : /^SNAPKEEP_(?:DATA|ARCHIVES)$|^CONSUL_BIN$/;
+  // An address and a token belong together, so the two sets of Consul's variables are never mixed.
+  const isReplaced = (name: string) => needs === "all" && name.startsWith("CONSUL_");
+  const isOwn = (name: string) => name !== "SNAPKEEP_DATA" && Boolean(shell[name] || shell[`${name}_FILE`]);
+  return Object.fromEntries([
+    ...Object.keys(shell)
+      .filter(isReplaced)
+      .map((name) => [name, ""]),
+    ...Object.entries(service).filter(([name]) => wanted.test(name) && (isReplaced(name) || !isOwn(name))),
+  ]);
+}

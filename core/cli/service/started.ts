@@ -1,0 +1,54 @@
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { setupLink } from "#core/access/names.ts";
+import { reachable } from "#core/kernel/command-access.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { ownAddress } from "#core/runtime/index.ts";
+import { hasUsers } from "./installation.ts";
+import { environmentFile } from "./plan.ts";
+import { readIfPossible, readUnit, runProgram, unitName } from "./systemd.ts";
+
+const startMsMax = 120_000;
+
+/** Waits until the server answers. @returns whether it does, and what to tell the administrator */
+export async function waitForStart(env: Env, since: Date): Promise<{ isReady: boolean; lines: string[] }> {
+  const address = reachable(ownAddress(env));
+  const endMs = performance.now() + startMsMax;
+  while (!(await answers(address))) {
+    if (readUnit()?.hasEnded !== false)
+      return failure(`The service has ended. Check ${environmentFile}, then run this command again.`, since);
+    if (performance.now() > endMs)
+      return failure(`The service runs, but isn't ready at ${address} yet.`, since);
+    await sleep(300);
+  }
+  return { isReady: true, lines: await readyLines(env, address) };
+}
+
+const answers = (address: string): Promise<boolean> =>
+  fetch(`${address}/readyz?pages`, { signal: AbortSignal.timeout(5_000) }).then(
+    ({ ok, headers }) => ok && headers.has("snapkeep-version"),
+    () => false,
+  );
+
+function failure(sentence: string, since: Date) {
+  const filter = [`--unit=${unitName}`, `--since=@${Math.floor(since.getTime() / 1000)}`];
+  const { out } = runProgram(["journalctl", ...filter, "--lines=15", "--output=cat", "--no-pager"]);
+  const log = out.split("\n").map((line) => `  ${line}`);
+  return { isReady: false, lines: [sentence, "The end of its log (journalctl -u snapkeep):", ...log] };
+}
+
+async function readyLines(env: Env, address: string): Promise<string[]> {
+  const url = env.SNAPKEEP_BASE_URL ?? address;
+  const ready = `Snapkeep is ready at ${url}`;
+  const token = readIfPossible(path.join(env.SNAPKEEP_DATA, "setup-token"))?.trim() ?? "";
+  // The service's user can write this file, so nothing but a token is printed.
+  if (!/^[\w-]+$/.test(token) || (await hasUsers(env).catch(() => false))) return [ready];
+  const port = env.SNAPKEEP_PORT;
+  const isLocal = env.SNAPKEEP_BASE_URL === undefined && env.SNAPKEEP_HOST === "127.0.0.1";
+  return [
+    ready,
+    "Open this one-time link, and create the first administrator:",
+    `  ${setupLink(url, token)}`,
+    ...(isLocal ? [`From another computer, connect first: ssh -L ${port}:127.0.0.1:${port} HOST`] : []),
+  ];
+}

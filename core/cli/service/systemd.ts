@@ -1,0 +1,92 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { parseEnvironmentFile, type Variables } from "./environment-file.ts";
+
+export const unitName = "snapkeep.service";
+export const unitFile = `/etc/systemd/system/${unitName}`;
+
+export const hasSystemd = (): boolean => existsSync("/run/systemd/system");
+
+/** Runs a program of the system. cron and `su` have no sbin folders on their PATH. */
+export function runProgram([program = "", ...args]: readonly string[], cwd?: string) {
+  const env = { ...process.env, PATH: `${process.env.PATH ?? ""}:/usr/sbin:/usr/bin:/sbin:/bin` };
+  const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: "utf8", env, cwd });
+  return { status, out: (stdout ?? "").trim(), errors: error?.message ?? stderr.trim() };
+}
+
+/** The unit with all its drop-ins, as systemd has loaded it. */
+export type Unit = {
+  readonly file: string;
+  readonly isMasked: boolean;
+  readonly isEnabled: boolean;
+  readonly isRunning: boolean;
+  /** Its process has ended, also if systemd is about to start it again. */
+  readonly hasEnded: boolean;
+  readonly user: string;
+  readonly workingFolder: string;
+  readonly environment: Variables;
+  readonly environmentFiles: readonly string[];
+  readonly writable: readonly string[];
+  readonly hidesHomes: boolean;
+};
+
+/** @returns null if systemd doesn't know it */
+export function readUnit(): Unit | null {
+  const { status, out } = runProgram(["systemctl", "show", unitName]);
+  return status === 0 ? parseUnit(out) : null;
+}
+
+/** @param shown the output of `systemctl show` */
+export function parseUnit(shown: string): Unit | null {
+  const all = (name: string) =>
+    shown.split("\n").flatMap((line) => (line.startsWith(`${name}=`) ? [line.slice(name.length + 1)] : []));
+  const one = (name: string) => all(name)[0] ?? "";
+  const words = (name: string) =>
+    [...one(name).matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
+      ([word, quoted]) => quoted?.replaceAll(/\\(.)/g, "$1") ?? word,
+    );
+  if (one("LoadState") === "not-found") return null;
+  // BindPaths has `source:target:option`, without quotes.
+  const bound = [...one("BindPaths").matchAll(/:(\/[^:]*):\w+/g)].map(([, target = ""]) => target);
+  return {
+    file: one("FragmentPath"),
+    isMasked: one("LoadState") === "masked",
+    isEnabled: one("UnitFileState").startsWith("enabled"),
+    isRunning: one("ActiveState") === "active",
+    hasEnded:
+      ["failed", "inactive"].includes(one("ActiveState")) || one("SubState").startsWith("auto-restart"),
+    user: one("User") || "root",
+    workingFolder: one("WorkingDirectory").replace(/^[!-]/, "") || "/",
+    environment: Object.fromEntries(words("Environment").map((word) => word.split(/=(.*)/s))),
+    environmentFiles: all("EnvironmentFiles").map((line) => line.replace(/ \(ignore_errors=\w+\)$/, "")),
+    writable: [
+      ...words("StateDirectory").map((name) => `/var/lib/${name}`),
+      ...words("ReadWritePaths").map((word) => word.replace(/^[-+]+/, "")),
+      ...bound,
+    ],
+    hidesHomes: one("ProtectHome") === "yes",
+  };
+}
+
+/** The variables of the service, as far as this user can read them. Files win over the unit, as in systemd. */
+export function variablesOf(
+  unit: Pick<Unit, "environment" | "environmentFiles" | "workingFolder">,
+): Variables {
+  const all: Record<string, string> = { ...unit.environment };
+  for (const file of unit.environmentFiles)
+    Object.assign(all, parseEnvironmentFile(readIfPossible(file) ?? ""));
+  for (const name of ["SNAPKEEP_DATA", "SNAPKEEP_ARCHIVES"]) {
+    const folder = all[name];
+    if (folder !== undefined && /^[\w.]/.test(folder)) all[name] = path.resolve(unit.workingFolder, folder);
+  }
+  return all;
+}
+
+export function readIfPossible(file: string): string | null {
+  try {
+    return readFileSync(file, "utf8");
+  } catch {
+    return null;
+  }
+}

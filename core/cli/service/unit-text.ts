@@ -1,0 +1,66 @@
+import { createHash } from "node:crypto";
+import path from "node:path";
+import { UsageError } from "../exit.ts";
+import { visible } from "../visible-text.ts";
+
+/** The Node and the Snapkeep that run this command. `root` is the folder of the package or the checkout. */
+export type Program = { readonly node: string; readonly root: string };
+
+export const isWithin = (file: string, folder: string): boolean =>
+  `${path.resolve(file)}/`.startsWith(path.join(folder, "/"));
+
+const isInHome = (file: string): boolean =>
+  ["/home", "/root", "/run/user"].some((one) => isWithin(file, one));
+
+/** ProtectHome and PrivateTmp hide these from the service. */
+export const isHidden = (file: string): boolean =>
+  isInHome(file) || ["/tmp", "/var/tmp"].some((one) => isWithin(file, one));
+
+/** Users of the console choose the folders of destinations, and must not be able to add lines to the unit. */
+export const fitsInUnit = (file: string): boolean => /^\/[^\p{C}"'\\:$]*$/u.test(file);
+
+function word(text: string): string {
+  const escaped = text.replaceAll("%", "%%");
+  return /\s/.test(text) ? `"${escaped}"` : escaped;
+}
+
+const systemPath = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"];
+
+/** The sample of deploy/systemd with this host's program. @throws UsageError if a unit can't name its path */
+export function toUnit(sample: string, { node, root }: Program): string {
+  const odd = [node, root].find((file) => !fitsInUnit(file));
+  if (odd !== undefined)
+    throw new UsageError(`A unit can't name ${visible(odd)}. Install it in another folder.`);
+  const nodeFolder = path.dirname(node);
+  const hidden = [nodeFolder, root].filter(isHidden);
+  const lines = [
+    `ExecStart=${word(node)} ${word(path.join(root, "scripts", "snapkeep.mjs"))} serve`,
+    ...(systemPath.includes(nodeFolder)
+      ? []
+      : [`Environment=${word(`PATH=${[nodeFolder, ...systemPath].join(":")}`)}`]),
+    ...(hidden.length === 0 ? [] : [`BindReadOnlyPaths=${hidden.map(word).join(" ")}`]),
+  ];
+  const text = sample
+    .replace(/(?:^#.*\n)*^ExecStart=.*$/m, () => lines.join("\n"))
+    // Home folders are then empty instead of forbidden, so that single folders can be mounted there.
+    .replace(/^ProtectHome=yes$/m, (line) => (hidden.some(isInHome) ? "ProtectHome=tmpfs" : line));
+  return `${stampOf(text)}\n${text}`;
+}
+
+const stampOf = (text: string): string =>
+  `# From snapkeep service install, which updates this file until you edit it. ${createHash("sha256").update(text).digest("hex").slice(0, 12)}`;
+
+/** Whether the unit is still as `toUnit` has written it. */
+export function isUnedited(unit: string): boolean {
+  const [first, ...rest] = unit.split("\n");
+  return first === stampOf(rest.join("\n"));
+}
+
+/** The lines of a drop-in that make folders writable. With `-`, a missing volume doesn't prevent the start. */
+export function allowLines(folders: readonly string[], hidesHomes: boolean): string[] {
+  return [
+    "[Service]",
+    ...(hidesHomes && folders.some(isInHome) ? ["ProtectHome=tmpfs"] : []),
+    ...folders.map((one) => `${isHidden(one) ? "BindPaths" : "ReadWritePaths"}=${word(`-${one}`)}`),
+  ];
+}

@@ -1,0 +1,41 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { z } from "zod";
+
+const commandAccess = z.object({ address: z.string(), token: z.string() });
+
+/**
+ * How commands on this host reach the running server. The token is valid until that process ends, so a file that a
+ * crash has left opens nothing.
+ */
+export type CommandAccess = z.infer<typeof commandAccess>;
+
+const fileIn = (dataFolder: string): string => path.resolve(dataFolder, "command-access.json");
+
+export function writeCommandAccess(dataFolder: string, access: CommandAccess): void {
+  rmSync(fileIn(dataFolder), { force: true });
+  writeFileSync(fileIn(dataFolder), `${JSON.stringify(access)}\n`, { mode: 0o600 });
+}
+
+/** @returns null if no server has written it. @throws if this user can't read it */
+export function readCommandAccess(dataFolder: string): CommandAccess | null {
+  try {
+    return commandAccess.parse(JSON.parse(readFileSync(fileIn(dataFolder), "utf8")));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EACCES") throw error;
+    return null;
+  }
+}
+
+/** Adds the user of the command, for the audit log. */
+export const tokenOfUser = (token: string, user: string): string =>
+  `${token}.${Buffer.from(user).toString("base64url")}`;
+
+export function parseTokenOfUser(text: string): { token: string; user: string } {
+  const [token = "", user = ""] = text.split(".");
+  return { token, user: Buffer.from(user, "base64url").toString("utf8") };
+}
+
+/** The address at which this host reaches a server that may listen on all addresses. */
+export const reachable = (address: string): string =>
+  address.replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:");

@@ -1,0 +1,33 @@
+import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { parseTokenOfUser } from "#core/kernel/command-access.ts";
+import type { TicketOwner } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { tokenPrefix } from "#core/tokens/contract.ts";
+
+const hashOf = (text: string): Buffer => createHash("sha256").update(text).digest();
+
+export type CommandCaller = ReturnType<typeof createCommandCaller>;
+
+/**
+ * The token of `snapkeep take` and `snapkeep list` on this host. The server writes it into the data folder, whose
+ * readers could also create an API token.
+ */
+export function createCommandCaller() {
+  const token = `${tokenPrefix}${randomBytes(32).toString("base64url")}`;
+  return {
+    token,
+    authenticate(text: string): TicketOwner | null {
+      const given = parseTokenOfUser(text);
+      if (!timingSafeEqual(hashOf(given.token), hashOf(token))) return null;
+      return {
+        kind: "token",
+        tokenId: "command-line",
+        name: `command line (${cleanText(given.user).slice(0, 60)})`,
+        role: "operator",
+        makerId: null,
+        grants: [{ role: "operator", ...everywhere }],
+      };
+    },
+  };
+}
