@@ -1,7 +1,9 @@
 // npm run bench: measures the figures of docs/benchmarks.md on this host, each against a named alternative.
 // --runs N           rounds per figure (5)
 // --only a,b         of take, save, verify, download, upload, restore, preflight, recover, memory, inspect, compare,
-// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years, live
+// keys, answers, audit, history, take-over, schedules, copies, crowd, pages, years, live, fleet
+// --databases a,b    for the fleet: sqlite, postgresql (both)
+// --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 import { statfsSync } from "node:fs";
@@ -23,6 +25,7 @@ import {
   measureUpload,
   measureVerify,
 } from "./bench/figures.mjs";
+import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measureHistory } from "./bench/history-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryRows } from "./bench/memory.mjs";
@@ -65,6 +68,7 @@ const names = [
   "pages",
   "years",
   "live",
+  "fleet",
 ];
 
 /**
@@ -82,6 +86,7 @@ const sizes = {
     schedules: 1_000,
     copied: 1_000,
     liveKeys: [10_000, 100_000, 1_000_000],
+    fleetDays: 365,
     diskBytes: 24e9,
   },
   quick: {
@@ -94,6 +99,7 @@ const sizes = {
     schedules: 100,
     copied: 100,
     liveKeys: [10_000, 100_000],
+    fleetDays: 36,
     diskBytes: 4e9,
   },
 };
@@ -103,6 +109,8 @@ function readArguments() {
     options: {
       runs: { type: "string", default: "5" },
       only: { type: "string", default: names.join(",") },
+      databases: { type: "string", default: "sqlite,postgresql" },
+      days: { type: "string" },
       quick: { type: "boolean", default: false },
       "no-build": { type: "boolean", default: false },
     },
@@ -114,8 +122,13 @@ function readArguments() {
   if (unknown !== undefined)
     throw new Trouble(`There is no figure "${unknown}". The figures are ${names.join(", ")}.`);
   const size = sizes[values.quick ? "quick" : "full"];
+  const fleet = { days: Number(values.days ?? size.fleetDays), databases: values.databases.split(",") };
+  if (!Number.isInteger(fleet.days) || fleet.days < 4) throw new Trouble("--days needs a number from 4 on.");
+  if (fleet.databases.some((name) => name !== "sqlite" && name !== "postgresql"))
+    throw new Trouble("--databases takes sqlite and postgresql.");
   return {
     runs,
+    fleet,
     size,
     build: !values["no-build"],
     wanted: (...some) => some.some((one) => only.includes(one)),
@@ -150,7 +163,7 @@ async function onStage(room, options, title, work) {
   }
 }
 
-async function measureAll({ runs, size, wanted }, room, consulBinary) {
+async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
   const program = (name) => path.join(room.folder, `${name}.mjs`);
   const [verifier, engine, manyKeys] = ["verify", "engine", "many-keys"].map(program);
   const programs = {
@@ -207,6 +220,11 @@ async function measureAll({ runs, size, wanted }, room, consulBinary) {
     const environment = { ...room.environment(), ...postgresql };
     const options = { snapshots: size.snapshots, folder: room.folder, environment };
     await add("A long history", () => measureHistory(options));
+  }
+  if (wanted("fleet")) {
+    const environment = { ...room.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
+    const options = { ...fleet, programs: await findPostgresql({ say }), folder: room.folder, environment };
+    await add("A year of a fleet", (step) => measureFleet(options, step));
   }
   if (wanted("take-over")) {
     const programs = await findPostgresql({ say });

@@ -4,6 +4,7 @@ import {
   chainHash,
   createSeals,
   hashedColumns,
+  type Link,
   toFields,
 } from "#core/audit/canonical.ts";
 import { firstPreviousHash } from "#core/audit/contract.ts";
@@ -132,15 +133,14 @@ export function* plausibleRows(count: number, fromMs: number, seed = 7): Generat
   }
 }
 
-/** Fills an empty log with a chain of these rows, and puts down the head. */
-export async function fillLog(db: Database, rows: Iterable<Columns>, chainKey = testChainKey): Promise<void> {
+/** Fills an empty log with a chain of these rows, or continues one `after` its head, and puts down the head. */
+export async function fillLog(db: Database, rows: Iterable<Columns>, chainKey = testChainKey, after: Link = { entry: 0, hash: firstPreviousHash }): Promise<void> {
   const seals = createSeals(chainKey);
   const names = [...hashedColumns, "hash", "seal"];
   const [entryValue, ...values] = names.map((_, at) => `"row"."value" ->> ${at}`);
   const insertSql = `INSERT INTO "AuditEntry" (${names.map((name) => `"${name}"`).join(", ")})
     SELECT CAST(${entryValue} AS INTEGER), ${values.join(", ")} FROM ${db.words.elements("?", "row")}`;
-  let hash: string = firstPreviousHash;
-  let entry = 0;
+  let { entry, hash } = after;
   let batch: unknown[] = [];
   const flush = async () => {
     await db.prisma.$executeRawUnsafe(insertSql, JSON.stringify(batch));

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
  * from Snapkeep and Consul.
  */
 const lookEveryMs = { streaming: 200, ending: 50 };
-const underWay = new Set(["taking", "uploading", "running", "interrupted"]);
+const underWay = new Set(["taking", "uploading", "running", "interrupted", "planning"]);
 
 const consul = { firstByteAt: 0, lastByteAt: 0 };
 /** @param {any} message */
@@ -54,6 +54,13 @@ async function runToEnd({ cookie, name, input, read, everyMs }) {
 const answers = {
   execute,
   runToEnd,
+  /** With PostgreSQL, a server listens before it has the lease. */
+  async untilActive() {
+    while (runtime() === undefined) await sleep(50);
+  },
+  endpoints: () => runtime().endpoints,
+  job: async ({ job }) => void (await (job === "metrics" ? runtime().metrics(null, {}) : runtime()[job]())),
+  lap: () => globalThis[Symbol.for("snapkeep.bench.lap")](),
   peakMemory: async () => ({ bytes: process.resourceUsage().maxRSS * 1024 }),
 };
 
@@ -64,7 +71,7 @@ process.on("message", async (/** @type {any} */ message) => {
   try {
     process.send?.({ number, value: await answer(rest) });
   } catch (error) {
-    process.send?.({ number, failure: error.userMessage ?? String(error.stack ?? error) });
+    process.send?.({ number, failure: error.userMessage ?? String(error.stack ?? error), code: error.code });
   }
 });
 // The benchmark's channel must not keep a stopped server alive.

@@ -13,7 +13,7 @@ const host = "127.0.0.1";
 const firstPort = 8700;
 
 /** Resolves with the child's message that contains Consul's address. */
-function startConsul({ kind, keys }, environment) {
+export function startConsul({ kind, keys }, environment) {
   const child = start(
     process.execPath,
     ["--import", "tsx", inRepo("scripts/bench/consul.ts"), kind, String(keys)],
@@ -29,7 +29,7 @@ function startConsul({ kind, keys }, environment) {
 }
 
 /** The first sign-in; answers with the cookie that every later request carries. */
-async function signIn(url, setupToken) {
+export async function signIn(url, setupToken) {
   const response = await fetch(`${url}/api/v1/setup`, {
     method: "POST",
     headers: { "content-type": "application/json", origin: url },
@@ -82,12 +82,12 @@ export class Stage {
     this.data = data;
     this.cookie = cookie;
     this.pid = server.child.pid;
-    server.child.on("message", ({ number, value, failure }) => {
+    server.child.on("message", ({ number, value, failure, code }) => {
       const question = this.#questions.get(number);
       if (question === undefined) return;
       this.#questions.delete(number);
       if (failure === undefined) question.resolve(value);
-      else question.reject(new Trouble(`Snapkeep said: ${failure}`));
+      else question.reject(Object.assign(new Trouble(`Snapkeep said: ${failure}`), { code }));
     });
     void server.ended.then(({ output }) => {
       for (const { reject } of this.#questions.values())
@@ -106,6 +106,13 @@ export class Stage {
 
   execute(name, input) {
     return this.ask("execute", { name, input });
+  }
+
+  /** Loads a page or a download to its end. */
+  async load(address) {
+    const response = await fetch(`${this.url}${address}`, { headers: { cookie: this.cookie } });
+    if (!response.ok) throw new Trouble(`Snapkeep responded with ${response.status} to ${address}.`);
+    await response.body?.pipeTo(new WritableStream());
   }
 
   async findCluster() {

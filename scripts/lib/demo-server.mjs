@@ -20,17 +20,18 @@ function canConnect(port, host) {
 
 /**
  * Starts the program of `npm start`, and waits until it listens and has printed its setup token. `preload`: modules to
- * run inside it first.
- * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string }} options
+ * run inside it first. `through`: a command that starts it. `isSetUp`: it has a user, so it prints no token.
+ * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string, through?: string[], isSetUp?: boolean }} options
  */
-export async function startSnapkeep({ host, port, env, preload = [], program = inRepo("dist/main.mjs") }) {
+export async function startSnapkeep({ host, port, env, preload = [], program = inRepo("dist/main.mjs"), through = [], isSetUp = false }) {
   /** @type {string | null} */
   let setupToken = null;
   const imports = [inRepo("scripts/lib/die-with-parent.mjs"), ...preload].flatMap((file) => [
     "--import",
     file,
   ]);
-  const server = start(process.execPath, [...serverFlags, ...imports, program], {
+  const [command, ...args] = [...through, process.execPath, ...serverFlags, ...imports, program];
+  const server = start(command, args, {
     ipc: true,
     env: {
       ...serverEnvironment,
@@ -49,7 +50,7 @@ export async function startSnapkeep({ host, port, env, preload = [], program = i
     deaths.push(end);
   });
   const giveUpAt = Date.now() + startTimeoutMs;
-  while (setupToken === null || !(await canConnect(port, host))) {
+  while ((setupToken === null && !isSetUp) || !(await canConnect(port, host))) {
     for (const { output } of deaths)
       throw new Trouble(`${lastLines(output, 20)}\n\nSnapkeep ended before it served.`);
     if (Date.now() > giveUpAt) {

@@ -1,0 +1,81 @@
+import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { startPostgresqlServer } from "../../../testing/postgresql-server.mjs";
+import { bundleInto } from "../../lib/bundle.mjs";
+import { inRepo } from "../../lib/paths.mjs";
+import { nextFreePort } from "../../lib/port.mjs";
+import { Trouble } from "../../lib/trouble.mjs";
+import { startConsul } from "../stage.mjs";
+import { createInstallation } from "./installation.mjs";
+import { createMemoryLimit } from "./memory-limit.mjs";
+import { runRound } from "./round.mjs";
+import { toRows } from "./rows.mjs";
+
+const limitBytes = 512e6;
+
+/** Accepts the messages of the fleet's notification channel. */
+async function startReceiver() {
+  const server = createServer((request, response) => request.resume().on("end", () => response.end("ok")));
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", () => resolve(null)));
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}/`, stop: () => server.close().closeAllConnections() };
+}
+
+/** It doesn't wait for the disk, so that the history is added quickly. */
+async function startPostgresql(programs, room) {
+  const port = await nextFreePort(8800, "127.0.0.1");
+  if (programs === null || port === null) throw new Trouble("PostgreSQL isn't installed, or has no free port.");
+  const folder = path.join(room, "fleet-postgresql-server");
+  mkdirSync(folder);
+  chmodSync(room, 0o755);
+  const { child, url } = await startPostgresqlServer({ programs, folder, port });
+  const ended = new Promise((resolve) => child.once("exit", resolve));
+  return { url, stop: () => (child.kill("SIGQUIT") ? ended : undefined) };
+}
+
+function backupBytes({ folder }) {
+  const backups = path.join(folder, "first");
+  const names = readdirSync(backups).includes("snapkeep-database")
+    ? readdirSync(path.join(backups, "snapkeep-database"), { recursive: true, encoding: "utf8" })
+    : [];
+  return Math.max(0, ...names.map((name) => statSync(path.join(backups, "snapkeep-database", name)).size));
+}
+
+/**
+ * A year of 50 datacenters on each database, and then the same with ten times the stored snapshots. The histories are
+ * added at the same time, and the rounds run one after the other.
+ */
+export async function measureFleet({ days, databases, programs, folder, environment }, step) {
+  await bundleInto(folder, { inputs: "testing/operation-inputs.ts" });
+  const { inputsFor } = await import(pathToFileURL(path.join(folder, "inputs.mjs")).href);
+  const consul = await startConsul({ kind: "noise", keys: 0 }, environment);
+  const receiver = await startReceiver();
+  const postgresql = databases.includes("postgresql") ? await startPostgresql(programs, folder) : null;
+  const limit = createMemoryLimit(limitBytes);
+  try {
+    const all = [];
+    for (const database of databases) {
+      step.detail(`setting up ${database}`);
+      const own = { ...environment, SNAPKEEP_DATABASE_URL: database === "sqlite" ? undefined : postgresql?.url };
+      const options = { folder: path.join(folder, `fleet-${database}`), receiver: receiver.url, environment: own };
+      all.push({ database, installation: await createInstallation({ ...options, consul }), rounds: [] });
+    }
+    for (const [round, args] of [["history", String(days)], ["tenfold"]].entries()) {
+      step.detail(`adding rows (${args[0]})`);
+      const sizes = await Promise.all(all.map(({ installation }) => installation.seed(...args)));
+      for (const [at, { installation, rounds }] of all.entries()) {
+        const kit = { installation, inputsFor, days, through: limit?.through ?? [] };
+        const found = await runRound({ ...kit, clusterId: installation.clusterIds.at(-1 - round) }, step);
+        rounds.push({ ...found, sizes: sizes[at], backupBytes: backupBytes(installation) });
+        const laps = JSON.stringify(all.map(({ database, rounds }) => ({ database, rounds })));
+        writeFileSync(inRepo(".cache", "fleet-bench.json"), laps);
+      }
+    }
+    return all.flatMap((one) => toRows({ ...one, isLimited: limit !== null }));
+  } finally {
+    await Promise.all([consul.stop(), receiver.stop(), postgresql?.stop()]);
+    limit?.remove();
+  }
+}

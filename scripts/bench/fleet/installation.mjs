@@ -1,0 +1,76 @@
+import { mkdirSync } from "node:fs";
+import path from "node:path";
+import { startSnapkeep } from "../../lib/demo-server.mjs";
+import { inRepo } from "../../lib/paths.mjs";
+import { nextFreePort } from "../../lib/port.mjs";
+import { runNode } from "../../lib/run.mjs";
+import { Trouble } from "../../lib/trouble.mjs";
+import { Stage, signIn } from "../stage.mjs";
+
+const host = "127.0.0.1";
+const datacenters = 50;
+const destinations = ["first", "second"];
+const usualRules = { last: 24, hourly: 48, daily: 30, weekly: 12, monthly: 12, leastDays: 1 };
+
+/** A Snapkeep in `folder` with a fleet of clusters, which all have the address of one Consul server. */
+export async function createInstallation({ folder, consul, receiver, environment }) {
+  const data = path.join(folder, "data");
+  mkdirSync(data, { recursive: true });
+  const env = { ...environment, SNAPKEEP_DATA: data, SNAPKEEP_LOG_LEVEL: "error", CONSUL_HTTP_ADDR: consul.address };
+  /** @type {string | null} */
+  let cookie = null;
+
+  /** @param {string[]} through */
+  async function start(through = []) {
+    const port = await nextFreePort(8700, host);
+    if (port === null) throw new Trouble("No port from 8700 to 8799 is free.");
+    const preload = [inRepo("scripts/bench/inside.mjs"), inRepo("scripts/bench/fleet/pauses.mjs")];
+    const { server, setupToken } = await startSnapkeep({ host, port, env, preload, through, isSetUp: cookie !== null });
+    const url = `http://${host}:${port}`;
+    cookie ??= await signIn(url, setupToken);
+    // Consul outlives this server.
+    const stage = new Stage({ consul: { ...consul, stop: () => undefined }, server, url, data, cookie });
+    await stage.ask("untilActive");
+    return stage;
+  }
+
+  async function seed(...args) {
+    const program = inRepo("scripts/bench/fleet/seed.ts");
+    const { code, output } = await runNode(["--import", "tsx", program, ...args], { env });
+    if (code !== 0) throw new Trouble(`The history could not be added:\n${output.slice(-2_000)}`);
+    return JSON.parse(output.slice(output.indexOf("{")));
+  }
+
+  const stage = await start();
+  const made = await setUp(stage, { folder, consul, receiver }).finally(() => stage.close());
+  return { ...made, folder, consul, receiver, start, seed };
+}
+
+/** Creates the settings through Snapkeep's operations, and the real rows of which the history is made. */
+async function setUp(stage, { folder, consul, receiver }) {
+  await stage.findCluster();
+  const clusterIds = [(await stage.execute("clusters.list", {})).clusters[0].id];
+  const destinationIds = [];
+  for (const name of destinations) {
+    const config = { kind: "folder", path: path.join(folder, name) };
+    mkdirSync(config.path);
+    destinationIds.push((await stage.execute("copies.saveDestination", { name, config })).id);
+  }
+  const [first, template] = [(await stage.take()).row, (await stage.take()).row];
+  await stage.execute("snapshots.note", { id: template.id, note: "template" });
+  for (const job of ["summarize", "copy"]) await stage.ask("job", { job });
+  await stage.remove(first.id);
+  await stage.execute("copies.chooseDatabase", { id: destinationIds[0], getsDatabase: true }).catch(() => {
+    // Snapkeep doesn't back up PostgreSQL.
+  });
+  await stage.execute("alerts.saveChannel", { name: "on call", config: { kind: "slack", url: receiver } });
+  while (clusterIds.length < datacenters) {
+    const cluster = { name: `cluster-${clusterIds.length}`, addresses: [consul.address] };
+    clusterIds.push((await stage.execute("clusters.create", cluster)).id);
+  }
+  for (const clusterId of clusterIds) {
+    await stage.execute("schedules.save", { clusterId, cron: "0 * * * *", enabled: false });
+    await stage.execute("retention.save", { clusterId, ...usualRules });
+  }
+  return { clusterIds, destinationIds };
+}

@@ -1,0 +1,71 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { Trouble } from "../../lib/trouble.mjs";
+import { peakBytes } from "../memory.mjs";
+import { callEveryOperation } from "./operations.mjs";
+
+const pages = ["/", "/snapshots", "/schedules", "/destinations", "/alerts", "/audit"];
+const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
+/** Snapkeep rejects these because there is nothing to approve, undo or cancel. Any other code is a fault. */
+const rejections = ["not_found", "conflict", "invalid_input", "forbidden"];
+
+/** Snapkeep starts a backup of SQLite within 15 seconds. */
+async function untilBackedUp(stage, since) {
+  for (;;) {
+    const [{ backup }] = (await stage.execute("copies.destinations", {})).destinations;
+    if (backup === null || Date.parse(backup.lastAt) > since) return;
+    if (backup.fault !== null) throw new Trouble(`The backup failed: ${backup.fault}`);
+    await sleep(3_000);
+  }
+}
+
+/** Starts Snapkeep, and runs every background job and every operation. @returns their times, and the peak of memory. */
+export async function runRound({ installation, through, ...kit }, step) {
+  const startedAt = Date.now();
+  const stage = await installation.start(through);
+  const laps = [
+    { name: "start", kind: "start", ...(await stage.ask("lap")), peakBytes: await peakBytes(stage) },
+  ];
+
+  async function once(work) {
+    await stage.ask("lap");
+    const rejected = await work().then(
+      () => null,
+      (error) => {
+        if (!rejections.includes(error.code)) throw error;
+        return error.message;
+      },
+    );
+    return { ...(await stage.ask("lap")), rejected };
+  }
+  async function measure(name, kind, work) {
+    step.detail(name);
+    const first = await once(work);
+    // The first call compiles code and queries. Its pause counts, but its time only if the second is no faster.
+    const second = kind === "read" && first.ms > 100 && first.ms < 1_000 ? await once(work) : first;
+    const times = { ms: Math.min(first.ms, second.ms), cpuMs: Math.min(first.cpuMs, second.cpuMs) };
+    laps.push({ name, kind, ...first, ...times, peakBytes: await peakBytes(stage) });
+  }
+
+  try {
+    await measure("copy", "job", () => stage.ask("job", { job: "copy" }));
+    await measure("audit.verify", "job", async () => {
+      const { broken } = await stage.execute("audit.verify", {});
+      if (broken !== null) throw new Trouble(`The audit log is broken: ${broken.words}`);
+    });
+    await measure("backUp", "job", () => untilBackedUp(stage, startedAt));
+    for (const job of jobs) await measure(job, "job", () => stage.ask("job", { job }));
+    await measure("30 calls of retention.outlook", "crowd", () =>
+      Promise.allSettled(Array.from({ length: 30 }, () => stage.execute("retention.outlook", {}))),
+    );
+    for (const page of pages) await measure(page, "page", () => stage.load(page));
+    await callEveryOperation({
+      ...kit,
+      installation,
+      stage,
+      measure: (name, kind, work) => (name === "audit.verify" ? undefined : measure(name, kind, work)),
+    });
+    return { laps, peakBytes: await peakBytes(stage) };
+  } finally {
+    await stage.close();
+  }
+}

@@ -1,0 +1,62 @@
+import { randomBytes } from "node:crypto";
+import type { Columns } from "#core/audit/canonical.ts";
+import { toStoredTime } from "#core/audit/rows.ts";
+import { type Database, writeSetting } from "#core/db/index.ts";
+import { fillLog } from "#testing/audit-log.ts";
+import type { Place, Slot } from "./seed-rows.ts";
+
+type History = { slots: readonly Slot[]; deleted: readonly Slot[]; places: readonly Place[] };
+const openFromKey = "audit.openFrom";
+const bySnapkeep = {
+  ...{ actorKind: "system", actorId: null, role: "system", signedInWith: null },
+  ...{ address: "local", userAgent: null, door: "system" },
+};
+
+/** Every snapshot gets the entries of a real one that was taken and deleted. */
+export async function addAuditEntries(db: Database, chainKey: string, history: History): Promise<void> {
+  const { prisma } = db;
+  const { targetId } = await prisma.auditEntry.findFirstOrThrow({ where: { action: "snapshot.delete" } });
+  const real = await prisma.auditEntry.findMany({ where: { targetId }, orderBy: { entry: "asc" } });
+  const head = await prisma.auditHead.findFirstOrThrow();
+  const deletedAt = new Map(history.deleted.map((slot) => [slot.deletedAtMs, slot]));
+  let { entry } = head;
+
+  function* entriesOf(action: string, actorName: string, slot: Slot, atMs: number): Generator<Columns> {
+    const at = toStoredTime(new Date(atMs));
+    const its = real
+      .filter((row) => row.action === action)
+      .map((row) => ({ ...row, ...bySnapkeep, actorName, at }));
+    for (const { place, clusterId } of history.places) {
+      const id = `${slot.id}${place}`;
+      const random = randomBytes(12).toString("hex");
+      const [requestId, correlationId] = [`req-${random.slice(0, 12)}`, `x-${random.slice(12)}`];
+      for (const row of its) {
+        entry += 1;
+        const target = row.target.replace(targetId ?? "", id);
+        yield { ...row, entry, target, targetId: id, clusterId, requestId, correlationId };
+      }
+    }
+  }
+  function* entries(): Generator<Columns> {
+    for (const slot of history.slots) {
+      yield* entriesOf("snapshot.take", "schedule", slot, slot.atMs);
+      const going = deletedAt.get(slot.atMs);
+      if (going !== undefined) yield* entriesOf("snapshot.delete", "retention", going, slot.atMs);
+    }
+  }
+  await withoutIndexes(db, () => fillLog(db, entries(), chainKey, head));
+  // Snapkeep moves this mark every hour.
+  await writeSetting(prisma, openFromKey, String(entry + 1));
+}
+
+/** Building an index at the end is several times faster. */
+async function withoutIndexes({ prisma, words }: Database, work: () => Promise<void>): Promise<void> {
+  const indexes = await prisma.$queryRawUnsafe<{ name: string; sql: string }[]>(
+    words.database === "sqlite"
+      ? `SELECT "name", "sql" FROM "sqlite_schema" WHERE "type" = 'index' AND "name" LIKE 'Audit%_idx'`
+      : `SELECT indexname::text AS "name", indexdef AS "sql" FROM pg_indexes WHERE indexname LIKE 'Audit%_idx'`,
+  );
+  for (const { name } of indexes) await prisma.$executeRawUnsafe(`DROP INDEX "${name}"`);
+  await work();
+  for (const { sql } of indexes) await prisma.$executeRawUnsafe(sql);
+}

@@ -1,0 +1,81 @@
+// Fills the stopped installation of the environment with a fleet's history, made from copies of its few real rows.
+// Arguments: `history DAYS` or `tenfold`. Prints what the database contains afterwards, as JSON.
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { plan } from "#core/retention/index.ts";
+import { noRules, usualRules } from "#core/retention/names.ts";
+import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";
+import { keyOfCommand } from "#core/runtime/master-key.ts";
+import { openBesideServer } from "#core/runtime/open-records.ts";
+import { addAuditEntries } from "./seed-audit.ts";
+import { addFiles } from "./seed-files.ts";
+import { createRows, type Slot, slotsAt } from "./seed-rows.ts";
+import { readSizes } from "./sizes.ts";
+
+const [step, days = "365"] = process.argv.slice(2);
+const env = readEnv(process.env);
+const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+const migrationsFolder = fileURLToPath(new URL("../../../prisma/migrations", import.meta.url));
+const { db, close } = await openBesideServer({ env, dataFolder, migrationsFolder, mayMigrate: false });
+const { prisma } = db;
+if (db.words.database === "sqlite")
+  for (const pragma of ["synchronous = OFF", "journal_mode = MEMORY", "cache_size = -500000", "threads = 2"])
+    await prisma.$queryRawUnsafe(`PRAGMA ${pragma}`);
+const rows = await createRows(db);
+const nowMs = Date.now();
+
+/** What the usual rules kept an hour ago, so that each datacenter has something to delete. */
+function keptOf(slots: readonly Slot[]): Slot[] {
+  const candidates = slots.slice(0, -1).map(({ id, atMs }) => ({
+    ...{ id, state: "verified" as const, takenAt: atMs, cameAt: atMs },
+    ...{ pinned: false, isProven: false },
+  }));
+  const reasons = plan(candidates, { ...noRules, ...usualRules }, nowMs - hourMs);
+  return slots.filter(({ id }) => reasons.get(id)?.length !== 0);
+}
+
+async function addHistory(): Promise<void> {
+  const hours = Number(days) * 24;
+  // The schedules are due at the minute before the first real snapshot.
+  const latestMs = Math.floor(rows.firstAtMs / 60_000 - 1) * 60_000;
+  const slots = slotsAt(Array.from({ length: hours }, (_, hour) => latestMs - (hours - 1 - hour) * hourMs));
+  const kept = keptOf(slots);
+  const deleted = slots.filter((slot) => !kept.includes(slot));
+  // Copies outlive their snapshots by 30 days. The oldest ones have just expired.
+  const outliving = deleted.filter(({ deletedAtMs }) => deletedAtMs > nowMs - 30 * dayMs - hourMs);
+  await rows.dateSettingsBack(
+    new Date(latestMs - hours * hourMs),
+    `${new Date(latestMs).getUTCMinutes()} * * * *`,
+  );
+  await rows.addRuns(slots);
+  // One schedule catches up at the start.
+  await prisma.scheduleRun.deleteMany({
+    where: { dueAt: new Date(latestMs), clusterId: rows.real.clusterId ?? "" },
+  });
+  await rows.addDeletions(deleted);
+  await rows.addDrillsAndAlerts(slots.filter((_, hour) => hour % 168 === 0));
+  await rows.addSnapshots(kept);
+  await rows.addCopies(outliving, { haveLeft: true });
+  await addFiles(rows, dataFolder, { stored: kept, copied: [...kept, ...outliving] });
+  const { chainKey } = chainKeysOf(await keyOfCommand({ env, dataFolder, db }));
+  await addAuditEntries(db, chainKey, { slots, deleted, places: rows.places });
+}
+
+/** They are below the minimum age, so retention has to judge all of them, and keeps them. */
+async function addNineTimesAsMany(): Promise<void> {
+  const count = Math.round((9 * (await prisma.snapshot.count())) / rows.places.length);
+  const slots = slotsAt(
+    Array.from({ length: count }, (_, at) => nowMs - Math.round((22 - (20 * at) / count) * hourMs)),
+  );
+  await rows.addRuns(slots);
+  await rows.addSnapshots(slots);
+  await addFiles(rows, dataFolder, { stored: slots, copied: slots });
+}
+
+await (step === "history" ? addHistory() : addNineTimesAsMany());
+if (db.words.database === "postgresql") await prisma.$executeRawUnsafe("VACUUM ANALYZE");
+else await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL");
+console.log(JSON.stringify(await readSizes(db)));
+await close();
