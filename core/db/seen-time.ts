@@ -42,6 +42,6 @@ export async function createSeenTime({ db, clock, log }: { db: Database; clock: 
  */
 async function lastArrivalMs({ prisma }: Database): Promise<number> {
   const [found] = await prisma.$queryRaw<{ at: string | Date | null }[]>`
-    SELECT MAX("seenAt") AS "at" FROM "Snapshot" WHERE "seenAt" <> "startedAt"`;
+    SELECT "seenAt" AS "at" FROM "Snapshot" WHERE "seenAt" <> "startedAt" ORDER BY "seenAt" DESC LIMIT 1`;
   return found?.at ? new Date(found.at).getTime() : 0;
 }
