@@ -125,6 +125,8 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
       "only the clock says so, and it is damaged",
       inTurn(damaged, old(leftAgo(0)), (r) => r.setClock(99 * dayMs)),
     ],
+    ["it is the latest one of another datacenter", old({ datacenter: "dc2" })],
+    ["it is the latest one of another cluster", old({ clusterId: "d" })],
     ["the destination keeps copies for longer", (r) => r.setDestination("a", { outliveDays: 31 })],
     ["the destination's own rules keep it", (r) => r.setDestination("a", keepLast(2))],
     ["they would keep it, but it can't be read", inTurn(keepTwo, unreadable)],

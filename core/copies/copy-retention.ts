@@ -55,7 +55,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     }
     const rules = ownRules(destination);
     if (rules === null || !(isDue(id) || (await store.nextWaiting(id, now)))) return;
-    for (const { copies } of await store.held(id, clock)) {
+    for await (const { copies } of store.held(id, clock)) {
       const { spared, wanted } = copiesToMake(copies, rules, clock.nowMs());
       await store.setStates(idsOf(spared), "waiting", "expired");
       await store.setStates(idsOf(wanted), "expired", "waiting");
@@ -88,16 +88,17 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function sweep(destination: DestinationRecord, place: CopyPlace): Promise<void> {
     const tried = new Set<string>();
     for (;;) {
-      const going: HeldCopy[] = [];
-      for (const { copies, ...datacenter } of await store.held(destination.id, clock)) {
+      let going: HeldCopy[] = [];
+      for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
         const its = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
           (copy) => isFree(copy) && !tried.has(copy.id),
         );
         if (its.length === 0) continue;
         const holdsOf = await holdsIn(datacenter);
-        going.push(...its.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0));
+        const free = its.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0);
+        going = [...going, ...free].sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce);
       }
-      const next = idsOf(going.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
+      const next = idsOf(going);
       if (next.length === 0 || !(await removeAll(place, next))) return;
       for (const id of next) tried.add(id);
     }

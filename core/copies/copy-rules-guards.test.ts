@@ -3,7 +3,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { Rules } from "#core/retention/index.ts";
 import { noRules } from "#core/retention/names.ts";
 import { copyOf as goodCopy } from "#testing/held-copy.ts";
-import { byDatacenter, copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
+import { copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 
 type Change = Partial<HeldCopy>;
@@ -95,12 +95,4 @@ it.each([
     { era: 1 },
     { era },
   ]);
-});
-
-it.each<[Change, string[][]]>([
-  [{}, [["old", "latest"]]],
-  [{ datacenter: "dc2" }, [["old"], ["latest"]]],
-  [{ clusterId: "d" }, [["old"], ["latest"]]],
-])("copies only replace those of the same cluster and datacenter: %o", (change, groups) => {
-  expect(byDatacenter(pair(change)).map(({ copies }) => ids(copies))).toEqual(groups);
 });

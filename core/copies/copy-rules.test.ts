@@ -4,14 +4,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type Candidate, plan, type Rules } from "#core/retention/index.ts";
 import { noRules } from "#core/retention/names.ts";
 import { copyOf } from "#testing/held-copy.ts";
-import {
-  byDatacenter,
-  copiesToDelete,
-  copiesToMake,
-  guaranteedUntil,
-  type Keeping,
-  withClocks,
-} from "./copy-rules.ts";
+import { copiesToDelete, copiesToMake, guaranteedUntil, type Keeping, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import { longerLock } from "./locks.ts";
 import { firstLock, leastLockMs } from "./names.ts";
@@ -52,11 +45,6 @@ describe("copies by rules of their own", () => {
     expect(made([gone, newest], { daily: 7 }).wanted).toEqual([gone.id]);
     expect(made([gone, newest], { daily: 1 }).wanted).toEqual([]);
     expect(made([{ ...gone, hasSource: false }, newest], { daily: 7 }).wanted).toEqual([]);
-  });
-
-  it("are judged by their own datacenter", () => {
-    const other = { ...old, datacenter: "dc2" };
-    expect(byDatacenter([old, other, newest]).map(({ copies }) => copies)).toEqual([[old, newest], [other]]);
   });
 });
 

@@ -1,5 +1,4 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import {
   type Candidate,
   certainUntil,
@@ -110,17 +109,4 @@ export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
     const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);
     return { ...copy, leftAt: left, ...clocks.get(copy.id) };
   });
-}
-
-/** Copies by their datacenter: each has a history of its own. */
-export function byDatacenter(copies: readonly HeldCopy[]): (Datacenter & { copies: HeldCopy[] })[] {
-  const groups = new Map<string, Datacenter & { copies: HeldCopy[] }>();
-  for (const copy of copies) {
-    const { clusterId, datacenter } = copy;
-    const key = keyOf({ clusterId, datacenter });
-    const group = groups.get(key) ?? { clusterId, datacenter, copies: [] };
-    group.copies.push(copy);
-    groups.set(key, group);
-  }
-  return [...groups.values()];
 }

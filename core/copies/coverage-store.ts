@@ -1,4 +1,4 @@
-import type { Database, Tx } from "#core/db/index.ts";
+import type { Database, SqlWords, Tx } from "#core/db/index.ts";
 import { badCopyStates, type CopyState } from "./names.ts";
 
 type Destination = Place & { id: string; since: Date; createdAt: Date };
@@ -28,6 +28,16 @@ export type TroubleRow = Place & {
 
 /** Before every snapshot, in both databases. */
 const longAgo = "0001-01-01T00:00:00.000";
+
+/**
+ * Selects the bad copies `c` with their destinations `d`, and the waiting ones that meet a condition. Nothing can replace a
+ * copy that only a destination's own rules keep, so its loss is reported for seven days. The index skips all good copies.
+ */
+export const badCopiesSql = ({ indexedBy }: SqlWords, waiting: string): string =>
+  `FROM "Destination" AS "d" CROSS JOIN "Copy" AS "c" ${indexedBy("Copy_destinationId_state_takenAt_idx")}
+  WHERE "destinationId" = "d"."id" AND "state" IN ('unreadable', 'damaged', 'gone', 'waiting')
+    AND ("state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
+      OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone') OR ("state" = 'waiting' AND ${waiting}))))`;
 
 /** Counts archives and copies per datacenter. */
 export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
@@ -69,17 +79,14 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
       ),
     /** Copies that are bad or can't be created, by datacenter and state, with the message of the latest one. */
     troubles: () =>
-      prisma.$queryRaw<TroubleRow[]>`
+      prisma.$queryRawUnsafe<TroubleRow[]>(`
         SELECT * FROM (
           SELECT "destinationId", "c"."clusterId", "clusterName", "c"."datacenter", "state", "takenAt", "text", "said", "nextTryAt",
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
             ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "place"
-          FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
-          WHERE "state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
-            OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
-            OR ("state" = 'waiting' AND ("attempts" > 0 OR "d"."failingSince" IS NOT NULL))))
+          ${badCopiesSql(words, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
-        WHERE "place" = 1 ORDER BY "state", "takenAt" DESC`,
+        WHERE "place" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */
     async older({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`

@@ -70,13 +70,19 @@ const fields = ({
   nextTryAt: time(`"c"."nextTryAt"`),
 });
 
-/** One text per copy, because reading rows would take ten times as long. There may be a hundred thousand. */
+/** The datacenters with copies in a destination. */
+export const heldPlacesSql = ({
+  unindexed,
+}: SqlWords): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
+  WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
+
+/** The copies of one of them. One text per copy, because reading rows would take ten times as long. */
 export const heldSql = (
   words: SqlWords,
 ): string => `SELECT ${words.jsonText(words.jsonObject(fields(words)))} AS "json"
   FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
   WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
-    AND "c"."clusterId" IS NOT NULL AND "c"."datacenter" IS NOT NULL`;
+    AND "c"."clusterId" = ? AND "c"."datacenter" = ?`;
 
 const times = [
   "takenAt",
@@ -87,9 +93,10 @@ const times = [
   "leftSeenAt",
   "lockedUntil",
   "nextTryAt",
-];
+] as const;
 
-export const toHeldCopy = ({ json }: { json: string }): HeldCopy =>
-  JSON.parse(json, (name, value) =>
-    times.includes(name) && typeof value === "string" ? Date.parse(value) : value,
-  );
+export function toHeldCopy({ json }: { json: string }): HeldCopy {
+  const copy = JSON.parse(json);
+  for (const name of times) if (copy[name] !== null) copy[name] = Date.parse(copy[name]);
+  return copy;
+}

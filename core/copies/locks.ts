@@ -64,7 +64,7 @@ export function createLocks(deps: {
     const now = clock.nowMs();
     const rules = ownRules(destination);
     let failures = 0;
-    for (const { copies, ...datacenter } of await store.held(destination.id, clock)) {
+    for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
       const certain =
         rules === null ? await bySnapshots(datacenter, copies) : guaranteedUntil(copies, rules, now);
       for (const { id, state, hasFailed, lockedUntil, nextTryAt } of copies) {

@@ -31,6 +31,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
   return {
     "copies.destinations": operation({
       api: ["GET /destinations", "List destinations"],
+      sharesRun: true,
       output: destinationList,
       permission: "destination.manage",
       audit: "none",
@@ -40,6 +41,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
     }),
     "copies.coverage": operation({
       api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
+      sharesRun: true,
       output: answeredCoverage,
       permission: "snapshot.read",
       audit: "none",

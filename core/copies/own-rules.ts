@@ -63,16 +63,15 @@ export function createOwnRules(deps: {
         rules: outliveDays === undefined ? { ...typed, timeZone } : null,
         outliveDays: outliveDays ?? 0,
       };
-      const held = (await store.held(id, clock)).map(({ copies }) =>
-        copies.filter(({ state }) => state === "good"),
-      );
-      const copies = held.flat();
-      const going = held.flatMap((its) => copiesToDelete(its, keeping, clock.nowMs()));
-      return {
-        kept: copies.length - going.length,
-        deleted: going.length,
-        freedBytes: going.reduce((sum, { bytes }) => sum + bytes, 0),
-      };
+      const effect = { kept: 0, deleted: 0, freedBytes: 0 };
+      for await (const { copies } of store.held(id, clock)) {
+        const good = copies.filter(({ state }) => state === "good");
+        const going = copiesToDelete(good, keeping, clock.nowMs());
+        effect.kept += good.length - going.length;
+        effect.deleted += going.length;
+        effect.freedBytes += going.reduce((sum, { bytes }) => sum + bytes, 0);
+      }
+      return effect;
     },
   };
 }

@@ -3,11 +3,12 @@ import type { Copy, Prisma } from "#core/db/generated/client.ts";
 import type { Database, Tx } from "#core/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import { byDatacenter, withClocks } from "./copy-rules.ts";
-import { createCoverageStore } from "./coverage-store.ts";
+import { withClocks } from "./copy-rules.ts";
+import { badCopiesSql, createCoverageStore } from "./coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./destination-store.ts";
-import { heldSql, toHeldCopy } from "./held-sql.ts";
+import { heldPlacesSql, heldSql, toHeldCopy } from "./held-sql.ts";
 import { badCopyStates, type CopyState, type ListedCopyState } from "./names.ts";
 
 export type ListedCopy = CopyRecord & { state: ListedCopyState };
@@ -55,8 +56,9 @@ export function createCopyStore({ prisma, words }: Database) {
     },
     /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
     async unaccepted(destinationId: string): Promise<number> {
+      // SQLite uses no index for IS NOT NULL.
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
-        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" IS NOT NULL
+        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" >= ''
           AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
       return Number(found?.count ?? 0n);
     },
@@ -172,8 +174,8 @@ export function createCopyStore({ prisma, words }: Database) {
      */
     returning: (destinationId: string, awayAfter: Date) =>
       prisma.$queryRaw<{ id: string }[]>`
-        SELECT "s"."id" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
+        SELECT "s"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy" AS "c"
+        WHERE "s"."id" = "snapshotId" AND "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
           AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${awayAfter} AND NOT EXISTS (
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
@@ -217,13 +219,15 @@ export function createCopyStore({ prisma, words }: Database) {
         select: { id: true },
         take: atOnce,
       }),
-    /** The copies in a destination that its rules apply to, by datacenter. */
-    async held(destinationId: string, clock: SeenClock) {
-      const found = (await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), destinationId)).map(
-        toHeldCopy,
-      );
-      const now = { wallMs: clock.nowMs(), seenMs: clock.seenMs() };
-      return byDatacenter(found).map(({ copies, ...its }) => ({ ...its, copies: withClocks(copies, now) }));
+    /** The copies in a destination that its rules apply to. Each datacenter has its own history, so one is read at a time. */
+    async *held(destinationId: string, clock: SeenClock) {
+      const places = await prisma.$queryRawUnsafe<Datacenter[]>(heldPlacesSql(words), destinationId);
+      for (const { clusterId, datacenter } of places) {
+        const params = [destinationId, clusterId, datacenter];
+        const found = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
+        const now = { wallMs: clock.nowMs(), seenMs: clock.seenMs() };
+        if (found.length > 0) yield { clusterId, datacenter, copies: withClocks(found.map(toHeldCopy), now) };
+      }
     },
     async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
       for (let at = 0; at < ids.length; at += atOnce) {
@@ -280,7 +284,8 @@ export function createCopyStore({ prisma, words }: Database) {
     async replaceBad(): Promise<void> {
       const found = await prisma.$queryRaw<{ id: string }[]>`
         SELECT "c"."id" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
-        WHERE "c"."state" IN ('damaged', 'gone') AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
+        WHERE "c"."destinationId" IN (SELECT "id" FROM "Destination") AND "c"."state" IN ('damaged', 'gone')
+          AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
       if (found.length === 0) return;
       const where = { id: { in: found.map(({ id }) => id) } };
       await prisma.copy.updateMany({
@@ -299,23 +304,27 @@ export function createCopyStore({ prisma, words }: Database) {
       }),
     newestFault: (destinationId: string) =>
       prisma.copy.findFirst({
-        where: { destinationId, NOT: { text: null }, state: { not: "good" } },
+        where: {
+          destinationId,
+          NOT: { text: null },
+          state: { in: ["waiting", "copying", "expired", ...badCopyStates] },
+        },
         orderBy: newestFirst,
         select: { text: true, said: true },
       }),
-    /**
-     * Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again.
-     * Nothing can replace a copy that only a destination's own rules keep, so its loss is reported for seven days.
-     */
+    /** Bad copies, and those that should have been written before a time. Asking for older snapshots starts it again. */
     late: (before: Date) =>
-      prisma.$queryRaw<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>`
-        SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
-        FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "destinationId"
-        WHERE "state" = 'unreadable' OR ("state" IN ('damaged', 'gone') AND "rulesJson" IS NOT NULL AND NOT "isFound" AND "attempts" < 7)
-          OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone')
-          OR ("state" = 'waiting' AND ("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ${before}
-            AND "updatedAt" < ${before} AND COALESCE("placedAt", "updatedAt") < ${before})))
-        LIMIT ${atOnce}`,
+      prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
+        `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
+        ${badCopiesSql(
+          words,
+          `("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ?
+          AND "updatedAt" < ? AND COALESCE("placedAt", "updatedAt") < ?`,
+        )} LIMIT ${atOnce}`,
+        before,
+        before,
+        before,
+      ),
     /** Copies whose lock could not be extended and ends before a time. */
     unlocked: (before: Date) =>
       prisma.copy.findMany({
@@ -325,6 +334,7 @@ export function createCopyStore({ prisma, words }: Database) {
           OR: [{ lockedUntil: null }, { lockedUntil: { lt: before } }],
         },
         select: { clusterId: true, datacenter: true, text: true },
+        orderBy: { attempts: "desc" },
         take: atOnce,
       }),
     /** Locks that couldn't be extended are no longer needed. */
