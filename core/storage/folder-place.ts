@@ -8,6 +8,7 @@ import { syncFolder } from "#core/kernel/sync-folder.ts";
 import type { Listed, RemovablePlace } from "./contract.ts";
 
 /** The suffix of incomplete files. */
+const filesAtOnce = 128;
 const partialSuffix = ".partial";
 
 function nullWhenMissing(error: unknown): null {
@@ -84,7 +85,7 @@ export function createFolderPlace(root: string, signal: AbortSignal): RemovableP
     async *list(start = "") {
       await assertThere();
       try {
-        yield* walk(root, "", start);
+        yield* walk(root, start);
       } catch (error) {
         fail(error);
       }
@@ -92,11 +93,13 @@ export function createFolderPlace(root: string, signal: AbortSignal): RemovableP
     async tidyUp({ isOwn, trialPrefix, before }) {
       await assertThere();
       let count = 0;
-      for await (const { name, changedAt } of walk(root, "")) {
-        const isPartial = name.endsWith(partialSuffix) && isOwn(name.slice(0, -partialSuffix.length));
-        if (changedAt >= before || !(isPartial || name.startsWith(trialPrefix))) continue;
+      const isPartial = (name: string) =>
+        name.endsWith(partialSuffix) && isOwn(name.slice(0, -partialSuffix.length));
+      const isLeftover = (name: string) => isPartial(name) || name.startsWith(trialPrefix);
+      for await (const { name, changedAt } of walk(root, "", isLeftover)) {
+        if (changedAt >= before) continue;
         await rm(fileOf(name), { force: true }).catch(fail);
-        if (isPartial) count += 1;
+        if (isPartial(name)) count += 1;
       }
       return count;
     },
@@ -105,18 +108,33 @@ export function createFolderPlace(root: string, signal: AbortSignal): RemovableP
   };
 }
 
-/** Throws if a folder can't be read, because its contents must not look deleted. */
-async function* walk(root: string, under: string, start = ""): AsyncGenerator<Listed> {
+/** The names of all files. Throws if a folder can't be read, because its contents must not look deleted. */
+async function* namesIn(root: string, under: string, start: string): AsyncGenerator<string[]> {
   const entries = await readdir(path.join(root, under), { withFileTypes: true });
+  let names: string[] = [];
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const name = `${under}${entry.name}`;
     // Only root can read lost+found, which the root of a file system has.
     if (!name.startsWith(start) || name === "lost+found") continue;
-    if (entry.isDirectory()) {
-      yield* walk(root, `${name}/`);
-      continue;
-    }
-    const found = await stat(path.join(root, name)).catch(nullWhenMissing);
-    if (found?.isFile()) yield { name, bytes: found.size, changedAt: found.mtime };
+    if (!entry.isDirectory() && names.push(name) < filesAtOnce) continue;
+    yield names;
+    names = [];
+    if (entry.isDirectory()) yield* namesIn(root, `${name}/`, "");
   }
+  yield names;
+}
+
+/** Looks at several files at once. One at a time, each would wait for a turn of the event loop. */
+async function* walk(
+  root: string,
+  start: string,
+  isWanted = (_name: string) => true,
+): AsyncGenerator<Listed> {
+  const look = async (name: string) => ({
+    name,
+    found: await stat(path.join(root, name)).catch(nullWhenMissing),
+  });
+  for await (const names of namesIn(root, "", start))
+    for (const { name, found } of await Promise.all(names.filter(isWanted).map(look)))
+      if (found?.isFile()) yield { name, bytes: found.size, changedAt: found.mtime };
 }
