@@ -98,7 +98,10 @@ export function createRemovalStore({ prisma, words }: Database) {
     keptAt: (id: string) =>
       prisma.snapshot.findFirst({ where: { id, state: "verified" }, select: { id: true, takenAt: true } }),
     /** Includes the snapshots that showed a removal from now on. */
-    countAgain: (removalId: string, tx: Tx) =>
-      tx.snapshotChange.updateMany({ where: { removalId }, data: { removalId: null } }),
+    countAgain: ({ id: removalId, clusterId, datacenter }: RemovalRecord, tx: Tx) =>
+      tx.snapshotChange.updateMany({
+        where: { clusterId, datacenter, removalId },
+        data: { removalId: null },
+      }),
   };
 }

@@ -182,7 +182,7 @@ export function createRemovals(deps: RemovalDeps) {
       confirmedSeen: new Date(clock.seenMs()),
     } as const;
     await store.put({ ...row, ...confirmed }, tx);
-    await store.countAgain(row.id, tx);
+    await store.countAgain(row, tx);
   }
 
   return {

@@ -3,6 +3,7 @@ export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
+export { inPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
 export { readKeyMark, writeKeyMark } from "./key-mark.ts";
 export { openFault } from "./open-fault.ts";

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
+import { createBreaks } from "./breaks.ts";
 import type { Prisma, PrismaClient } from "./generated/client.ts";
 import { onceUnlocked } from "./once-unlocked.ts";
 import { writtenTable } from "./written-table.ts";
@@ -31,6 +32,7 @@ const turns = new AsyncLocalStorage<Turn>();
 export function createGate(onWritten: (tables: ReadonlySet<string>) => void = () => undefined) {
   const gate = Symbol("gate");
   let tail: Promise<void> = Promise.resolve();
+  const letOthersRun = createBreaks();
 
   function acquire(): Promise<() => void> {
     const before = tail;
@@ -38,7 +40,7 @@ export function createGate(onWritten: (tables: ReadonlySet<string>) => void = ()
     tail = new Promise((resolve) => {
       release = resolve;
     });
-    return before.then(() => release);
+    return before.then(letOthersRun).then(() => release);
   }
 
   const ownTurn = () => {

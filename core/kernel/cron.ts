@@ -75,6 +75,8 @@ function writtenOut(field: string, last: number): string {
 }
 
 export function isTimeZone(name: string): boolean {
+  // Each formatter takes a tenth of a millisecond, and memory that is only given back much later.
+  if (name === "UTC") return true;
   try {
     new Intl.DateTimeFormat("en", { timeZone: name });
     return true;

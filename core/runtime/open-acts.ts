@@ -13,7 +13,7 @@ export function createOpenActs(deps: { audit: AuditService; tickets: TicketServi
   /** An unused ticket has an intent entry. It gets its outcome a day later. */
   async function sweep(): Promise<void> {
     const unused = new Set((await tickets.sweep()).map((ticket) => ticket.correlationId));
-    if (unused.size === 0) return;
+    // Also without tickets: each search starts where the last one ended, so that none has to read months of entries.
     for (const act of await audit.openActs()) {
       if (unused.has(act.correlationId)) await audit.write(act, "failed", neverUsed);
     }

@@ -135,20 +135,20 @@ export function createIntegrity(deps: IntegrityDeps) {
   }
 
   async function compareSizes(): Promise<void> {
-    const rows = await store.keptIds();
     const doubtful: string[] = [];
-    for (let at = 0; at < rows.length && !stopping.signal.aborted; at += sizesAtOnce)
-      await Promise.all(
-        rows.slice(at, at + sizesAtOnce).map(async ({ id, archiveBytes, state }) => {
-          const facts = await archives.stat(id);
-          const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
-          // The archive was missing or damaged earlier and has the right size again, so it is verified.
-          if (isRight && state === "corrupt") doubtful.push(id);
-          if (isRight) return;
-          const row = await store.find(id);
-          if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
-        }),
-      );
+    for await (const rows of store.keptIds())
+      for (let at = 0; at < rows.length && !stopping.signal.aborted; at += sizesAtOnce)
+        await Promise.all(
+          rows.slice(at, at + sizesAtOnce).map(async ({ id, archiveBytes, state }) => {
+            const facts = await archives.stat(id);
+            const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
+            // The archive was missing or damaged earlier and has the right size again, so it is verified.
+            if (isRight && state === "corrupt") doubtful.push(id);
+            if (isRight) return;
+            const row = await store.find(id);
+            if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
+          }),
+        );
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
     for (const id of doubtful) if (!stopping.signal.aborted) await check(id);
   }
@@ -158,14 +158,15 @@ export function createIntegrity(deps: IntegrityDeps) {
    * that is still being copied has the wrong size, so damaged archives are included.
    */
   async function findReturned(): Promise<void> {
-    for (const row of await store.unusable()) {
-      if (stopping.signal.aborted) return;
-      const facts = await archives.stat(row.id);
-      if (facts === null || (!isMissing(row) && isDeepStrictEqual(judged.get(row.id), facts))) continue;
-      const { state } = await noteSize(row, facts);
-      if (state === "corrupt") judged.set(row.id, facts);
-      else judged.delete(row.id);
-    }
+    for await (const rows of store.unusable())
+      for (const row of rows) {
+        if (stopping.signal.aborted) return;
+        const facts = await archives.stat(row.id);
+        if (facts === null || (!isMissing(row) && isDeepStrictEqual(judged.get(row.id), facts))) continue;
+        const { state } = await noteSize(row, facts);
+        if (state === "corrupt") judged.set(row.id, facts);
+        else judged.delete(row.id);
+      }
   }
 
   /** Verifies the archives that were checked the longest ago, within the daily limit. */

@@ -29,12 +29,21 @@ export function createMountCheck(deps: {
   let isThere: boolean | null = null;
   let lastCheckMs = Number.NEGATIVE_INFINITY;
 
+  /** Whether one of the stored archives is present, or none is stored. */
+  async function hasOurs(present: ReadonlySet<string>): Promise<boolean> {
+    let isEmpty = true;
+    for await (const kept of store.keptIds()) {
+      if (kept.some(({ id }) => present.has(id))) return true;
+      isEmpty = false;
+    }
+    return isEmpty;
+  }
+
   async function look(): Promise<boolean> {
     const [mark, known] = [await archives.mark(), await store.setting(settingKey)];
     if (mark !== null && mark === known) return true;
     const present = new Set(await archives.list());
-    const kept = await store.keptIds();
-    const isOurs = kept.length === 0 || kept.some(({ id }) => present.has(id));
+    const isOurs = await hasOurs(present);
     if (!isOurs && !deps.mayBeNew) return false;
     // Archives that are missing here are downloaded from their copies when needed. The folder can also be that of another host.
     const now = new Date(clock.nowMs());

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { type Reach, withinReach } from "#core/access/contract.ts";
 import type { Prisma, Snapshot } from "#core/db/generated/client.ts";
-import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import { type Database, inPages, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import type { StartedBy } from "#core/jobs/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -51,6 +51,7 @@ type KeptColumns = [
 export type SnapshotRecord = Snapshot;
 export type SnapshotStore = ReturnType<typeof createSnapshotStore>;
 
+const idsAtOnce = 5_000;
 const kept = { state: { in: [...keptStates] } };
 const here = { ...kept, awayAt: null };
 const missing = { state: "corrupt", failureCode: missingCode } as const;
@@ -136,7 +137,7 @@ export function createSnapshotStore(db: Database) {
         select: { id: true, archiveBytes: true },
       }),
     /** Local archives that are missing or damaged. */
-    unusable: () => prisma.snapshot.findMany({ where: { state: "corrupt", awayAt: null } }),
+    unusable: () => inPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
     async bytesReadSince(time: Date, now: Date): Promise<number> {
       const where = { ...kept, checkedAt: { gte: time, lte: now } };
       const { _sum } = await prisma.snapshot.aggregate({ where, _sum: { archiveBytes: true } });
@@ -147,7 +148,9 @@ export function createSnapshotStore(db: Database) {
       prisma.snapshot.findMany({ where: { state: { in: ["taking", "uploading", "deleting"] } } }),
     /** Snapshots that should have a local archive. */
     keptIds: () =>
-      prisma.snapshot.findMany({ where: here, select: { id: true, archiveBytes: true, state: true } }),
+      inPages((page) =>
+        prisma.snapshot.findMany({ ...page(here), select: { id: true, archiveBytes: true, state: true } }),
+      ),
     /** For an archive folder that lacks archives: except for these, snapshots with a good copy exist only there. */
     leaveToCopies: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
@@ -156,15 +159,20 @@ export function createSnapshotStore(db: Database) {
         now,
         JSON.stringify(present),
       ),
-    /** Snapshots that exist only as copies. */
+    /** Snapshots that exist only as copies. As one text, because there may be a hundred thousand. */
     async awayIds(): Promise<ReadonlySet<string>> {
-      const where = { ...kept, NOT: { awayAt: null } };
-      return new Set((await prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id));
-    },
-    /** As one text, because there may be a hundred thousand. */
-    async ids(): Promise<ReadonlySet<string>> {
-      const text = `SELECT ${words.jsonText(words.jsonList('"id"'))} AS "json" FROM "Snapshot"`;
+      const text = `SELECT ${words.jsonText(words.jsonList('"id"'))} AS "json" FROM "Snapshot"
+        WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
       return new Set((await askJson<string[]>({ text, params: [] })).flat());
+    },
+    /** Which of these IDs have no row. */
+    async withoutRow(ids: readonly string[]): Promise<string[]> {
+      const text = `SELECT "value" FROM (${words.texts("?")}) AS "given"
+        WHERE NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "given"."value")`;
+      const found: { value: string }[][] = [];
+      for (let at = 0; at < ids.length; at += idsAtOnce)
+        found.push(await ask({ text, params: [JSON.stringify(ids.slice(at, at + idsAtOnce))] }));
+      return found.flat().map(({ value }) => value);
     },
     runningIn: (clusterId: string, datacenter: string) =>
       prisma.snapshot.count({ where: { clusterId, datacenter, ...inProgress } }),
@@ -200,7 +208,7 @@ export function createSnapshotStore(db: Database) {
         '"source"',
       );
       const text = `SELECT ${words.jsonText(columns)} AS "json" FROM "Snapshot"
-        WHERE "clusterId" = ? AND "datacenter" = ? AND "foundIn" IS NULL AND ${isKeptSql}`;
+        WHERE "clusterId" = ? AND "datacenter" = ? AND ${words.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
       const found = await askJson<KeptColumns>({ text, params: [clusterId, datacenter] });
       return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
         id,

@@ -13,7 +13,7 @@ export function createUnlistedCounter({
   archives,
   clock,
 }: {
-  store: Pick<SnapshotStore, "ids">;
+  store: Pick<SnapshotStore, "withoutRow">;
   archives: Pick<ArchiveStore, "list">;
   clock: Clock;
 }) {
@@ -24,9 +24,7 @@ export function createUnlistedCounter({
   return async function unlisted(): Promise<number | null> {
     if (clock.monotonicMs() - lookedMs < checkEveryMs) return count;
     lookedMs = clock.monotonicMs();
-    const found = await archives.list();
-    const listed = await store.ids();
-    const left = found.filter((id) => !listed.has(id));
+    const left = await store.withoutRow(await archives.list());
     const known = before;
     count = known && left.filter((id) => known.has(id)).length;
     before = new Set(left);
