@@ -101,7 +101,7 @@ export const operationTable: Record<OperationName, Line> = {
   "schedules.save": ["change", "schedule.set", administrator, "place"],
   "schedules.remove": ["change", "schedule.remove", administrator, "place"],
   "retention.list": ["none", "retention.list", all, "somewhere"],
-  "retention.outlook": ["none", "retention.outlook", all, "somewhere"],
+  "retention.outlook": ["none", "retention.outlook", all, "somewhere", "outlook"],
   "retention.preview": ["none", "retention.preview", all, "somewhere", "preview"],
   "retention.why": ["none", "retention.why", all, "place", "preview"],
   "retention.save": ["change", "retention.set", administrator, "place"],

@@ -107,6 +107,7 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
         "List the verdict and the protection of each datacenter, and the alerts by cause",
       ],
       input: verdictListInput,
+      sharesRun: true,
       output: verdictList,
       ...{ ...reading, target, auditAction: "datacenter.read" },
       run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
@@ -142,6 +143,7 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
     }),
     "schedules.verdict": operation({
       api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
+      sharesRun: true,
       output: schedulesAnswer,
       ...{ ...reading, target, auditAction: "schedule.list" },
       run: async ({ caller, reach }) =>

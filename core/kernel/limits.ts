@@ -13,6 +13,8 @@ export const limits = {
   /** Reads two whole archives. */
   comparison: { each: 3, all: 6, words: "comparisons" },
   preview: { each: 3, all: 12, words: "previews" },
+  /** Applies the retention rules of all datacenters to the next day. */
+  outlook: { each: 10, all: 40, words: "forecasts of retention" },
   snapshot: { each: 200, all: 500, words: "snapshots" },
   /** Reads an archive to write all or parts of it into a datacenter. */
   restore: { each: 10, all: 20, words: "restores, preflights and plans" },

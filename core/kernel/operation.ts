@@ -199,8 +199,13 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
    */
   signIn?: "recent" | "enrolling" | "any";
   audit: AuditMode;
-  /** The limited resource of `limits.ts` that it uses. If unset, it only reads and writes a few rows. */
+  /** The limited resource of `limits.ts` that it uses. Without it or `sharesRun`, it only reads and writes a few rows. */
   uses?: Load;
+  /**
+   * It reads something for every datacenter. Its calls run one at a time, and those of one caller with the same input
+   * share a run. Only for the audit mode `none`.
+   */
+  sharesRun?: true;
   /**
    * The call starts work: a download, a check, a request to Consul or a program. Rendering a page never does
    * that.

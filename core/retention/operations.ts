@@ -30,6 +30,8 @@ export const createOutlookOperations = (deps: {
 }) => ({
   "retention.outlook": operation({
     api: ["GET /retention/outlook", "Show what retention keeps and deletes next"],
+    uses: "outlook",
+    sharesRun: true,
     input: outlookInput,
     output: outlook,
     permission: "snapshot.read",
@@ -64,6 +66,7 @@ export function createRetentionOperations(deps: {
       api: ["GET /retention", "List retention rules and the last deletions"],
       output: retentionList,
       permission: "snapshot.read",
+      sharesRun: true,
       audit: "none",
       auditAction: "retention.list",
       target: () => all,

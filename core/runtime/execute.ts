@@ -20,6 +20,7 @@ import {
 } from "#core/kernel/operation.ts";
 import type { Permission, Place } from "#core/kernel/permission.ts";
 import type { LogFailure } from "./failure-log.ts";
+import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.
 export type AnyOperation = Operation<any, any, ActContext>;
@@ -217,7 +218,7 @@ async function runAudited(
   const words = operation.detail?.(input) ?? null;
   switch (operation.audit) {
     case "none":
-      return operation.run(context(db.prisma), input);
+      return runShared(operation, context(db.prisma), input);
     case "read":
       return withFailureRow(deps, subject, async () => {
         const output = await operation.run(context(db.prisma), input);

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import Sqlite from "better-sqlite3";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createLimits, type Load, limits } from "#core/kernel/limits.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
@@ -9,6 +10,7 @@ import { reservePorts } from "#testing/free-ports.ts";
 import { inputsFor } from "#testing/operation-inputs.ts";
 import { operationNames, operationTable } from "#testing/operation-table.ts";
 import { administrator, type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -102,6 +104,56 @@ it("jobs count until their end, not until their response: of forty comparisons, 
   });
   const [last = ["", ""] as const] = pairs.slice(-1);
   expect(await start(last)).toMatchObject({ id: expect.any(String) });
+});
+
+/** Counts the queries of an operation as SQLite runs them, without those of background work. */
+function countQueries(): (name: OperationName, calls: number) => Promise<number> {
+  const memory = new Sqlite(":memory:");
+  const statements: Pick<Sqlite.Statement, "all"> = Object.getPrototypeOf(memory.prepare("SELECT 1"));
+  memory.close();
+  const { all } = statements;
+  let counted: { name: OperationName; queries: number } | null = null;
+  const spy = vi.spyOn(statements, "all").mockImplementation(function (this: unknown, ...values) {
+    if (counted !== null && asking.getStore() === counted.name) counted.queries += 1;
+    return all.apply(this, values);
+  });
+  onTestFinished(() => spy.mockRestore());
+  return async (name, calls) => {
+    const own = { name, queries: 0 };
+    counted = own;
+    await Promise.all(Array.from({ length: calls }, () => ask(name)));
+    return own.queries;
+  };
+}
+
+it("thirty calls of a read that grows with the number of datacenters cost no more than its limit allows", async () => {
+  const queriesOf = countQueries();
+  const { operations, endpoints } = snapkeep.runtime;
+  const reads = endpoints.flatMap(({ method, operation }) => (method === "GET" ? [operation] : []));
+  const { clusterId } = world;
+  await snapkeep.execute("retention.save", { clusterId, last: 9 });
+  await snapkeep.execute("schedules.save", { clusterId, cron: "0 4 1 1 *", enabled: false });
+  const before = new Map<OperationName, number>();
+  for (const name of reads) before.set(name, await queriesOf(name, 1));
+  const added = 20;
+  const at = new Date().toISOString();
+  const insert = `INSERT INTO "Snapshot" ("id", "state", "takenAt", "startedAt", "clusterId", "clusterName", "datacenter",
+    "source", "mode", "byName", "correlationId") VALUES (?, 'failed', ?, ?, ?, 'own', ?, 'schedule', 'consistent', 'ada', 'x')`;
+  for (let n = 0; n < added; n += 1)
+    await askRecords(snapkeep.dataFolder, insert, `s-${n}`, at, at, clusterId, `more-${n}`);
+
+  const growing: OperationName[] = [];
+  const unbounded: OperationName[] = [];
+  for (const name of reads) {
+    const one = await queriesOf(name, 1);
+    if (one - (before.get(name) ?? 0) < added) continue;
+    growing.push(name);
+    const { uses, sharesRun } = operations[name];
+    const runs = sharesRun || uses === undefined ? 2 : limits[uses].each;
+    if ((await queriesOf(name, 30)) > (runs + 1) * one) unbounded.push(name);
+  }
+  expect(growing).toEqual(expect.arrayContaining(["retention.outlook", "snapshots.summary"]));
+  expect(unbounded).toEqual([]);
 });
 
 it("an operation without a limit reads no archive, nor has it read", async () => {

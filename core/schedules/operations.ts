@@ -51,6 +51,7 @@ export function createScheduleOperations(deps: {
   return {
     "schedules.list": operation({
       api: ["GET /schedules", "List schedules"],
+      sharesRun: true,
       output: scheduleList,
       ...reading,
       auditAction: "schedule.list",
@@ -66,6 +67,7 @@ export function createScheduleOperations(deps: {
     }),
     "schedules.recent": operation({
       api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
+      sharesRun: true,
       output: recentRuns,
       ...reading,
       auditAction: "schedule.recent",

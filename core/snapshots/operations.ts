@@ -64,6 +64,7 @@ export function createSnapshotOperations(deps: {
       api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
       output: snapshotSummary,
       permission: "snapshot.read",
+      sharesRun: true,
       audit: "none",
       auditAction: "snapshot.summary",
       target: () => history,

@@ -1,0 +1,28 @@
+import type { z } from "zod";
+import type { ActContext } from "#core/db/index.ts";
+import type { Operation } from "#core/kernel/operation.ts";
+
+type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, ActContext>, "run" | "sharesRun">;
+type Queue = { last: Promise<void>; waiting: Map<string, Promise<unknown>> };
+const queues = new WeakMap<AnyOperation, Queue>();
+const forget = (): void => undefined;
+
+/**
+ * Runs an operation, and one with `sharesRun` in its turn. Equal calls share the next run. None gets the result of a run
+ * that began before the call, because that could lack the caller's last change.
+ */
+export function runShared(operation: AnyOperation, context: ActContext, input: unknown): unknown {
+  if (operation.sharesRun !== true) return operation.run(context, input);
+  const queue = queues.get(operation) ?? { last: Promise.resolve(), waiting: new Map() };
+  queues.set(operation, queue);
+  const key = JSON.stringify([context.caller, input]);
+  const known = queue.waiting.get(key);
+  if (known !== undefined) return known;
+  const run = queue.last.then(() => {
+    queue.waiting.delete(key);
+    return operation.run(context, input);
+  });
+  queue.waiting.set(key, run);
+  queue.last = run.then(forget, forget);
+  return run;
+}
