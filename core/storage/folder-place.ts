@@ -7,8 +7,8 @@ import { makeFolder } from "#core/kernel/owner.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
 import type { Listed, RemovablePlace } from "./contract.ts";
 
-/** The suffix of incomplete files. */
 const filesAtOnce = 128;
+/** The suffix of incomplete files. */
 const partialSuffix = ".partial";
 
 function nullWhenMissing(error: unknown): null {
