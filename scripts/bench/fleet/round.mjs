@@ -5,8 +5,6 @@ import { callEveryOperation } from "./operations.mjs";
 
 const pages = ["/", "/snapshots", "/schedules", "/destinations", "/alerts", "/audit"];
 const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
-/** Snapkeep rejects these because there is nothing to approve, undo or cancel. Any other code is a fault. */
-const rejections = ["not_found", "conflict", "invalid_input", "forbidden"];
 
 /** Snapkeep starts a backup of SQLite within 15 seconds. */
 async function untilBackedUp(stage, since) {
@@ -28,14 +26,12 @@ export async function runRound({ installation, through, ...kit }, step) {
 
   async function once(work) {
     await stage.ask("lap");
-    const rejected = await work().then(
+    const error = await work().then(
       () => null,
-      (error) => {
-        if (!rejections.includes(error.code)) throw error;
-        return error.message;
-      },
+      (thrown) => thrown,
     );
-    return { ...(await stage.ask("lap")), rejected };
+    if (error?.message.startsWith("Snapkeep stopped unexpectedly")) throw error;
+    return { ...(await stage.ask("lap")), error: error && { code: error.code, text: error.message } };
   }
   async function measure(name, kind, work) {
     step.detail(name);

@@ -1,6 +1,8 @@
 const targets = { peakBytes: 350e6, pauseMs: 100, readMs: 200, memorySpread: 1.15, growth: 10 };
 /** These read a period of the user's choice, or simulate a year. No page waits for them. */
 const longReads = ["evidence.report", "audit.export", "retention.preview", "copies.preview"];
+/** Snapkeep rejects calls if there is nothing to approve, undo or cancel. Any other error is a fault. */
+const rejections = ["not_found", "conflict", "invalid_input", "forbidden"];
 /** Shorter times vary too much for a ratio. */
 const shortestMs = 50;
 
@@ -35,7 +37,10 @@ export function toRows({ database, rounds: [year, tenfold], isLimited }) {
   const of = (what) => `fleet on ${database}: ${what}`;
   const serving = year.laps.filter(({ kind }) => kind !== "start");
   const reads = serving.filter(({ kind, name }) => kind === "read" && !longReads.includes(name));
-  const rejected = serving.filter((lap) => lap.rejected !== null).map(({ name }) => name);
+  const rejected = serving.filter(({ error }) => rejections.includes(error?.code)).map(({ name }) => name);
+  const failed = [...year.laps, ...tenfold.laps]
+    .filter(({ error }) => error && !rejections.includes(error.code))
+    .map(({ name, error }) => `${name}: ${error.text.slice(0, 200)}`);
   const operations = serving.filter(({ kind }) => kind === "read" || kind === "change");
   const growthOf = ({ name, ms }) => ms / Math.max(shortestMs, year.laps.find((lap) => lap.name === name).ms);
   const [grown] = worst(tenfold.laps, growthOf);
@@ -43,6 +48,7 @@ export function toRows({ database, rounds: [year, tenfold], isLimited }) {
   const limit = isLimited ? "under a limit of 512 MB" : "without a limit, because no cgroup could be created";
   return [
     sizeRow(of("database"), year),
+    row(of("failed steps"), String(failed.length), ["0", failed.length === 0], failed.join("; ")),
     row(of("operations"), `${operations.length}, ${rejected.length} rejected`, null, rejected.join(", ")),
     row(of("memory"), megabytes(year.peakBytes), [`< ${megabytes(targets.peakBytes)}`, year.peakBytes < targets.peakBytes], limit),
     byTime(of("longest pause"), serving, { ms: "pauseMs", cpuMs: "pauseCpuMs", targetMs: targets.pauseMs }),
