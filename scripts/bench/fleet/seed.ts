@@ -2,13 +2,14 @@
 // Arguments: `history DAYS` or `tenfold`. Prints what the database contains afterwards, as JSON.
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { openDatabase, openPostgresql } from "#core/db/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { plan } from "#core/retention/index.ts";
 import { noRules, usualRules } from "#core/retention/names.ts";
 import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";
 import { keyOfCommand } from "#core/runtime/master-key.ts";
-import { openBesideServer } from "#core/runtime/open-records.ts";
+import { postgresqlSource } from "#core/runtime/postgresql-marks.ts";
 import { addAuditEntries } from "./seed-audit.ts";
 import { addFiles } from "./seed-files.ts";
 import { createRows, type Slot, slotsAt } from "./seed-rows.ts";
@@ -18,7 +19,15 @@ const [step, days = "365"] = process.argv.slice(2);
 const env = readEnv(process.env);
 const dataFolder = path.resolve(env.SNAPKEEP_DATA);
 const migrationsFolder = fileURLToPath(new URL("../../../prisma/migrations", import.meta.url));
-const { db, close } = await openBesideServer({ env, dataFolder, migrationsFolder, mayMigrate: false });
+const db =
+  env.SNAPKEEP_DATABASE_URL === undefined
+    ? await openDatabase({ file: path.join(dataFolder, "snapkeep.db"), migrationsFolder })
+    : await openPostgresql({
+        ...postgresqlSource(env, env.SNAPKEEP_DATABASE_URL),
+        migrationsFolder: `${migrationsFolder}-postgresql`,
+        lease: null,
+        statementMs: hourMs,
+      });
 const { prisma } = db;
 if (db.words.database === "sqlite")
   for (const pragma of ["synchronous = OFF", "journal_mode = MEMORY", "cache_size = -500000", "threads = 2"])
@@ -78,4 +87,4 @@ await (step === "history" ? addHistory() : addNineTimesAsMany());
 if (db.words.database === "postgresql") await prisma.$executeRawUnsafe("VACUUM ANALYZE");
 else await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL");
 console.log(JSON.stringify(await readSizes(db)));
-await close();
+await db.close();
