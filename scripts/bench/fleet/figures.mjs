@@ -26,7 +26,8 @@ async function startReceiver() {
 /** It doesn't wait for the disk, so that the history is added quickly. */
 async function startPostgresql(programs, room) {
   const port = await nextFreePort(8800, "127.0.0.1");
-  if (programs === null || port === null) throw new Trouble("PostgreSQL isn't installed, or has no free port.");
+  if (programs === null || port === null)
+    throw new Trouble("PostgreSQL isn't installed, or has no free port.");
   const folder = path.join(room, "fleet-postgresql-server");
   mkdirSync(folder);
   chmodSync(room, 0o755);
@@ -58,8 +59,15 @@ export async function measureFleet({ days, databases, programs, folder, environm
     const all = [];
     for (const database of databases) {
       step.detail(`setting up ${database}`);
-      const own = { ...environment, SNAPKEEP_DATABASE_URL: database === "sqlite" ? undefined : postgresql?.url };
-      const options = { folder: path.join(folder, `fleet-${database}`), receiver: receiver.url, environment: own };
+      const own = {
+        ...environment,
+        SNAPKEEP_DATABASE_URL: database === "sqlite" ? undefined : postgresql?.url,
+      };
+      const options = {
+        folder: path.join(folder, `fleet-${database}`),
+        receiver: receiver.url,
+        environment: own,
+      };
       all.push({ database, installation: await createInstallation({ ...options, consul }), rounds: [] });
     }
     for (const [round, args] of [["history", String(days)], ["tenfold"]].entries()) {

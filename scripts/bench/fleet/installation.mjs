@@ -16,7 +16,12 @@ const usualRules = { last: 24, hourly: 48, daily: 30, weekly: 12, monthly: 12, l
 export async function createInstallation({ folder, consul, receiver, environment }) {
   const data = path.join(folder, "data");
   mkdirSync(data, { recursive: true });
-  const env = { ...environment, SNAPKEEP_DATA: data, SNAPKEEP_LOG_LEVEL: "error", CONSUL_HTTP_ADDR: consul.address };
+  const env = {
+    ...environment,
+    SNAPKEEP_DATA: data,
+    SNAPKEEP_LOG_LEVEL: "error",
+    CONSUL_HTTP_ADDR: consul.address,
+  };
   /** @type {string | null} */
   let cookie = null;
 
@@ -25,7 +30,14 @@ export async function createInstallation({ folder, consul, receiver, environment
     const port = await nextFreePort(8700, host);
     if (port === null) throw new Trouble("No port from 8700 to 8799 is free.");
     const preload = [inRepo("scripts/bench/inside.mjs"), inRepo("scripts/bench/fleet/pauses.mjs")];
-    const { server, setupToken } = await startSnapkeep({ host, port, env, preload, through, isSetUp: cookie !== null });
+    const { server, setupToken } = await startSnapkeep({
+      host,
+      port,
+      env,
+      preload,
+      through,
+      isSetUp: cookie !== null,
+    });
     const url = `http://${host}:${port}`;
     cookie ??= await signIn(url, setupToken);
     // Consul outlives this server.

@@ -24,7 +24,9 @@ const creating = {
 function inOrder(endpoints) {
   const first = Object.keys(creating);
   const rank = ({ operation, method }) =>
-    first.includes(operation) ? first.indexOf(operation) : 100 + ["GET", "PUT", "POST", "PATCH", "DELETE"].indexOf(method);
+    first.includes(operation)
+      ? first.indexOf(operation)
+      : 100 + ["GET", "PUT", "POST", "PATCH", "DELETE"].indexOf(method);
   const sorted = endpoints.toSorted((a, b) => rank(a) - rank(b));
   return sorted.filter(({ operation }, at) => sorted.findIndex((one) => one.operation === operation) === at);
 }

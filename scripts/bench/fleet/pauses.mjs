@@ -4,7 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 const ownThread = "/proc/thread-self/schedstat";
 const hasOwnTime = existsSync(ownThread);
 /** The CPU time of the main thread, which other work on the host doesn't change. Only Linux has it. */
-const cpuMs = () => (hasOwnTime ? Number.parseInt(readFileSync(ownThread, "latin1"), 10) / 1e6 : performance.now());
+const cpuMs = () =>
+  hasOwnTime ? Number.parseInt(readFileSync(ownThread, "latin1"), 10) / 1e6 : performance.now();
 const now = () => ({ ms: performance.now(), cpuMs: cpuMs() });
 
 let began = now();

@@ -15,7 +15,12 @@ function byTime(name, laps, { ms, cpuMs, targetMs }) {
   const text = (lap) => `${lap[ms].toFixed(0)} ms, of CPU ${lap[cpuMs].toFixed(0)} ms (${lap.name})`;
   const sorted = worst(laps, (lap) => lap[ms]);
   const missed = sorted.filter((lap) => lap[ms] > targetMs);
-  return row(name, text(sorted[0]), [`< ${targetMs} ms`, missed.length === 0], missed.slice(0, 12).map(text).join("; "));
+  return row(
+    name,
+    text(sorted[0]),
+    [`< ${targetMs} ms`, missed.length === 0],
+    missed.slice(0, 12).map(text).join("; "),
+  );
 }
 
 /** @param {[string, boolean] | null} target */
@@ -50,11 +55,22 @@ export function toRows({ database, rounds: [year, tenfold], isLimited }) {
     sizeRow(of("database"), year),
     row(of("failed steps"), String(failed.length), ["0", failed.length === 0], failed.join("; ")),
     row(of("operations"), `${operations.length}, ${rejected.length} rejected`, null, rejected.join(", ")),
-    row(of("memory"), megabytes(year.peakBytes), [`< ${megabytes(targets.peakBytes)}`, year.peakBytes < targets.peakBytes], limit),
+    row(
+      of("memory"),
+      megabytes(year.peakBytes),
+      [`< ${megabytes(targets.peakBytes)}`, year.peakBytes < targets.peakBytes],
+      limit,
+    ),
     byTime(of("longest pause"), serving, { ms: "pauseMs", cpuMs: "pauseCpuMs", targetMs: targets.pauseMs }),
     byTime(of("slowest read"), reads, { ms: "ms", cpuMs: "cpuMs", targetMs: targets.readMs }),
     sizeRow(of("tenfold, database"), tenfold),
-    row(of("tenfold, memory"), `${megabytes(tenfold.peakBytes)}, ${spread.toFixed(2)} times`, [`≤ ${targets.memorySpread}`, spread <= targets.memorySpread]),
-    row(of("tenfold, time"), `${growthOf(grown).toFixed(1)} times (${grown.name})`, [`≤ ${targets.growth}`, growthOf(grown) <= targets.growth]),
+    row(of("tenfold, memory"), `${megabytes(tenfold.peakBytes)}, ${spread.toFixed(2)} times`, [
+      `≤ ${targets.memorySpread}`,
+      spread <= targets.memorySpread,
+    ]),
+    row(of("tenfold, time"), `${growthOf(grown).toFixed(1)} times (${grown.name})`, [
+      `≤ ${targets.growth}`,
+      growthOf(grown) <= targets.growth,
+    ]),
   ];
 }

@@ -34,7 +34,9 @@ export function addFiles(
       mkdirSync(path.join(folder, clusterName, "dc1"), { recursive: true });
       for (const { id, atMs } of copied) {
         const takenAt = new Date(atMs).toISOString();
-        link(path.join(folder, objectNameOf({ id: `${id}${place}`, clusterName, datacenter: "dc1", takenAt })));
+        link(
+          path.join(folder, objectNameOf({ id: `${id}${place}`, clusterName, datacenter: "dc1", takenAt })),
+        );
       }
     }
 }
