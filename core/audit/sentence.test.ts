@@ -24,7 +24,7 @@ function actionsInSources(): string[] {
 it("every action has its words in core/audit/action-words.ts", () => {
   const actions = [...Object.values(operationTable).map(([, action]) => action), ...actionsInSources()];
   expect(actions).toEqual(expect.arrayContaining(["key.rotate", "session.sign_out", "recovery.undo.names"]));
-  expect([...new Set(actions)].filter((action) => !(action in actionWords))).toEqual([]);
+  expect([...new Set(actions)].filter((action) => said(action, "x").includes(action))).toEqual([]);
 });
 
 it("no sentence has the name of an action or operation, even if the request was refused before its target was known", () => {

@@ -34,7 +34,9 @@ code{font:12px ui-monospace,monospace;overflow-wrap:anywhere}
 .summary h2{margin-top:20px}.summary td:first-child{width:48%}
 .where{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden}
 @media screen and (max-width:640px){body{padding:0 12px;margin:16px auto}th,td{overflow-wrap:break-word}.where{display:block}}
-@page{size:A4;margin:16mm}@media print{body{margin:0;max-width:none;padding:0;font-size:12px}.t{overflow:visible}.summary{break-after:page}}`;
+@page{size:A4;margin:16mm}@media print{body{margin:0;max-width:none;padding:0;font-size:12px}.t{overflow:visible}
+.summary{break-after:page;font-size:11px;line-height:1.3}.summary h2{font-size:14px;margin:14px 0 4px}.summary :is(th,td){padding-block:2px}
+.verdict{font-size:13px;margin:12px 0}}`;
 
 /** Renders the report as a single file for screen and print. */
 export async function evidencePage(found: Evidence): Promise<string> {

@@ -85,7 +85,6 @@ function factsOf(detail: AuditEntryDetail): Fact[] {
       label: "Changed",
       value: detail.edits.map((edit) => <div key={edit.field}>{editText(edit)}</div>),
     },
-    { label: "Action", value: <span className="mono">{detail.action}</span> },
     { label: "Target", value: detail.target },
     { label: "Role", value: actorKind === "token" ? `${role} (API token)` : role },
     signedInWith !== null && { label: "Signed in with", value: signedInWith },
