@@ -4,7 +4,7 @@ export { editsOf } from "./edits.ts";
 export { exportName, exportTypes } from "./export.ts";
 export type { Receiver } from "./feeds.ts";
 export { createAuditOperations } from "./operations.ts";
-export { parseChanges } from "./rows.ts";
+export { parseChanges, toStoredTime } from "./rows.ts";
 export { sentenceText } from "./sentence.ts";
 export { type AuditDeps, type AuditService, type AuditSubject, createAuditService } from "./service.ts";
 export { systemRequest, systemSubject } from "./system-subject.ts";

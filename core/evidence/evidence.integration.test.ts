@@ -8,7 +8,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { recoveryWords } from "#testing/recovery-room.ts";
 import { endedPreflight, quickRestores } from "#testing/restore-room.ts";
-import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { personWith, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../restore/contract.ts";
@@ -182,7 +182,7 @@ describe("a report over a quarter", () => {
   });
 
   it("lists everyone who can download secrets, also backup tokens", async () => {
-    await snapkeep.execute("tokens.create", { name: "cron", grants: [{ role: "backup" }] });
+    await snapkeep.execute("tokens.create", { name: "cron", grants: [{ role: "backup" }] }, systemCaller);
     const { secrets, people } = await jsonReport();
     expect(secrets.rolesHeld.map(({ name }) => name)).toEqual(["ops", "cron"]);
     expect(secrets.people).toEqual([{ name: "cron", kind: "token", roles: ["backup: all clusters"] }]);
@@ -299,7 +299,8 @@ it("lists a partial restore and its undoing, each with its reason and who approv
 it("tells a rollback from the restore that it rolled back", async () => {
   const [restore] = (await snapkeep.execute("restores.list", {})).rows;
   const id = restore?.id ?? "";
-  await snapkeep.execute("restores.finishWatch", { id }, ada).catch(() => undefined);
+  const cluster = { id: place.clusterId, name: "prod", addresses: [consul.target().httpAddress] };
+  await snapkeep.execute("clusters.update", { ...cluster, restoreApproval: "none" }, systemCaller);
   const rollback = await snapkeep.execute(
     "restores.returnToSafety",
     { id, confirmDatacenter: "dc1", reason: "INC-1" },

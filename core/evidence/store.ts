@@ -1,4 +1,5 @@
 import type { AuditOutcome } from "#core/audit/contract.ts";
+import { toStoredTime } from "#core/audit/index.ts";
 import type { Database } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { collect, type Place, type SliceEnd, type Span, slicesOf } from "./slices.ts";
@@ -40,6 +41,11 @@ const isGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "$
 const isComparedSql = (id: string): string =>
   `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
 
+/** The audit log has its times as text on both databases, because they are hashed. */
+const hasTextTimes = (table: string): boolean => table === "AuditEntry";
+const boundsIn = (table: string, { from, until }: Span) =>
+  [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
+
 /** Reads the data of a period, in slices of time. Writes nothing. */
 export function createEvidenceStore({ prisma, words }: Database) {
   const { jsonFlag, unindexed } = words;
@@ -49,26 +55,27 @@ export function createEvidenceStore({ prisma, words }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
   const reader =
     <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
-    async ({ from, until }: Span, place: Place): Promise<Row[]> => {
+    async (slice: Span, place: Place): Promise<Row[]> => {
       const given = Object.entries(place).filter(([, value]) => value !== undefined);
       const list = words.jsonList(words.jsonArray('"clusterId"', '"datacenter"', ...values));
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
         `SELECT ${words.jsonText(list)} AS "json" FROM "${table}" AS "row"
         WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
         ${given.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
-        ...[from, until, ...given.map(([, value]) => value)],
+        ...boundsIn(table, slice),
+        ...given.map(([, value]) => value),
       );
       return JSON.parse(found?.json ?? "[]") as Row[];
     };
 
   const sliceEnd =
     (table: string, column: string, rows = sliceRows.small): SliceEnd =>
-    async ({ from, until }) => {
+    async (span) => {
+      const end = hasTextTimes(table) ? `"${column}"` : time(column);
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        `SELECT ${words.jsonText(words.jsonArray(time(column)))} AS "json" FROM (SELECT "${column}" FROM "${table}"
+        `SELECT ${words.jsonText(words.jsonArray(end))} AS "json" FROM (SELECT "${column}" FROM "${table}"
         WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
-        from,
-        until,
+        ...boundsIn(table, span),
       );
       return found === undefined ? undefined : new Date(JSON.parse(found.json)[0]);
     };
@@ -83,7 +90,10 @@ export function createEvidenceStore({ prisma, words }: Database) {
     restores: sliceEnd("Restore", "startedAt", sliceRows.large),
   };
 
-  /** The entries of some rare actions, in the order of the log. */
+  /**
+   * The entries of some rare actions, in the order of the log. On PostgreSQL, Prisma's times compare with the stored
+   * texts by day, so the span must begin and end at midnight.
+   */
   async function entries(
     actions: readonly string[],
     span: Span,
