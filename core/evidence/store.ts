@@ -85,7 +85,10 @@ export function createEvidenceStore({ prisma, words }: Database) {
     snapshots: sliceEnd("Snapshot", "takenAt"),
     copies: sliceEnd("Copy", "takenAt"),
     entries: sliceEnd("AuditEntry", "at", sliceRows.entries),
-    alerts: sliceEnd("Alarm", "since", sliceRows.large),
+    async alerts(span: Span) {
+      const next = { orderBy: { since: "asc" }, skip: sliceRows.large, select: { since: true } } as const;
+      return (await prisma.alarm.findFirst({ where: { since: within(span) }, ...next }))?.since;
+    },
     drills: sliceEnd("Drill", "startedAt", sliceRows.large),
     restores: sliceEnd("Restore", "startedAt", sliceRows.large),
   };
