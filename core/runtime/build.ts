@@ -25,6 +25,7 @@ import { databaseOf } from "./open-records.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
 import { createReadiness } from "./readiness.ts";
 import { forRehearsal } from "./rehearsal.ts";
+import { createRepeatedRefusals } from "./repeated-refusals.ts";
 import { createScheduler } from "./scheduler.ts";
 import { createServices } from "./services.ts";
 import { createSessions } from "./sessions.ts";
@@ -70,7 +71,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const endpoints = endpointsOf(operations);
   const logFailure = createFailureLog(log);
   const limits = createLimits();
-  const executing = { db, audit, log, logFailure, limits };
+  const repeats = createRepeatedRefusals(base);
+  const executing = { db, audit, log, logFailure, limits, repeats };
   const run = createExecute(executing);
   const execute: ExecuteByName = (name, caller, input, request) =>
     run(operations[name], caller, input, request);
@@ -105,6 +107,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     audit.anchors,
     audit.feeds,
     chainWatch,
+    repeats,
   ];
   for (const worker of workers) worker.start();
 
@@ -179,6 +182,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         restoring,
       ]);
       await scheduler.stop();
+      await repeats.stop();
       // Includes the entries of the jobs that have just ended.
       await Promise.all([audit.anchors.stop(), audit.feeds.stop()]);
       await clusters.close();

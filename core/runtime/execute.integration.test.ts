@@ -264,3 +264,20 @@ it("a wrong input names its field and leaves no row", async () => {
     userMessage: "Use letters, digits, dot, dash and underscore",
   });
 });
+
+it("a caller that is refused over and over gets 50 entries, and a summary when Snapkeep stops", async () => {
+  const first = await startRuntime({ consulAddress: "" });
+  for (let at = 0; at < 53; at += 1)
+    await expect(first.execute("audit.list", {}, personWith("viewer"))).rejects.toMatchObject({
+      code: "forbidden",
+    });
+  await first.stop();
+  const next = await startRuntime({ consulAddress: "", dataFolder: first.dataFolder });
+  const denied = (await next.auditRows()).filter(({ outcome }) => outcome === "denied");
+  await next.remove();
+  expect(denied).toHaveLength(51);
+  expect(denied.at(-1)).toMatchObject({
+    action: "audit.list",
+    detail: expect.stringMatching(/^Summary of 3 more requests/),
+  });
+});

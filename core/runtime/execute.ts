@@ -20,6 +20,7 @@ import {
 } from "#core/kernel/operation.ts";
 import type { Permission, Place } from "#core/kernel/permission.ts";
 import type { LogFailure } from "./failure-log.ts";
+import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
 import { runShared } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.
@@ -31,6 +32,8 @@ type Deps = {
   log: Logger;
   logFailure: LogFailure;
   limits: Limits;
+  /** If unset, each refusal has its own entry. */
+  repeats?: Pick<RepeatedRefusals, "count">;
   /** Collects functions to run after the commit, if the operation is part of a larger transaction. */
   later?: (work: () => unknown) => void;
 };
@@ -78,7 +81,16 @@ const onlyWhenAsked = () =>
 const forbidden = (reason: string) => new AppError({ code: "forbidden", userMessage: `${reason}.` });
 
 /** A quiet operation writes entries for refusals alone. */
-const withoutRows = (deps: Deps): Deps => ({ ...deps, audit: { ...deps.audit, write: async () => 0 } });
+const withoutRows = (deps: Deps): Deps => ({ ...deps, repeats: { count: () => null } });
+
+/** Records a request that had no effect. */
+async function writeRefusal(
+  { audit, repeats }: Pick<Deps, "audit" | "repeats">,
+  refusal: Refusal,
+): Promise<void> {
+  const detail = repeats === undefined ? refusal.detail : repeats.count(refusal);
+  if (detail !== null) await audit.write(refusal.subject, refusal.outcome, detail);
+}
 
 function signedIn(caller: Caller | null): Caller {
   if (caller !== null) return caller;
@@ -169,7 +181,7 @@ async function refuse(
     const target = await load().catch(() => null);
     if (target !== null) subject.target = target;
   }
-  await deps.audit.write(subject, "denied", refusal.userMessage);
+  await writeRefusal(deps, { subject, outcome: "denied", detail: refusal.userMessage });
   throw refusal;
 }
 
@@ -188,7 +200,7 @@ async function findTarget(
     if (operation.audit !== "none" && failure.code === "not_found") {
       const id = (input as { id?: unknown } | null)?.id;
       if (typeof id === "string") subject.target = { id, label: id };
-      await deps.audit.write(subject, "failed", failure.userMessage);
+      await writeRefusal(deps, { subject, outcome: "failed", detail: failure.userMessage });
     }
     throw failure;
   }
@@ -203,7 +215,7 @@ async function authorise(deps: Deps, { operation, subject }: Call, target: Opera
   if (caller === null || target.places === undefined) return;
   const verdict = verdictOf(caller, operation.permission, target.places);
   if (verdict.allowed) return;
-  await deps.audit.write(subject, "denied", `${verdict.reason}.`);
+  await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
   const hidden =
     operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.places).allowed;
   throw hidden ? noSuch(target.kind) : forbidden(verdict.reason);
@@ -237,7 +249,8 @@ async function runAudited(
       });
     case "act":
       await audit.write(subject, "intent", words);
-      return withFailureRow(deps, subject, async () => {
+      // An intent always gets its own outcome.
+      return withFailureRow({ audit }, subject, async () => {
         const output = await operation.run(context(db.prisma), input);
         const judged = judgedOf(operation, output);
         await audit.write(subject, judged?.outcome ?? "ok", judged?.detail ?? words);
@@ -263,12 +276,17 @@ type Judged = { outcome: "ok" | "failed"; detail?: string } | null;
 const judgedOf = ({ judge }: AnyOperation, output: unknown): Judged =>
   judge === undefined ? { outcome: "ok" } : judge(output);
 
-async function withFailureRow<T>(deps: Deps, subject: ActSubject, work: () => Promise<T>): Promise<T> {
+async function withFailureRow<T>(
+  deps: Pick<Deps, "audit" | "repeats">,
+  subject: ActSubject,
+  work: () => Promise<T>,
+): Promise<T> {
   try {
     return await work();
   } catch (error) {
     const failure = toAppError(error);
-    await deps.audit.write(subject, failure.code === "forbidden" ? "denied" : "failed", failure.userMessage);
+    const outcome = failure.code === "forbidden" ? "denied" : "failed";
+    await writeRefusal(deps, { subject, outcome, detail: failure.userMessage });
     throw failure;
   }
 }

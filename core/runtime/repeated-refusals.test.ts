@@ -1,0 +1,36 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import type { ActSubject } from "#core/kernel/operation.ts";
+import { createRepeatedRefusals } from "./repeated-refusals.ts";
+
+afterEach(() => void vi.useRealTimers());
+
+it("a loop of refusals gets a summary every ten minutes, loses no count to a failed write, and ends after a pause", async () => {
+  vi.useFakeTimers({ now: Date.parse("2027-03-01T12:00:00Z") });
+  const summaries: unknown[] = [];
+  let isFull = true;
+  const repeats = createRepeatedRefusals({
+    audit: {
+      write: async (_, __, detail) => (isFull ? Promise.reject(new Error("full")) : summaries.push(detail)),
+    },
+    clock: { nowMs: () => Date.now(), monotonicMs: () => Date.now() },
+    log: createLogger("silent"),
+  });
+  const refuse = (tokenId = "k-1", action = "snapshot.take") => {
+    const subject = { action, caller: { kind: "token", tokenId } } as ActSubject;
+    return repeats.count({ subject, outcome: "denied", detail: "No." });
+  };
+  repeats.start();
+  expect(Array.from({ length: 60 }, () => refuse()).filter((text) => text !== null)).toHaveLength(50);
+  expect([refuse("k-2"), refuse("k-1", "snapshot.delete")]).toEqual(["No.", "No."]);
+  await vi.advanceTimersByTimeAsync(11 * minuteMs);
+  isFull = false;
+  expect(refuse()).toBeNull();
+  await vi.advanceTimersByTimeAsync(2 * hourMs);
+  expect(summaries).toEqual([
+    "Summary of 11 more requests from 2027-03-01T12:00:00Z to 2027-03-01T12:11:00Z. The last one: No.",
+  ]);
+  expect(refuse()).toBe("No.");
+  await repeats.stop();
+});

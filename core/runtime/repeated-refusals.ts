@@ -1,0 +1,82 @@
+import type { AuditService } from "#core/audit/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type ActSubject, ticketOwnerId } from "#core/kernel/operation.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import { countOf } from "#core/kernel/words.ts";
+
+const singleEntriesMax = 50;
+const summaryEveryMs = 10 * minuteMs;
+/** After a pause of this length, each refusal has its own entry again. */
+const pauseMs = hourMs;
+
+export type Refusal = { subject: ActSubject; outcome: "denied" | "failed"; detail: string };
+export type RepeatedRefusals = ReturnType<typeof createRepeatedRefusals>;
+
+/** The refusals that no entry has yet. */
+type Held = { count: number; fromMs: number; toMs: number; last: Refusal };
+type Series = { count: number; lastMs: number; held: Held | null };
+
+const timeOf = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+Z$/, "Z");
+
+/**
+ * Summarizes the refusals of a user or token that repeats an action, because a script in a loop would fill the audit
+ * log, which can't be cleaned. A crash loses the count since the last summary.
+ */
+export function createRepeatedRefusals(deps: {
+  audit: Pick<AuditService, "write">;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { audit, clock, log } = deps;
+  /** By caller, action and outcome. Targets and texts aren't part of the key, because callers choose them. */
+  const all = new Map<string, Series>();
+
+  async function summarize(): Promise<void> {
+    for (const [key, series] of all) {
+      const { held } = series;
+      if (held === null) {
+        if (clock.monotonicMs() - series.lastMs >= pauseMs) all.delete(key);
+        continue;
+      }
+      const { count, fromMs, toMs, last } = held;
+      const more = `${countOf(count, "more request")} from ${timeOf(fromMs)} to ${timeOf(toMs)}`;
+      await audit.write(last.subject, last.outcome, `Summary of ${more}. The last one: ${last.detail}`);
+      // Only after the write, so that a failed one loses nothing. More can have come in the meantime.
+      const now = series.held ?? held;
+      series.held = now.count === count ? null : { ...now, count: now.count - count, fromMs: toMs };
+    }
+  }
+
+  const failure = "repeated refusals could not be summarized";
+  const rounds = createRounds(summarize, { everyMs: summaryEveryMs, log, failure });
+  return {
+    /** Counts a refusal. @returns the text for its own entry, or null if it goes into the next summary */
+    count(refusal: Refusal): string | null {
+      const { caller, action } = refusal.subject;
+      if (caller === null || caller.kind === "system") return refusal.detail;
+      const key = `${ticketOwnerId(caller)} ${action} ${refusal.outcome}`;
+      const series = all.get(key) ?? { count: 0, lastMs: 0, held: null };
+      all.set(key, series);
+      series.count += 1;
+      series.lastMs = clock.monotonicMs();
+      if (series.count < singleEntriesMax) return refusal.detail;
+      if (series.count === singleEntriesMax)
+        return `${refusal.detail} Further repeats are summarized every 10 minutes.`;
+      const toMs = clock.nowMs();
+      series.held = {
+        count: (series.held?.count ?? 0) + 1,
+        fromMs: series.held?.fromMs ?? toMs,
+        toMs,
+        last: refusal,
+      };
+      return null;
+    },
+    start: () => rounds.start(),
+    async stop(): Promise<void> {
+      await rounds.stop();
+      await summarize().catch((error: unknown) => log.warn({ err: error }, failure));
+    },
+  };
+}
