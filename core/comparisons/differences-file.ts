@@ -1,3 +1,4 @@
+import { pageKeyBytesFull } from "#core/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/archive/index.ts";
 import type { DifferenceLine, DifferenceSection } from "#core/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
@@ -31,15 +32,19 @@ export function createDifferencesReader(
     if (section === undefined || section.from + from >= section.to) return;
     const source = await store.open(id, { start: section.from + from, end: section.to - 1 });
     let at = from;
-    let rest: Buffer = Buffer.alloc(0);
+    /** The pieces of a line without its end. They are joined once, because a line can have megabytes. */
+    let begun: Buffer[] = [];
     for await (const piece of source as AsyncIterable<Buffer>) {
-      rest = rest.length === 0 ? piece : Buffer.concat([rest, piece]);
+      begun.push(piece);
+      if (!piece.includes(10)) continue;
+      let rest = Buffer.concat(begun);
       for (let end = rest.indexOf(10); end >= 0; end = rest.indexOf(10)) {
         const next = at + end + 1;
         yield { line: JSON.parse(rest.toString("utf8", 0, end)) as DifferenceLine, at, next };
         rest = rest.subarray(end + 1);
         at = next;
       }
+      begun = [rest];
     }
   }
 
@@ -47,9 +52,14 @@ export function createDifferencesReader(
     async page({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
       const found: FoundLine[] = [];
       let lookedAt = 0;
+      let nameBytes = 0;
       for await (const { line, at, next } of linesOf(kind, from)) {
-        if (found.length === limit) return { found, next: at, ended: "limit" };
-        if (matches(line)) found.push({ line, at });
+        if (found.length === limit || nameBytes >= pageKeyBytesFull)
+          return { found, next: at, ended: "limit" };
+        if (matches(line)) {
+          found.push({ line, at });
+          nameBytes += line.id.length;
+        }
         lookedAt += 1;
         if (lookedAt === lookedAtMax) return { found, next, ended: "budget" };
       }

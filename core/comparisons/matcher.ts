@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { keyBytesOfId, parseGlob } from "#core/archive/contents-index/index.ts";
+import { parseGlob, shortKey } from "#core/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { differenceChanges, type differencesInput } from "./contract.ts";
@@ -35,7 +35,7 @@ function keyMatcher(pattern: string): (line: DifferenceLine) => boolean {
     });
   const glob = parseGlob(pattern);
   return (line) => {
-    const key = keyBytesOfId(line.id);
+    const key = shortKey(Buffer.from(line.id, "base64url"));
     return glob.matches(key, 0, key.length);
   };
 }

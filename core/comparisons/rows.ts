@@ -1,5 +1,5 @@
 import type { FieldDifference as EngineFieldDifference, TextDiff } from "#core/archive/compare/index.ts";
-import { keyBytesOfId, toKeyName } from "#core/archive/contents-index/index.ts";
+import { toShortName } from "#core/archive/contents-index/index.ts";
 import { toPlainJson } from "#core/archive/index.ts";
 import { credentialRule } from "#core/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/archive/thread/index.ts";
@@ -7,11 +7,11 @@ import { isElsewhere, keyPlaceWords } from "#core/contents/contract.ts";
 import type { DifferenceRow, DiffLine, FieldDifference } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
-  const name = line.kind === "kv" ? toKeyName(keyBytesOfId(line.id)) : null;
+  const name = line.kind === "kv" ? toShortName(line.id) : null;
   const [partition, namespace] = line.place.split("/");
   const place = isElsewhere({ partition, namespace }) ? ` (${keyPlaceWords({ partition, namespace })})` : "";
   return {
-    key: `${line.kind}:${line.id}${place}`,
+    key: `${line.kind}:${name?.keyId ?? line.id}${place}`,
     kind: line.kind,
     typeName: line.typeName,
     label: `${name?.text ?? line.id}${place}`,

@@ -4,6 +4,7 @@ import {
   type KvEntry,
   openContentsIndex,
   parseKeyId,
+  shortKey,
 } from "#core/archive/contents-index/index.ts";
 import {
   ArchiveFormatError,
@@ -24,19 +25,20 @@ const making = new Map<string, Promise<void>>();
 /**
  * Opens the index of an archive's contents. Creates it from the archive if it is missing, damaged or belongs to another
  * archive.
+ * @param isOutdated create it again in any case
  * @throws AppError `archive_invalid` if the archive no longer verifies, `not_found`, `storage_failed`.
  */
 export async function openContents(
   archive: StoredArchive,
   fingerprintKey: string,
-  signal?: AbortSignal,
+  { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
 ): Promise<ContentsIndex> {
   const find = () =>
     openStored(archive).catch((error: unknown) => {
       if (error instanceof ContentsIndexError) return null;
       throw error;
     });
-  const found = await find();
+  const found = isOutdated ? null : await find();
   if (found !== null) return found;
   // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
   for (let other = making.get(archive.id); other !== undefined; other = making.get(archive.id)) {
@@ -84,7 +86,7 @@ async function makeIndex(
       { signal, onOutput: (bytes) => writer.write(bytes) },
     );
     if (!report.ok) throw damaged(report.findings[0]?.text);
-    if (!isIndexed) throw new Error(`The contents can't be indexed: ${indexFault}`);
+    if (!isIndexed) throw notIndexed(indexFault);
     await writer.commit();
   } catch (error) {
     await writer.abort();
@@ -95,7 +97,7 @@ async function makeIndex(
 /** Reads the value of a key out of the archive. Null for nil. */
 export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
-  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(record.key)) {
+  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortKey(record.key))) {
     throw damaged("the index names another key at this place");
   }
   return record.value;
@@ -131,3 +133,9 @@ function damaged(text = "It does not verify."): AppError {
     userMessage: `The stored archive has changed since it was verified: ${text}`,
   });
 }
+
+const notIndexed = (fault: string | null): AppError =>
+  new AppError({
+    code: "too_large",
+    userMessage: `The contents can't be listed. ${fault} The archive is intact, and can be downloaded and restored.`,
+  });

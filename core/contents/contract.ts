@@ -7,7 +7,10 @@ export * from "./names.ts";
 // The contents of a snapshot. Keys consist of bytes: `keyId` is their base64url, `text` their UTF-8. Sizes are bytes,
 // indexes are raft indexes. Only the result of revealing contains secrets.
 
-/** `keyId` also names the partition and the namespace if several in this snapshot have the key. */
+/**
+ * `keyId` also names the partition and the namespace if several in this snapshot have the key. A name of more than 4,096
+ * bytes ends with `…[shortened: N bytes, checksum]` in both fields.
+ */
 export const keyName = z.object({ keyId: z.string(), text: z.string(), isUtf8: z.boolean() });
 
 const kindCount = z.object({ kind: z.enum(recordKinds), count: z.number(), bytes: z.number() });
@@ -58,7 +61,8 @@ export const keyChild = z.object({
 export type KeyChild = z.infer<typeof keyChild>;
 
 const pageInput = {
-  cursor: z.string().max(4096).optional(),
+  /** It contains the name of the last key. */
+  cursor: z.string().max(6_000).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
 };
 const snapshotId = z.string().min(1).max(60);

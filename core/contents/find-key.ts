@@ -3,6 +3,7 @@ import {
   isSamePlace,
   type KvEntry,
   parseKeyId,
+  shortKey,
 } from "#core/archive/contents-index/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { keyPlaceWords } from "./names.ts";
@@ -21,7 +22,7 @@ export async function findKey(
   whatToDo: string,
 ): Promise<KvEntry | null> {
   const { key, place } = parseKeyId(keyId);
-  const found = await index.kv.findAll(key);
+  const found = await index.kv.findAll(shortKey(key));
   if (place !== null) return found.find((entry) => isSamePlace(entry, place)) ?? null;
   const [only = null, ...others] = found;
   if (others.length === 0) return only;

@@ -3,8 +3,12 @@ import {
   type ContentsIndex,
   ContentsIndexError,
   ContentsQueryError,
+  isLongKey,
+  type KvChild,
   type KvEntry,
   keyBytesOfId,
+  longKeyStart,
+  parseKeyId,
 } from "#core/archive/contents-index/index.ts";
 import { type RecordKind, toPlainFields } from "#core/archive/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
@@ -53,8 +57,29 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     return { archive, index: await indexes.open(archive) };
   }
 
-  async function entryOf(index: ContentsIndex, keyId: string): Promise<KvEntry> {
-    const entry = await asked(() => findKey(index, keyId, "Choose one in the list of keys."));
+  /** The index of an earlier version lists long keys in full. It is created again when a query meets one. */
+  async function ask<Page extends { items: readonly (KvEntry | KvChild)[] }>(
+    archive: StoredArchive,
+    query: (index: ContentsIndex) => Promise<Page>,
+  ): Promise<Page> {
+    const index = await indexes.open(archive);
+    const page = await asked(() => query(index));
+    const names = page.items.map((item) => ("path" in item ? item.path : item));
+    if (!names.some(({ keyId }) => isLongKey(parseKeyId(keyId).key.length))) return page;
+    const renewed = await openContents(archive, fingerprintKey, { isOutdated: true });
+    indexes.forget(archive.id);
+    return asked(() => query(renewed));
+  }
+
+  async function keyIn(archive: StoredArchive, keyId: string, whatToDo: string): Promise<KvEntry | null> {
+    const prefix = await asked(async () => longKeyStart(parseKeyId(keyId).key));
+    if (prefix !== null) await ask(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
+    const index = await indexes.open(archive);
+    return asked(() => findKey(index, keyId, whatToDo));
+  }
+
+  async function entryOf(archive: StoredArchive, keyId: string): Promise<KvEntry> {
+    const entry = await keyIn(archive, keyId, "Choose one in the list of keys.");
     if (entry !== null) return entry;
     throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this key." });
   }
@@ -68,8 +93,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     keyId: string,
     isRevealed = false,
   ): Promise<KeyValue | null> {
-    const index = await indexes.open(archive);
-    const entry = await asked(() => findKey(index, keyId, "Its values can't be compared."));
+    const entry = await keyIn(archive, keyId, "Its values can't be compared.");
     if (entry === null) return null;
     return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey, isRevealed);
   }
@@ -80,9 +104,8 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     },
 
     async children(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
-      const { index } = await open(input.id);
-      const page = await asked(() =>
-        index.kv.children(input.path ?? keyBytesOfId(input.prefix), {
+      const page = await ask(await snapshots.stored(input.id), ({ kv }) =>
+        kv.children(input.path ?? keyBytesOfId(input.prefix), {
           limit: input.limit,
           after: input.cursor,
         }),
@@ -105,9 +128,10 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     },
 
     async search(input: z.output<typeof searchInput>): Promise<SearchPage> {
-      const { index } = await open(input.id);
       const { pattern, limit, cursor: after } = input;
-      const page = await asked(() => index.kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }));
+      const page = await ask(await snapshots.stored(input.id), ({ kv }) =>
+        kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }),
+      );
       const { next: nextCursor, ended, scanned } = page;
       return { rows: page.items.map(toKeyEntry), nextCursor, ended, scanned };
     },
@@ -127,14 +151,14 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
     },
 
     async value(id: string, keyId: string): Promise<KeyValue> {
-      const { archive, index } = await open(id);
-      const entry = await entryOf(index, keyId);
+      const archive = await snapshots.stored(id);
+      const entry = await entryOf(archive, keyId);
       return toKeyValue(toKeyEntry(entry), await readValue(archive, entry), fingerprintKey);
     },
 
     async revealValue(id: string, keyId: string): Promise<RevealedValue> {
-      const { archive, index } = await open(id);
-      const value = await readValue(archive, await entryOf(index, keyId));
+      const archive = await snapshots.stored(id);
+      const value = await readValue(archive, await entryOf(archive, keyId));
       return toRevealed(value);
     },
 
@@ -155,7 +179,7 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
         if (error instanceof ContentsIndexError) return null;
         throw error;
       });
-      return found ?? (making === null ? null : openContents(archive, fingerprintKey, making));
+      return found ?? (making === null ? null : openContents(archive, fingerprintKey, { signal: making }));
     },
     /** Also for archives outside of the history. */
     valueIn,

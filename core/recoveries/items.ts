@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { keyBytesOfId, toKeyName } from "#core/archive/contents-index/index.ts";
+import { pageKeyBytesFull, toShortName } from "#core/archive/contents-index/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
   type RecoveryItem,
@@ -21,24 +21,27 @@ export async function readItems(
   const show = toShown(input.show);
   const results = await loadResults(files, input.id);
   const rows: RecoveryItem[] = [];
+  let nameBytes = 0;
   for await (const { text, at } of files.lines(input.id, "items", from)) {
     const item = parsePlanItem(text);
     const result = results.of.get(item.n);
     if (show !== null && !show.has(item.action) && !(result !== undefined && show.has(result.result)))
       continue;
-    if (rows.length === input.limit) return { rows, nextCursor: String(at) };
+    if (rows.length === input.limit || nameBytes >= pageKeyBytesFull) return { rows, nextCursor: String(at) };
     rows.push(toRow(item, result));
+    nameBytes += item.id.length;
   }
   return { rows, nextCursor: null };
 }
 
 function toRow(item: PlanItem, result: ItemResult | undefined): RecoveryItem {
   const { kind, id, label, action, liveBytes, snapshotBytes, closed, parts } = item;
+  const name = kind === "kv" ? toShortName(id) : null;
   return {
-    key: `${kind}:${id}`,
+    key: `${kind}:${name?.keyId ?? id}`,
     kind,
-    label,
-    name: kind === "kv" ? toKeyName(keyBytesOfId(id)) : null,
+    label: name?.text ?? label,
+    name,
     action,
     liveBytes,
     snapshotBytes,

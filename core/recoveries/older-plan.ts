@@ -47,5 +47,5 @@ async function readLocks({ archive, reading }: Deps, choice: Choice): Promise<(n
   const nowhere: ValueSink = { add: () => [0, 0], isFull: () => false, flush: async () => undefined };
   const wanted = await readWanted(await archive(), choice, nowhere, reading.signal);
   const live = await readLive(reading, choice, wanted, nowhere);
-  return (name) => isLockIn(name, wanted, live) && !choice.named.has(name);
+  return (name) => isLockIn(name, wanted, live) && !choice.isNamed(name);
 }

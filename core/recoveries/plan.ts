@@ -1,4 +1,4 @@
-import { toKeyName } from "#core/archive/contents-index/index.ts";
+import { shortKey, toKeyName } from "#core/archive/contents-index/index.ts";
 import { credentialRule } from "#core/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
@@ -13,7 +13,7 @@ import { planRecords, type RecordSources } from "./plan-records.ts";
 import { findWarnings, type Origin } from "./plan-warnings.ts";
 import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
-import { type Choice, keyOfName, toChoice } from "./selection.ts";
+import { type Choice, keyOfName, listedName, toChoice } from "./selection.ts";
 
 type Planned = Pick<Facts, "notes" | "keys" | "created"> & {
   counts: Record<NewItem["action"], number>;
@@ -90,7 +90,7 @@ async function planKeys(
     if (live.hidden.has(name) || live.left.has(name)) continue;
     const isLock = isLockIn(name, wanted, live);
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
-    if (isLock && !choice.named.has(name)) locks.push(labelOf(name));
+    if (isLock && !choice.isNamed(name)) locks.push(labelOf(name));
     else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
     else {
       await add(item);
@@ -107,7 +107,7 @@ async function planKeys(
     hidden: [...live.hidden].map(labelOf),
     refused,
     unreachable,
-    missing: [...choice.keys].filter((name) => !wanted.keys.has(name) && !wanted.elsewhere.has(name)).length,
+    missing: missingKeys(choice, wanted),
     emptyPrefixes: choice.prefixes.filter((prefix) => !hasKeyBelow(wanted, prefix)).map(labelOf),
   };
   return { written, writtenLocks, notes };
@@ -116,7 +116,7 @@ async function planKeys(
 export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
   wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
 
-const labelOf = (name: string): string => toKeyName(keyOfName(name)).text;
+const labelOf = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
 
 /** Null for a key that neither of Consul's ways can carry. */
 function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
@@ -126,8 +126,13 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
   const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
   if (!fits && !isPathKey(key)) return null;
   const match = live.matches.get(name);
-  const { keyId, text } = toKeyName(key);
-  const common = { kind: "kv" as const, id: keyId, label: text, closed: credentialRule(text) };
+  const text = labelOf(name);
+  const common = {
+    kind: "kv" as const,
+    id: key.toString("base64url"),
+    label: text,
+    closed: credentialRule(text),
+  };
   const snapshotBytes = want.bytes;
   if (match === undefined) {
     const none = { index: 0, liveBytes: null, parts: [], before: null };
@@ -136,6 +141,14 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
   const { index, bytes: liveBytes, parts, before } = match;
   const action = before === null ? "unchanged" : "update";
   return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
+}
+
+/** How many of the keys that were selected one by one the snapshot doesn't have. */
+function missingKeys(choice: Choice, wanted: Wanted): number {
+  const missing = new Set(choice.keys);
+  for (const names of [wanted.keys, wanted.elsewhere])
+    for (const name of names.keys()) missing.delete(listedName(name));
+  return missing.size;
 }
 
 const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

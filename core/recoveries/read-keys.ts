@@ -34,7 +34,7 @@ export async function readKeys(reading: Reading, keys: readonly Buffer[]): Promi
 
 /**
  * A transaction of reads fails if a key is missing, and names it. It is repeated without that key. It also fails for a
- * refused name, without naming it. In that case, both halves are read separately, until the refused key is left for
+ * refused name, without naming it, and if the names are too long together. Then both halves are read separately, until the refused key is left for
  * reading by path.
  */
 async function readBatch(
@@ -48,7 +48,7 @@ async function readBatch(
     const body = `[${left.map(getOp).join(",")}]`;
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}&consistent=`;
     const said = await client.change(path, { method: "PUT", body, token, signal, bytesMax: answerBytesMax });
-    if (said.status === 400 && isNameRefused(said.text)) {
+    if (said.status === 413 || (said.status === 400 && isNameRefused(said.text))) {
       const half = Math.ceil(left.length / 2);
       if (left.length === 1) return;
       await readBatch(reading, left.slice(0, half), found);

@@ -1,4 +1,4 @@
-import { keyBytesOfId } from "#core/archive/contents-index/index.ts";
+import { isLongKey, keyBytesOfId, shortKey } from "#core/archive/contents-index/index.ts";
 import { isOneOfSeveral } from "#core/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind, type Selection } from "./contract.ts";
@@ -6,14 +6,17 @@ import { isAclKind, type Selection } from "./contract.ts";
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const nameOfKey = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
 export const keyOfName = (name: string): Buffer => Buffer.from(name, "latin1");
+/** Lists shorten a long name, so a selection from a list has only that. */
+export const listedName = (name: string): string =>
+  isLongKey(name.length) ? nameOfKey(shortKey(keyOfName(name))) : name;
 
 export type Choice = {
   /** Without overlaps. */
   prefixes: readonly string[];
-  /** Keys outside of the prefixes. */
+  /** Keys outside of the prefixes, by `listedName`. */
   keys: ReadonlySet<string>;
-  /** All keys that were selected by their full name. */
-  named: ReadonlySet<string>;
+  /** Whether a key was selected by its name. */
+  isNamed: (name: string) => boolean;
   hasKeys: boolean;
   hasAcls: boolean;
   wantsKey: (name: string) => boolean;
@@ -55,15 +58,20 @@ export function toChoice(selections: readonly Selection[]): Choice {
 const toRecords = (selections: readonly Selection[]): Set<string> =>
   new Set(selections.flatMap((one) => ("identity" in one ? [recordKey(one.kind, one.identity)] : [])));
 
-function toKeys(selections: readonly Selection[]): Pick<Choice, "prefixes" | "keys" | "named" | "wantsKey"> {
+function toKeys(
+  selections: readonly Selection[],
+): Pick<Choice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
   const wanted = selections.flatMap((one) => ("prefix" in one ? [nameOfKey(Buffer.from(one.prefix))] : []));
   const prefixes = [...new Set(wanted)].filter(
     (prefix) => !wanted.some((other) => other !== prefix && prefix.startsWith(other)),
   );
   const isBelow = (name: string) => prefixes.some((prefix) => name.startsWith(prefix));
-  const named = selections.flatMap((one) => ("keyId" in one ? [nameOfKey(toKey(one.keyId))] : []));
-  const keys = new Set(named.filter((name) => !isBelow(name)));
-  return { prefixes, keys, named: new Set(named), wantsKey: (name) => keys.has(name) || isBelow(name) };
+  const named = new Set(
+    selections.flatMap((one) => ("keyId" in one ? [listedName(nameOfKey(toKey(one.keyId)))] : [])),
+  );
+  const keys = new Set([...named].filter((name) => !isBelow(name)));
+  const isNamed = (name: string) => named.has(listedName(name));
+  return { prefixes, keys, isNamed, wantsKey: (name) => isNamed(name) || isBelow(name) };
 }
 
 function toKey(keyId: string): Buffer {

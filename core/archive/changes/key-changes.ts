@@ -1,5 +1,6 @@
 import { allKeys, type KeyRange, type KvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
+import { isLongKey, shortKey } from "../contents-index/short-key.ts";
 import type { Change, ChangeCounts } from "./contract.ts";
 
 /**
@@ -43,8 +44,9 @@ export async function compareKeys(
     // Continues to the end of the shorter block without waiting.
     while ((old === null || old.at < old.end) && (now === null || now.at < now.end)) {
       const order = old === null ? 1 : now === null ? -1 : compareSides(old, now);
-      if (old !== null && order < 0) tell(old, "removed");
-      else if (now !== null && (order > 0 || (old !== null && isWritten(old, now))))
+      if (old !== null && order < 0) {
+        if (!hasLongKey(old) || !(await isShortenedIn(after, old))) tell(old, "removed");
+      } else if (now !== null && (order > 0 || (old !== null && isWritten(old, now))))
         tell(now, order > 0 ? "added" : "changed");
       if (old !== null && order <= 0) old.at += 1;
       if (now !== null && order >= 0) now.at += 1;
@@ -67,6 +69,13 @@ async function next(slices: ReturnType<KvReader["slices"]>): Promise<Side | null
     ? null
     : { block: value.block, marks: value.block.marks(), at: value.start, end: value.end };
 }
+
+const hasLongKey = ({ block, at }: Side): boolean =>
+  isLongKey((block.ends[at + 1] ?? 0) - (block.ends[at] ?? 0));
+
+/** The index of an earlier version lists a long key in full. It wasn't removed if the next one has its shortened name. */
+const isShortenedIn = async (after: KvReader, { block, at }: Side): Promise<boolean> =>
+  (await after.find(shortKey(block.key(at)))) !== null;
 
 function isWritten(old: Side, now: Side): boolean {
   return (

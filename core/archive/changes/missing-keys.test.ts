@@ -110,3 +110,14 @@ it("treats a single key separately, and reports an unreadable snapshot", async (
   ]);
   expect(found).toMatchObject({ isWhole: false, places: [{ text: "a", keys: 1, of: 1, source: "read" }] });
 });
+
+it("a long key in the index of an earlier version is only missing if its shortened name is gone", async () => {
+  const [kept = "", ...deleted] = ["a", "b", "c"].map((end) => `${"d/".repeat(60_000)}${end}`);
+  const records = [kept, ...deleted].map((key) => kvRecord(key));
+  const before = await openContentsIndex(sourceOf(makeIndex(records, { keepsLongKeys: true })));
+  const latest = await open({ [kept]: 10 }, 1);
+  const { removedFrom: places } = await summarizeChanges(before, latest);
+  expect(places.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
+  const found = await findMissingKeys(latest, [{ source: 0, places, open: async () => before }]);
+  expect(found.places.map(({ keys }) => keys)).toEqual([2]);
+});

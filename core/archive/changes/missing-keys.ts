@@ -1,4 +1,4 @@
-import { keyBytesOfId, toKeyName } from "../contents-index/key-bytes.ts";
+import { keyBytesOfId, sharedFolder, startsWith, toKeyName } from "../contents-index/key-bytes.ts";
 import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPlace, MissingKeys } from "./contract.ts";
@@ -87,34 +87,31 @@ async function asWholeFolders<Source>(
   here: readonly Writable<MissingKeys<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeys<Source>>[]> {
-  const isIn = (folder: Buffer) => (one: KeyPlace) =>
-    keyBytesOfId(one.keyId).subarray(0, folder.length).equals(folder);
-  let left = [...here];
-  const folders = foldersAbove(here.map(({ keyId }) => keyBytesOfId(keyId)));
-  for (const outer of folders) {
-    const inside = left.filter(isIn(outer));
+  let left = here.map((place) => ({ place, name: keyBytesOfId(place.keyId) }));
+  for (const folder of sharedFolders(left.map(({ name }) => name))) {
+    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ place }) => place);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
     const keys = inside.reduce((sum, one) => sum + one.keys, 0);
-    if (keys !== (await before.kv.stats(outer)).keys) continue;
-    // The innermost folder that contains all of them is the most precise.
-    const folder = folders.findLast((inner) => inside.every(isIn(inner))) ?? outer;
+    if (keys !== (await before.kv.stats(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [...left.filter((one) => !inside.includes(one)), whole];
+    left = [...left.filter(({ place }) => !inside.includes(place)), { place: whole, name: folder }];
   }
-  return left;
+  return left.map(({ place }) => place);
 }
 
-/** The folders that contain the names, outermost first, without the root. */
-function foldersAbove(names: readonly Buffer[]): Buffer[] {
-  const found = new Map<string, Buffer>();
-  for (const name of names)
-    for (let at = name.indexOf("/"); at >= 0; at = name.indexOf("/", at + 1)) {
-      const folder = name.subarray(0, at + 1);
-      found.set(folder.toString("latin1"), folder);
-    }
-  return [...found.values()].sort((a, b) => a.length - b.length);
+/**
+ * The innermost folder of each group of names, outermost first, without the root. There are fewer of them than names,
+ * however deep the names are.
+ */
+function sharedFolders(names: readonly Buffer[]): Buffer[] {
+  const sorted = names.toSorted(Buffer.compare);
+  return sorted
+    .slice(1)
+    .map((name, at) => sharedFolder(name, sorted[at] ?? name))
+    .filter((folder) => folder.length > 0)
+    .sort((a, b) => a.length - b.length);
 }
 
 type Writable<T> = { -readonly [Name in keyof T]: T[Name] };

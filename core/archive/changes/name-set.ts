@@ -1,3 +1,5 @@
+import { isLongKey, shortKey } from "../contents-index/short-key.ts";
+
 export type NameSet = ReturnType<typeof createNameSet>;
 
 /** The hash of the name that was read last. Two numbers in variables cost less than a pair for each name. */
@@ -5,6 +7,12 @@ let high = 0;
 let low = 0;
 
 function hash(bytes: Uint8Array, start: number, end: number): void {
+  // Consul lists a long key in full, and an index under its shortened name.
+  if (isLongKey(end - start)) {
+    const short = shortKey(bytes.subarray(start, end));
+    hash(short, 0, short.length);
+    return;
+  }
   let a = 0x811c9dc5 | 0;
   let b = end - start;
   for (let at = start; at < end; at += 1) {

@@ -43,7 +43,7 @@ export function otherRecord(
 /** Writes the records in the given order, back to back if they have no offset. */
 export function makeIndex(
   records: readonly (KvRecord | OtherRecord)[],
-  options: { lateBytesFull?: number; facts?: ContentsFacts } = {},
+  options: { lateBytesFull?: number; keepsLongKeys?: true; facts?: ContentsFacts } = {},
 ): Uint8Array {
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({

@@ -2,10 +2,12 @@ export type { IndexSource } from "./blocks.ts";
 export * from "./contract.ts";
 export { ContentsIndexError, ContentsQueryError } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
-export { keyBytesOfId, toKeyName } from "./key-bytes.ts";
+export { keyBytesOfId, sharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
 export { isSamePlace, keyIdIn, parseKeyId, type WantedKey } from "./key-places.ts";
+export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
 export { isCutValue } from "./record-json.ts";
+export { isLongKey, longKeyStart, shortKey } from "./short-key.ts";
 export {
   type ContentsIndexWriter,
   createContentsIndexWriter,

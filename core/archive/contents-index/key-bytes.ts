@@ -2,6 +2,7 @@ import { isUtf8 } from "node:buffer";
 import type { KeyName } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { keyBytesMax } from "./limits.ts";
+import { shortKey } from "./short-key.ts";
 
 /** A key in a query. A string means its UTF-8. */
 export type KeyInput = string | Uint8Array;
@@ -45,3 +46,13 @@ export function startsWith(key: Uint8Array, prefix: Uint8Array): boolean {
   for (let i = prefix.length - 1; i >= 0; i -= 1) if (key[i] !== prefix[i]) return false;
   return true;
 }
+
+/** The innermost folder that contains both names, with its "/". Empty for the root. */
+export function sharedFolder(a: Buffer, b: Buffer): Buffer {
+  let shared = 0;
+  while (shared < a.length && a[shared] === b[shared]) shared += 1;
+  return a.subarray(0, a.subarray(0, shared).lastIndexOf("/") + 1);
+}
+
+/** The name of a key from an archive as pages show it, and as its index lists it. */
+export const toShortName = (keyId: string): KeyName => toKeyName(shortKey(Buffer.from(keyId, "base64url")));

@@ -3,6 +3,7 @@ import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, damaged } from "./errors.ts";
 import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes, toKeyName } from "./key-bytes.ts";
 import type { KvPlace, KvSequence } from "./kv-sequence.ts";
+import { pageKeyBytesFull } from "./limits.ts";
 
 export type ChildrenQuery = {
   /** 1 to 1,000. */
@@ -42,7 +43,8 @@ export async function listChildren(
   }
   const items: KvChild[] = [];
   let resume: Uint8Array | null = null;
-  while (items.length < limit && at.keysBefore < end.keysBefore) {
+  let nameBytes = 0;
+  while (items.length < limit && nameBytes < pageKeyBytesFull && at.keysBefore < end.keysBefore) {
     const key = await keys.keyAt(at);
     if (key === undefined || !startsWith(key, prefix)) throw damaged("its keys are out of order");
     const { path, isFolder } = toChild(key, prefix, separator);
@@ -61,6 +63,7 @@ export async function listChildren(
         valueBytes: to.valueBytesBefore - at.valueBytesBefore,
         ...(entries[0] === undefined ? {} : { entry: entries[0] }),
       });
+    nameBytes += path.length;
     at = to;
   }
   const isMore = at.keysBefore < end.keysBefore && resume !== null;

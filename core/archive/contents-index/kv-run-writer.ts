@@ -3,7 +3,7 @@ import { type BlockPlace, type BlockSink, writePlace } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { ContentsIndexError } from "./errors.ts";
 import { KvBlockEncoder } from "./kv-block-encoder.ts";
-import { keyBytesMax, separatorBytesMax } from "./limits.ts";
+import { separatorBytesMax } from "./limits.ts";
 
 /** A sequence of blocks whose keys are in byte order from the first to the last. */
 export type KvRunWriter = {
@@ -40,12 +40,6 @@ class Run {
 
   add(record: KvRecord): boolean {
     const { key } = record;
-    if (key.length > keyBytesMax) {
-      throw new ContentsIndexError(
-        "TOO_LARGE",
-        `A key has ${key.length} bytes; at most ${keyBytesMax} can be.`,
-      );
-    }
     const shared = this.sharedWithPrevious(key);
     if (shared < 0) return false;
     if (this.encoder.full) this.endBlock();

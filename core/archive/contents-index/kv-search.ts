@@ -7,6 +7,7 @@ import { byPlace } from "./key-places.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { placesIn, toKvEntry } from "./kv-entry.ts";
 import type { KvSequence } from "./kv-sequence.ts";
+import { pageKeyBytesFull } from "./limits.ts";
 
 export type SearchQuery = {
   /** Only keys that begin with this. */
@@ -69,6 +70,7 @@ class Page {
   /** The position of the last key's first record. */
   private lastFrom = 0;
   private scanned = 0;
+  private nameBytes = 0;
   isFull = false;
 
   constructor(glob: Glob, limit: number, left: number) {
@@ -83,7 +85,7 @@ class Page {
       if (this.left <= 0) return true;
       const isSame = this.isLastKey(block, index, start);
       if (!isSame) this.settle();
-      if (!isSame && this.items.length >= this.limit) {
+      if (!isSame && (this.items.length >= this.limit || this.nameBytes >= pageKeyBytesFull)) {
         this.isFull = true;
         this.lastKey = index > start ? block.key(index - 1) : this.lastKey;
         return true;
@@ -92,7 +94,9 @@ class Page {
       this.scanned += 1;
       const [from, to] = [block.ends[index] as number, block.ends[index + 1] as number];
       this.lastMatched = isSame ? this.lastMatched : this.glob.matches(block.keys, from, to);
-      if (this.lastMatched) this.items.push(toKvEntry(block.key(index), block.numbers(index)));
+      if (!this.lastMatched) continue;
+      this.items.push(toKvEntry(block.key(index), block.numbers(index)));
+      this.nameBytes += to - from;
     }
     if (end > start) this.lastKey = block.key(end - 1);
     return this.left <= 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ContentsIndexError, ContentsQueryError } from "./errors.ts";
+import { ContentsQueryError } from "./errors.ts";
 import { kvRecord, makeIndex, sourceOf, testFacts, testSeal } from "./index-for-tests.ts";
 import { keyBytesOfId } from "./key-bytes.ts";
 import { parseKeyId } from "./key-places.ts";
@@ -112,14 +112,26 @@ describe("an index of keys", () => {
     });
   });
 
-  it("supports keys of ten kilobytes, and rejects one above four megabytes", async () => {
-    const keys = Array.from({ length: 40 }, (_, i) => `${"long/".repeat(2000)}${String(i).padStart(3, "0")}`);
-    const index = await openKeys(keys);
-    expect(await index.kv.stats("long/long/")).toEqual({ keys: 40, valueBytes: 200 });
-    const first = await index.kv.children("long/".repeat(2000), { limit: 39 });
-    const last = await index.kv.children("long/".repeat(2000), { limit: 39, after: first.next ?? "" });
-    expect(last.items.map((item) => item.name)).toEqual(["039"]);
-    expect(() => makeIndex([kvRecord(new Uint8Array(4 * 1024 * 1024 + 1))])).toThrow(ContentsIndexError);
+  it("shortens names above 4 KiB to unique ones, and ends a page at half a megabyte of names", async () => {
+    const keys = Array.from(
+      { length: 200 },
+      (_, i) => `long/${"ü".repeat(2_100)}${String(i).padStart(3, "0")}`,
+    );
+    const index = await openKeys([...keys, "m".repeat(4_096), "n".repeat(5_000_000)]);
+    expect(await index.kv.stats("long/")).toEqual({ keys: 200, valueBytes: 1_000 });
+    const first = await index.kv.children("long/", { limit: 500 });
+    const last = await index.kv.children("long/", { limit: 500, after: first.next ?? "" });
+    expect([first.items.length, last.items.length, last.next]).toEqual([130, 70, null]);
+    expect(first.items[0]?.path).toMatchObject({
+      isUtf8: true,
+      text: expect.stringMatching(/ü…\[shortened: 4208 bytes, \w{24}\]$/),
+    });
+    expect(await index.kv.search({ pattern: "long/*", limit: 500, budgetMs: 60_000 })).toMatchObject({
+      ended: "limit",
+      scanned: 130,
+    });
+    expect(await index.kv.find("m".repeat(4_096))).not.toBeNull();
+    expect((await index.kv.children("n", { limit: 1 })).items[0]?.name).toContain("5000000 bytes");
   });
 
   it("finds by a pattern over the whole key, and by prefix when it has no wildcard", async () => {

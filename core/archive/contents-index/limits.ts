@@ -8,7 +8,9 @@ const MiB = 1024 * KiB;
 export const blockKeysMax = 256;
 /** A block also ends once its keys, written out in full, have this many bytes. */
 export const blockKeyBytesFull = 128 * KiB;
-/** A longer key is refused; Consul's own limit for a whole request is half a megabyte. */
+/** A longer key is listed under a shortened name, whose ID still fits into a URL. */
+export const shortKeyBytesMax = 4 * KiB;
+/** The longest key in the indexes of earlier versions, which didn't shorten any. */
 export const keyBytesMax = 4 * MiB;
 /** For other records, a block ends at this many characters or records. */
 export const recordBlockCharsFull = 64 * KiB;
@@ -29,3 +31,7 @@ export const separatorBytesMax = 256 * MiB;
 export const lateBytesFull = 32 * MiB;
 /** The maximum number of items per page. */
 export const pageItemsMax = 1000;
+/** A page also ends once its names have this many bytes. A response repeats each name up to six times. */
+export const pageKeyBytesFull = 512 * KiB;
+/** The same for the fields of other records, in characters. */
+export const pageRecordCharsFull = 4 * MiB;

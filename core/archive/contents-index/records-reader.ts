@@ -5,6 +5,7 @@ import { type IndexSource, readBlock } from "./blocks.ts";
 import type { IndexedRecord, RecordsPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, damaged } from "./errors.ts";
+import { pageRecordCharsFull } from "./limits.ts";
 import { decodeRecord, matchesText, toNeedle } from "./record-lines.ts";
 import type { KindDirectory } from "./tail-reader.ts";
 
@@ -47,6 +48,7 @@ export function createRecordsReader(
     if (directory === undefined) return emptyPage;
     const items: IndexedRecord[] = [];
     let at = first;
+    let chars = 0;
     const answer = (ended: RecordsPage["ended"]): RecordsPage => {
       const next = ended === "end" ? null : encodeCursor(question, Buffer.from(String(at)));
       return { items, next, ended, scanned: at - first };
@@ -55,10 +57,12 @@ export function createRecordsReader(
       const lines = await load(directory, block);
       const start = directory.countBefore[block] ?? 0;
       for (const line of lines.slice(at - start)) {
-        if (items.length >= limit) return answer("limit");
+        if (items.length >= limit || chars >= pageRecordCharsFull) return answer("limit");
         at += 1;
         const record = needle.text === "" || matchesText(line, needle) ? decodeRecord(kind, line) : null;
-        if (record !== null && needle.isIn(record)) items.push(record);
+        if (record === null || !needle.isIn(record)) continue;
+        items.push(record);
+        chars += line.length;
       }
       if (at < directory.count && performance.now() >= endsAtMs) return answer("budget");
       await setImmediate();

@@ -8,6 +8,7 @@ import { createLateKeys } from "./late-keys.ts";
 import { indexMagic } from "./layout.ts";
 import { lateBytesFull } from "./limits.ts";
 import { createKindWriter, type KindWriter } from "./record-writer.ts";
+import { isLongKey, shortKey } from "./short-key.ts";
 import { writeTail } from "./tail-writer.ts";
 
 export type ContentsIndexWriterOptions = {
@@ -17,12 +18,14 @@ export type ContentsIndexWriterOptions = {
   readonly seal: Seal;
   /** How much memory unsorted keys can use before they are written. For tests. */
   readonly lateBytesFull?: number;
+  /** Lists long keys in full, as earlier versions did. For tests. */
+  readonly keepsLongKeys?: true;
 };
 
 export type ContentsIndexSummary = {
   readonly indexBytes: number;
   readonly keys: number;
-  /** The number of keys that were out of byte order or repeated. 0 for every archive of a Consul server. */
+  /** The number of keys that were out of byte order or repeated. A Consul server writes none, but shortened names can be. */
   readonly lateKeys: number;
 };
 
@@ -38,7 +41,7 @@ export type ContentsIndexWriter = Required<RecordVisitor> & {
 /**
  * Creates the index of an archive's contents while its state.bin is read, as a visitor of its records. The memory is
  * constant, except for about 30 bytes of directory per 256 keys. Ignores the values of keys. `kv` raises
- * ContentsIndexError TOO_LARGE for a key beyond 4 MiB; don't use the writer after that.
+ * ContentsIndexError TOO_LARGE if the directory gets too large; don't use the writer after that.
  */
 export function createContentsIndexWriter(options: ContentsIndexWriterOptions): ContentsIndexWriter {
   const sink = createBlockSink(options.onBytes);
@@ -48,7 +51,9 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   const late = createLateKeys(sink, lateRuns, options.lateBytesFull ?? lateBytesFull);
   const kinds = new Map<RecordKind, KindWriter>();
   const count = { keys: 0, keyRecordBytes: 0, lateKeys: 0 };
-  const kv = (record: KvRecord) => {
+  const kv = (read: KvRecord) => {
+    const record =
+      isLongKey(read.key.length) && !options.keepsLongKeys ? { ...read, key: shortKey(read.key) } : read;
     count.keys += 1;
     count.keyRecordBytes += record.bytes;
     if (mainRun.add(record)) return;

@@ -19,6 +19,8 @@ import { toWords } from "./words.ts";
  * harmless name stays visible, and a harmless value with a suspicious name is redacted.
  */
 export function credentialRule(name: string): string | null {
+  // The part that was left out of a long name may be the one that shows a credential.
+  if (/…\[shortened: \d+ bytes, \w+\]$/.test(name.slice(-96))) return "*…[shortened*]";
   const segments = name.split("/").filter((segment) => segment !== "");
   return folderRule(segments.map((segment) => segment.toLowerCase())) ?? nameRule(segments.at(-1) ?? "");
 }

@@ -6,7 +6,12 @@ import {
   keyNamesIn,
   type NameSet,
 } from "#core/archive/changes/index.ts";
-import { type ContentsIndex, keyBytesOfId, toKeyName } from "#core/archive/contents-index/index.ts";
+import {
+  type ContentsIndex,
+  keyBytesOfId,
+  sharedFolder,
+  toKeyName,
+} from "#core/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import type { LossKind } from "../names.ts";
@@ -96,13 +101,10 @@ export const toFolder = (text: string): KeyPlace => ({ ...toKeyName(Buffer.from(
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
 export function commonFolder(places: readonly KeyPlace[]): KeyPlace {
   const [first = Buffer.alloc(0), ...others] = places.map(({ keyId }) => keyBytesOfId(keyId));
-  for (let end = first.lastIndexOf("/"); end >= 0; end = end === 0 ? -1 : first.lastIndexOf("/", end - 1)) {
-    const folder = first.subarray(0, end + 1);
-    const name = toKeyName(folder);
-    const isCommon = others.every((other) => folder.equals(other.subarray(0, folder.length)));
-    if (isCommon && name.isUtf8 && name.text.length <= prefixCharsMax) return { ...name, isFolder: true };
-  }
-  return toFolder("");
+  const shared = others.reduce(sharedFolder, first);
+  // A plan can't name a folder behind a byte that isn't UTF-8.
+  const text = shared.toString("utf8").slice(0, prefixCharsMax);
+  return toFolder(sharedFolder(shared, Buffer.from(text)).toString("utf8"));
 }
 
 /** One place for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */

@@ -29,3 +29,7 @@ it("a file's name leads nowhere", () => {
   expect(fileNameOf("")).toBe("value");
   expect(fileNameOf("folder/")).toBe("folder");
 });
+
+it("opens at most 64 of a key's folders", () => {
+  expect(ancestorsOf(Buffer.from("d/".repeat(60_000)).toString("base64url"))).toHaveLength(64);
+});

@@ -1,6 +1,8 @@
 // Keys are bytes, and a keyId is their base64url. The folders above a key follow from its bytes alone.
 
 const slash = 0x2f;
+/** Each open folder is a request, and a key can have thousands above it. */
+const ancestorsMax = 64;
 
 /** The keyIds of the folders above a key, outermost first, without the key itself. */
 export function ancestorsOf(keyId: string): string[] {
@@ -8,6 +10,7 @@ export function ancestorsOf(keyId: string): string[] {
   const bytes = toBytes(keyId.split(".")[0] ?? "");
   const ancestors: string[] = [];
   for (const [at, byte] of bytes.entries()) {
+    if (ancestors.length === ancestorsMax) break;
     if (byte === slash && at < bytes.length - 1) ancestors.push(toKeyId(bytes.subarray(0, at + 1)));
   }
   return ancestors;
