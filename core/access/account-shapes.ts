@@ -29,6 +29,7 @@ const currentPassword = z.string().min(1, "Enter your current password").max(pas
 /** The six digits of an authenticator app. Users may type a space in the middle. */
 export const codeSchema = z
   .string()
+  .max(100, "Enter the 6-digit code")
   .transform((text) => text.replace(/\s/g, ""))
   .pipe(z.string().regex(/^\d{6}$/, "Enter the 6-digit code"));
 
@@ -75,8 +76,16 @@ export const passkeyList = z.object({ passkeys: z.array(passkeyView), passkeySup
 export const passkeyRef = z.object({ id: idSchema });
 /** The `optionsJSON` for `startRegistration` or `startAuthentication` of @simplewebauthn/browser. */
 export const passkeyOptions = z.object({ options: z.looseObject({ challenge: z.string() }) });
+/** A response with a chain of certificates has about 10,000. */
+const maxJsonLength = 200_000;
 /** The browser's unchanged response. */
-export const passkeyResponse = z.looseObject({ id: z.string().max(2_000), rawId: z.string().max(2_000) });
+export const passkeyResponse = z
+  .looseObject({ id: z.string().max(2_000), rawId: z.string().max(2_000) })
+  .refine(
+    (response) => JSON.stringify(response).length <= maxJsonLength,
+    `must have at most ${maxJsonLength} characters`,
+  )
+  .meta({ maxJsonLength });
 export const finishPasskeyInput = z.object({ name: passkeyName, response: passkeyResponse });
 export const renamePasskeyInput = passkeyRef.extend({ name: passkeyName });
 export const nothing = z.object({});

@@ -74,8 +74,8 @@ export const auditFilter = z.object({
   action: z.string().max(60).optional(),
   outcome: z.enum(auditOutcomes).optional(),
   /** ISO times; from inclusive, to exclusive. */
-  from: z.iso.datetime().optional(),
-  to: z.iso.datetime().optional(),
+  from: z.iso.datetime().max(100).optional(),
+  to: z.iso.datetime().max(100).optional(),
   correlationId: z.string().max(100).optional(),
   targetId: z.string().max(200).optional(),
   /** Rows that touch this snapshot while their target is something else. */

@@ -109,7 +109,7 @@ export const changesInput = z.object({
   clusterId: z.string().min(1).max(60).optional(),
   datacenter: z.string().trim().min(1).max(200).optional(),
   since: z
-    .union([z.string().regex(/^[1-9]\d{0,4}[mhdw]$/), z.iso.datetime({ offset: true })], {
+    .union([z.string().regex(/^[1-9]\d{0,4}[mhdw]$/), z.iso.datetime({ offset: true }).max(100)], {
       error: "Enter a time span such as 24h, 7d or 1w, or a time such as 2026-07-23T03:00:00+02:00",
     })
     .default("24h"),

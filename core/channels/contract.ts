@@ -48,6 +48,7 @@ export const channelConfig = z.discriminatedUnion("kind", [
     secret: z
       .string()
       .trim()
+      .max(10_000)
       .regex(/^whsec_[A-Za-z0-9+/=]{32,}$/, "Must be whsec_ followed by at least 24 base64-encoded bytes"),
     /** `on`: the channel also gets the changes in each new snapshot, as numbers. */
     summaries: z.enum(["off", "on"]).optional(),

@@ -113,7 +113,7 @@ export type ConnectionCheck = z.infer<typeof connectionCheck>;
 export type ConnectionReport = z.infer<typeof connectionReport>;
 
 /** The connection in the form, saved or not. With `id`, missing secrets come from the saved one. */
-export const testConnectionInput = clusterInput.extend({ id: z.string().optional() });
+export const testConnectionInput = clusterInput.extend({ id: z.string().max(200).optional() });
 export type TestConnectionInput = z.input<typeof testConnectionInput>;
 
 /** A large part of a datacenter's records was removed, and no user has confirmed that this was intended. */
@@ -175,8 +175,11 @@ export const serverAnswers = z.object({ servers: z.array(serverAnswer), askedAt:
 export type ServerAnswer = z.infer<typeof serverAnswer>;
 export type ServerAnswers = z.infer<typeof serverAnswers>;
 
-export const clusterRef = z.object({ id: z.string() });
-export const datacenterRef = z.object({ clusterId: z.string(), datacenter: z.string().min(1).max(200) });
+export const clusterRef = z.object({ id: z.string().max(200) });
+export const datacenterRef = z.object({
+  clusterId: z.string().max(200),
+  datacenter: z.string().min(1).max(200),
+});
 /** What backup scripts can ask about Consul's servers, as paths of its API. */
 export const agentPaths = [
   "agent/self",
@@ -204,7 +207,10 @@ export const agentParameters = [
 ] as const;
 export const agentQuestion = datacenterRef.extend({
   path: z.enum(agentPaths).default("agent/self"),
-  query: z.array(z.tuple([z.enum(agentParameters), z.string()])).default([]),
+  query: z
+    .array(z.tuple([z.enum(agentParameters), z.string().max(16_384)]))
+    .max(1_000)
+    .default([]),
 });
 export type AgentQuestion = z.output<typeof agentQuestion>;
 /** Consul's JSON, and the headers about its freshness. */

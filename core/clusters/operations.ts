@@ -114,7 +114,7 @@ export function createClusterOperations(deps: {
     }),
     "clusters.update": operation({
       api: ["PUT /clusters/{id}", "Update a cluster"],
-      input: clusterInput.extend({ id: z.string() }),
+      input: clusterInput.extend({ id: z.string().max(200) }),
       output: clusterView.extend({ waiting }),
       whileWaiting: async (_, { id }) => ({ ...(await clusters.get(id)), waiting: true }),
       permission: "cluster.manage",

@@ -38,7 +38,11 @@ export const saveDestinationInput = z.object({
   /** Write-only. If unset, a saved destination keeps its settings. */
   config: placeConfig.optional(),
   /** The changed fields of a saved destination, instead of `config`. All others stay, including secrets. */
-  placeChanges: z.record(z.string().max(40), z.string().trim().max(2_000)).optional(),
+  placeChanges: z
+    .record(z.string().max(40), z.string().trim().max(2_000))
+    .refine((fields) => Object.keys(fields).length <= 100, "must have at most 100 fields")
+    .meta({ maxProperties: 100 })
+    .optional(),
 });
 export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
 export const destinationRef = z.object({ id: z.string().min(1).max(60) });

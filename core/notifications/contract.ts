@@ -73,7 +73,7 @@ export const saveChannelInput = z.object({
   ...scope,
   leastSeverity: z.enum(severities).default("warning"),
   /** Only these alerts. Empty: all. */
-  only: z.array(z.enum(conditionNames)).default([]),
+  only: z.array(z.enum(conditionNames)).max(1_000).default([]),
   repeatHours: z.number().int().min(0).max(720).default(24),
   enabled: z.boolean().default(true),
   /** Write-only. If unset, a saved channel keeps its settings. */

@@ -169,7 +169,7 @@ export const startRestoreInput = z
     /** Whether `accepted` must also contain the warnings of newer checks. Otherwise, the restore only records them. */
     strict: z.boolean().default(false),
     /** The typed name of the datacenter, with the name of its cluster in front if the page asks for it. */
-    confirmDatacenter: z.string().trim(),
+    confirmDatacenter: z.string().trim().max(1_000),
     reason,
     /** Required to restore without a safety snapshot, and only accepted if none can be taken. */
     withoutSafetyReason,
@@ -192,7 +192,7 @@ export const declineInput = restoreRef.extend({ reason });
 export const checkAgainInput = restoreRef.extend({ token: oneTimeToken });
 /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
 export const returnInput = restoreRef.extend({
-  confirmDatacenter: z.string().trim(),
+  confirmDatacenter: z.string().trim().max(1_000),
   reason,
   withoutSafetyReason,
   token: oneTimeToken,

@@ -1,8 +1,9 @@
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { z } from "zod";
+import { z } from "zod";
 import { operationNames } from "#testing/operation-table.ts";
 import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { unboundedInputs } from "#testing/unbounded-inputs.ts";
 import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
 
 let snapkeep: TestRuntime;
@@ -100,4 +101,11 @@ describe("the OpenAPI document", () => {
     );
     expect(new Set(ids).size).toBe(ids.length);
   });
+});
+
+it("every text, list and record in the input of an operation has a limit", () => {
+  const { operations } = snapkeep.runtime;
+  expect(operationNames.flatMap((name) => unboundedInputs(operations[name].input, name))).toEqual([]);
+  const open = z.object({ a: z.array(z.string().max(1)).optional(), b: z.record(z.string(), z.unknown()) });
+  expect(unboundedInputs(open)).toEqual([".a: array", ".b: record", ".b (names): string", ".b.*: unknown"]);
 });

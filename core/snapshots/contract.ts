@@ -11,7 +11,7 @@ import {
 export * from "./names.ts";
 
 export const takeInput = z.object({
-  clusterId: z.string().min(1),
+  clusterId: z.string().min(1).max(200),
   datacenter: z.string().trim().min(1, "Select a datacenter").max(200),
   mode: z.enum(["consistent", "stale"]).default("consistent"),
   /** The maximum last contact of a stale response in ms. With a longer one, the snapshot is marked. */
@@ -169,14 +169,14 @@ export type SnapshotDetail = z.infer<typeof snapshotDetail>;
 /** The filters in the URL of the history. Empty means any. */
 export const snapshotFilter = z.object({
   q: z.string().trim().max(200).optional(),
-  clusterId: z.string().optional(),
-  datacenter: z.string().optional(),
+  clusterId: z.string().max(200).optional(),
+  datacenter: z.string().max(200).optional(),
   state: z.enum(snapshotStates).optional(),
   source: z.enum(snapshotSources).optional(),
   pinned: z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]).optional(),
   /** ISO times; from inclusive, to exclusive. */
-  from: z.iso.datetime().optional(),
-  to: z.iso.datetime().optional(),
+  from: z.iso.datetime().max(100).optional(),
+  to: z.iso.datetime().max(100).optional(),
 });
 
 export const listInput = snapshotFilter.extend({
@@ -247,7 +247,7 @@ export const snapshotRef = z.object({ id: z.string().min(1).max(60) });
 export const pinInput = snapshotRef.extend({
   pinned: z.boolean(),
   /** When it is automatically unpinned. If unset, a user must do it. */
-  until: z.iso.datetime().optional(),
+  until: z.iso.datetime().max(100).optional(),
 });
 export const noteInput = snapshotRef.extend({
   note: z.string().trim().max(noteCharsMax, `At most ${noteCharsMax} characters`),
@@ -255,7 +255,7 @@ export const noteInput = snapshotRef.extend({
 export const beginUploadInput = z.object({
   fileName: z.string().trim().min(1).max(255),
   bytes: z.number().int().min(1, "The file is empty").max(Number.MAX_SAFE_INTEGER),
-  clusterId: z.string().nullable().default(null),
+  clusterId: z.string().max(200).nullable().default(null),
   datacenter: z.string().trim().max(200).nullable().default(null),
   note: z.string().trim().max(noteCharsMax).default(""),
   pin: z.boolean().default(false),

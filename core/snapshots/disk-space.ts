@@ -1,4 +1,6 @@
+import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { bytesText } from "#core/kernel/words.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import type { SnapshotSummary } from "./contract.ts";
 import type { MountCheck } from "./mount-check.ts";
@@ -32,6 +34,15 @@ export function createDiskSpace({
       // The archive also has an index and can be larger than the last one.
       if (isFull) return 2 * largest - freeBytes;
       return hasFailed ? 2 * largest : 0;
+    },
+    /** Refuses an upload before its first byte: it would fill the disk, and make snapshots fail in the meantime. */
+    async assertFits(bytes: number): Promise<void> {
+      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      if (freeBytes === null || bytes <= freeBytes) return;
+      throw new AppError({
+        code: "storage_full",
+        userMessage: `The upload has ${bytesText(bytes)}, but the archive disk has only ${bytesText(freeBytes)} left. Nothing was stored. Free up space, then try again.`,
+      });
     },
     /** @param sizes the latest archives, as an estimate for the next ones. */
     async state(sizes: readonly number[]): Promise<SnapshotSummary["store"]> {

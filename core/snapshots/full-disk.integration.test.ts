@@ -32,8 +32,8 @@ afterAll(async () => {
 
 beforeEach(() => proxy.clear());
 
-const growState = async () => {
-  for (let index = 0; index < 30; index += 1) {
+const growState = async (keys = 30) => {
+  for (let index = 0; index < keys; index += 1) {
     await writeKey(consul.target(), `big/${index}`, seedBytes(`big/${index}`, 500_000));
   }
 };
@@ -45,12 +45,14 @@ describe.each([
 ])("%s", (_name, makeDisk) => {
   let dataFolder: string;
   let snapkeep: KillableServer;
+  let isLimitedByFile: boolean;
 
   beforeAll(async () => {
     dataFolder = makeTempFolder("snapkeep-data-");
     const archives = path.join(dataFolder, "archives");
     mkdirSync(archives);
-    const { startedBy } = await makeDisk(archives);
+    const { startedBy, errorCode } = await makeDisk(archives);
+    isLimitedByFile = errorCode === "EFBIG";
     snapkeep = await startKillableServer({ consulAddress: proxy.address, dataFolder, startedBy });
     await growState();
     tooBig = await fetchArchive(consul.target());
@@ -84,18 +86,31 @@ describe.each([
     );
   });
 
+  it("refuses an upload that announces more than the free space before its first byte", async () => {
+    const input = { fileName: "huge.snap", bytes: 2 ** 52 };
+    await expect(snapkeep.execute("snapshots.beginUpload", input, snapkeep.person)).rejects.toThrow(
+      /^The upload has .+, but the archive disk has only .+ left\./,
+    );
+  });
+
   it("refuses the upload with the reason, while the browser still sends, and keeps nothing of it", async () => {
-    const input = { fileName: "big.snap", bytes: tooBig.length };
+    await shrinkState();
+    await growState(12);
+    // The upload fits when it is announced. Then a snapshot takes the space, or the limit for files ends it.
+    const body = isLimitedByFile ? tooBig : await fetchArchive(consul.target());
+    const input = { fileName: "big.snap", bytes: body.length };
     const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, snapkeep.person);
+    const other = await snapkeep.take();
     const answer = await exchangeRaw(`${snapkeep.origin}${url}`, {
       method: "PUT",
       headers: {
         Cookie: snapkeep.cookie,
         Origin: snapkeep.origin,
-        "Content-Length": String(tooBig.length),
+        "Content-Length": String(body.length),
       },
-      body: tooBig,
+      body,
     });
+    await snapkeep.execute("snapshots.delete", { id: other.id });
     expect(answer).toMatchObject({ status: 507, errorCode: null });
     expect(JSON.parse(answer.body.toString())).toMatchObject({ code: "storage_full", detail: fullText });
     expect(await snapkeep.snapshotRow(snapshotId)).toBeNull();
@@ -109,9 +124,7 @@ describe.each([
     expect(small).toMatchObject({ state: "verified" });
     await snapkeep.execute("snapshots.delete", { id: small.id });
     // Uses three quarters of the space, which needs the leftovers to be removed.
-    for (let index = 0; index < 12; index += 1) {
-      await writeKey(consul.target(), `big/${index}`, seedBytes(`big/${index}`, 500_000));
-    }
+    await growState(12);
     expect(await snapkeep.take()).toMatchObject({ state: "verified" });
     await shrinkState();
   });

@@ -264,6 +264,7 @@ export function createSnapshotOperations(deps: {
         const place = { clusterId: input.clusterId, datacenter: input.datacenter };
         return { kind: "cluster", id: null, label: input.fileName, places: [place] };
       },
+      before: ({ bytes }) => snapshots.assertFits(bytes),
       run: async (context, input) => {
         const clusterName =
           input.clusterId === null ? "uploaded" : (await clusters.get(input.clusterId)).name;

@@ -270,6 +270,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
     /** The free space on the archive disk, or null if unknown. */
     freeBytes: () => archives.freeBytes(),
+    assertFits: diskSpace.assertFits,
     diskBytes: () => archives.diskBytes(),
 
     /** The size and duration of a datacenter's last stored snapshot, as an estimate for the next one. */
