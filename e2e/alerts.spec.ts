@@ -94,3 +94,21 @@ test("changing one setting of a mail channel keeps the others, and only requires
   await dialog.getByRole("button", { name: "Remove mail" }).click();
   await expect(page.getByText("No notification channels")).toBeVisible();
 });
+
+test("a datacenter is silenced from its page, and the silence is ended on the alerts page", async ({ page }) => {
+  await page.goto("/datacenters/c-environment/dc1");
+  await page.getByRole("button", { name: "Silence…" }).click();
+  const dialog = page.getByRole("dialog");
+  const silence = dialog.getByRole("button", { name: "Silence", exact: true });
+  await expect(silence).toBeDisabled();
+  await dialog.getByLabel("Reason").fill("Consul upgrade");
+  await silence.click();
+  const note = page.getByText(/^Silenced until .+: all alerts of dc1 in default\.$/);
+  await expect(note).toBeVisible();
+
+  await page.goto("/alerts");
+  await expect(note).toBeVisible();
+  await expect(page.getByText("Consul upgrade")).toBeVisible();
+  await page.getByRole("button", { name: "End silence" }).click();
+  await expect(note).toBeHidden();
+});
