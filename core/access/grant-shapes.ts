@@ -24,7 +24,7 @@ export const usernameSchema = z
   );
 
 /** For the name of a new account: the sign-in ignores capitals, too. */
-export const newUsernameSchema = z.string().toLowerCase().pipe(usernameSchema);
+export const newUsernameSchema = z.string().max(1_000).toLowerCase().pipe(usernameSchema);
 
 export const passwordSchema = z
   .string()
