@@ -177,7 +177,7 @@ export function createEvidenceStore({ prisma, words }: Database) {
         ["intent", "ok", "failed", "unknown"],
         place,
       );
-      const plans = [];
+      const plans: ({ id: string; selectionJson: string } | null)[] = [];
       for (const id of new Set(found.flatMap(({ targetId }) => targetId ?? [])))
         plans.push(
           await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),

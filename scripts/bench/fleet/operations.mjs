@@ -66,13 +66,13 @@ function inputOf(name, { inputsFor, world, installation, days }) {
  * Calls the operations on one cluster of the fleet. A rejected one is listed with its reason.
  * @param measure runs some work and notes its times under a name
  */
-export async function callEveryOperation({ stage, clusterId, measure, ...kit }) {
+export async function callEveryOperation({ stage, clusterId, measure, inputsFor, installation, days }) {
   const place = { clusterId, datacenter: "dc1" };
   const [{ id: snapshotId, clusterName }] = (await stage.execute("snapshots.list", place)).rows;
   /** @type {Record<string, any>} */
   const world = { ...place, snapshotId, clusterName, removalId: "m-nothing" };
   for (const { operation: name, method } of inOrder(await stage.ask("endpoints"))) {
-    const input = inputOf(name, { ...kit, world });
+    const input = inputOf(name, { inputsFor, installation, days, world });
     const [idName, read] = creating[name] ?? [];
     await measure(name, method === "GET" ? "read" : "change", async () => {
       const output = read

@@ -17,7 +17,7 @@ async function untilBackedUp(stage, since) {
 }
 
 /** Starts Snapkeep, and runs every background job and every operation. @returns their times, and the peak of memory. */
-export async function runRound({ installation, through, ...kit }, step) {
+export async function runRound({ installation, through, clusterId, inputsFor, days }, step) {
   const startedAt = Date.now();
   const stage = await installation.start(through);
   const laps = [
@@ -55,7 +55,9 @@ export async function runRound({ installation, through, ...kit }, step) {
     );
     for (const page of pages) await measure(page, "page", () => stage.load(page));
     await callEveryOperation({
-      ...kit,
+      clusterId,
+      inputsFor,
+      days,
       installation,
       stage,
       measure: (name, kind, work) => (name === "audit.verify" ? undefined : measure(name, kind, work)),

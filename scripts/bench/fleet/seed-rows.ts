@@ -1,3 +1,4 @@
+import { Prisma } from "#core/db/generated/client.ts";
 import type { Database } from "#core/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
@@ -68,7 +69,7 @@ export async function createRows({ prisma, words }: Database) {
   }
 
   async function addCopies(slots: readonly Slot[], { haveLeft }: { haveLeft: boolean }): Promise<void> {
-    const left = haveLeft ? { leftAt: `h."deletedAt"`, leftSeenAt: `h."deletedAt"` } : {};
+    const left: Record<string, string> = haveLeft ? { leftAt: `h."deletedAt"`, leftSeenAt: `h."deletedAt"` } : {};
     for (const copy of await prisma.copy.findMany({ where: { snapshotId: real.id } })) {
       const own = {
         ...{ id: `t."destinationId" || '/' || ${id}`, snapshotId: id, ...named, ...left },
@@ -121,7 +122,7 @@ export async function createRows({ prisma, words }: Database) {
         },
         ...{ state: "'passed'", phase: "'done'", trigger: "'manual'", byName: "'bench'" },
       });
-      await add("Alarm", slots, {
+      await add(Prisma.ModelName.Alarm, slots, {
         ...{ id: idWith("a"), key: `'failing ' || p."clusterId"`, ...named, since: at, endedAt: `h."at"` },
         ...{ condition: "'failing'", severity: "'warning'", title: "'Snapshots of dc1 fail'" },
         detail: "'Consul responded with 500: No cluster leader.'",
