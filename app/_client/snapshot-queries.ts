@@ -45,6 +45,15 @@ export function runningSnapshots(summary: SnapshotSummary | undefined): Snapshot
   );
 }
 
+const summaryEvery = (summary: SnapshotSummary | undefined) =>
+  runningSnapshots(summary).length > 0 ? busyMs : pollInterval(quietMs);
+
+/** Every page loads it, so it has no history. */
 export const summaryQuery = apiQuery<SnapshotSummary>("snapshots", "/snapshots/summary", {
-  every: (summary) => (runningSnapshots(summary).length > 0 ? busyMs : pollInterval(quietMs)),
+  input: { history: false },
+  every: summaryEvery,
+});
+
+export const summaryWithHistoryQuery = apiQuery<SnapshotSummary>("snapshots", "/snapshots/summary", {
+  every: summaryEvery,
 });

@@ -76,7 +76,7 @@ export function createMetrics(services: Services) {
       schedules.list(reach),
       schedules.places(),
       services.notifications.list(caller),
-      snapshots.summary(reach),
+      snapshots.summary(reach, { history: false }),
       runningJobs(),
       services.datacenters.kinds(caller),
     ]);

@@ -166,6 +166,9 @@ export const snapshotDetail = snapshotRow.extend({
 });
 export type SnapshotDetail = z.infer<typeof snapshotDetail>;
 
+/** In an address, it is a text. */
+const flag = z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]);
+
 /** The filters in the URL of the history. Empty means any. */
 export const snapshotFilter = z.object({
   q: z.string().trim().max(200).optional(),
@@ -173,7 +176,7 @@ export const snapshotFilter = z.object({
   datacenter: z.string().max(200).optional(),
   state: z.enum(snapshotStates).optional(),
   source: z.enum(snapshotSources).optional(),
-  pinned: z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]).optional(),
+  pinned: flag.optional(),
   /** ISO times; from inclusive, to exclusive. */
   from: z.iso.datetime().max(100).optional(),
   to: z.iso.datetime().max(100).optional(),
@@ -227,6 +230,10 @@ export const datacenterSummary = z.object({
   ),
 });
 export type DatacenterSummary = z.infer<typeof datacenterSummary>;
+export const summaryInput = z.object({
+  /** false: `days` and `sizes` stay empty, which is much quicker for many datacenters. */
+  history: flag.default(true),
+});
 export const snapshotSummary = z.object({
   storedCount: z.number(),
   storedBytes: z.number(),

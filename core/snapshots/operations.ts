@@ -16,6 +16,7 @@ import {
   snapshotPage,
   snapshotRef,
   snapshotSummary,
+  summaryInput,
   takeInput,
   ticket,
   uploadTicket,
@@ -62,14 +63,15 @@ export function createSnapshotOperations(deps: {
     }),
     "snapshots.summary": operation({
       api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
+      input: summaryInput,
       output: snapshotSummary,
       permission: "snapshot.read",
       sharesRun: true,
       audit: "none",
       auditAction: "snapshot.summary",
       target: () => history,
-      run: async (context) => ({
-        ...(await snapshots.summary(context.reach)),
+      run: async (context, input) => ({
+        ...(await snapshots.summary(context.reach, input)),
         proxyFault: readsForeignWords(context.caller) ? await deps.proxyFault() : null,
       }),
     }),

@@ -17,12 +17,13 @@ export async function summarize(
   store: SnapshotStore,
   nowMs: number,
   reach: Reach,
+  hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault" | "proxyFault">> {
   const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
   const all: Span = [new Date(endMs - days * dayMs), new Date(endMs)];
   const [stored, places] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
-    places.map((place) => summaryOf(store, place, all, new Date(nowMs + slackMs))),
+    places.map((place) => summaryOf(store, place, hasHistory ? all : null, new Date(nowMs + slackMs))),
   );
   return {
     ...stored,
@@ -35,14 +36,13 @@ export async function summarize(
 async function summaryOf(
   store: SnapshotStore,
   place: Datacenter,
-  all: Span,
+  span: Span | null,
   now: Date,
 ): Promise<DatacenterSummary | null> {
   const { ahead, lastAttempt, lastGood } = await store.newestOf(place, now);
   // Uploads alone don't create a datacenter to monitor.
   const newest = lastAttempt ?? ahead;
   if (newest === null) return null;
-  const counts = await store.counts(place, all, days);
   return {
     ...place,
     // A renamed cluster has rows with both names, so the latest attempt decides.
@@ -50,11 +50,22 @@ async function summaryOf(
     lastGood: lastGood === null ? null : toSnapshotRow(lastGood, null),
     lastAttempt: lastAttempt === null ? null : toSnapshotRow(lastAttempt, null),
     ahead: ahead === null ? null : { id: ahead.id, takenAt: ahead.takenAt.toISOString() },
+    ...(span === null ? { days: [], sizes: [] } : await historyOf(store, place, span)),
+  };
+}
+
+async function historyOf(
+  store: SnapshotStore,
+  place: Datacenter,
+  span: Span,
+): Promise<Pick<DatacenterSummary, "days" | "sizes">> {
+  const counts = await store.counts(place, span, days);
+  return {
     days: counts.map(([good, [stale, staleAt], [failed, failedAt]], day) => {
-      const date = new Date(all[0].getTime() + day * dayMs).toISOString().slice(0, 10);
+      const date = new Date(span[0].getTime() + day * dayMs).toISOString().slice(0, 10);
       return { date, good, stale, failed, staleAt: toIso(staleAt), failedAt: toIso(failedAt) };
     }),
-    sizes: await store.sizes(place, all, sizesMax),
+    sizes: await store.sizes(place, span, sizesMax),
   };
 }
 

@@ -3,7 +3,7 @@
 import { keepPreviousData, type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
-import { snapshotListQuery, summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotListQuery, summaryWithHistoryQuery } from "#app/_client/snapshot-queries.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useWide } from "#app/_client/use-wide.ts";
@@ -89,7 +89,7 @@ function Rows({ list, filters, wide, today, onChange }: RowsProps) {
   const router = useRouter();
   const [choices, setChoices] = useStored("snapkeep.history.columns", readChoices);
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
-  const summary = useQuery({ ...summaryQuery, placeholderData: keepPreviousData });
+  const summary = useQuery({ ...summaryWithHistoryQuery, placeholderData: keepPreviousData });
   const selection = useSelection(list.data?.rows ?? noRows);
   const acts = useRowActs(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
