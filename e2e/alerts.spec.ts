@@ -95,7 +95,9 @@ test("changing one setting of a mail channel keeps the others, and only requires
   await expect(page.getByText("No notification channels")).toBeVisible();
 });
 
-test("a datacenter is silenced from its page, and the silence is ended on the alerts page", async ({ page }) => {
+test("a datacenter is silenced from its page, and the silence is ended on the alerts page", async ({
+  page,
+}) => {
   await page.goto("/datacenters/c-environment/dc1");
   await page.getByRole("button", { name: "Silence…" }).click();
   const dialog = page.getByRole("dialog");

@@ -134,7 +134,12 @@ export function* plausibleRows(count: number, fromMs: number, seed = 7): Generat
 }
 
 /** Fills an empty log with a chain of these rows, or continues one `after` its head, and puts down the head. */
-export async function fillLog(db: Database, rows: Iterable<Columns>, chainKey = testChainKey, after: Link = { entry: 0, hash: firstPreviousHash }): Promise<void> {
+export async function fillLog(
+  db: Database,
+  rows: Iterable<Columns>,
+  chainKey = testChainKey,
+  after: Link = { entry: 0, hash: firstPreviousHash },
+): Promise<void> {
   const seals = createSeals(chainKey);
   const names = [...hashedColumns, "hash", "seal"];
   const [entryValue, ...values] = names.map((_, at) => `"row"."value" ->> ${at}`);

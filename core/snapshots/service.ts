@@ -128,7 +128,10 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     places: () => store.datacenters(null),
     /** Datacenters that a good snapshot was taken of here. */
     takenPlaces: () => store.takenPlaces(),
-    async summary(reach: Reach = null, { history = true } = {}): Promise<Omit<SnapshotSummary, "proxyFault">> {
+    async summary(
+      reach: Reach = null,
+      { history = true } = {},
+    ): Promise<Omit<SnapshotSummary, "proxyFault">> {
       const summary = await summarize(store, clock.nowMs(), reach, history);
       const sizes = summary.datacenters.map(({ lastGood }) => lastGood?.archiveBytes ?? 0);
       return { ...summary, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };

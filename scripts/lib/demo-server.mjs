@@ -23,7 +23,15 @@ function canConnect(port, host) {
  * run inside it first. `through`: a command that starts it. `isSetUp`: it has a user, so it prints no token.
  * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string, through?: string[], isSetUp?: boolean }} options
  */
-export async function startSnapkeep({ host, port, env, preload = [], program = inRepo("dist/main.mjs"), through = [], isSetUp = false }) {
+export async function startSnapkeep({
+  host,
+  port,
+  env,
+  preload = [],
+  program = inRepo("dist/main.mjs"),
+  through = [],
+  isSetUp = false,
+}) {
   /** @type {string | null} */
   let setupToken = null;
   const imports = [inRepo("scripts/lib/die-with-parent.mjs"), ...preload].flatMap((file) => [

@@ -69,7 +69,9 @@ export async function createRows({ prisma, words }: Database) {
   }
 
   async function addCopies(slots: readonly Slot[], { haveLeft }: { haveLeft: boolean }): Promise<void> {
-    const left: Record<string, string> = haveLeft ? { leftAt: `h."deletedAt"`, leftSeenAt: `h."deletedAt"` } : {};
+    const left: Record<string, string> = haveLeft
+      ? { leftAt: `h."deletedAt"`, leftSeenAt: `h."deletedAt"` }
+      : {};
     for (const copy of await prisma.copy.findMany({ where: { snapshotId: real.id } })) {
       const own = {
         ...{ id: `t."destinationId" || '/' || ${id}`, snapshotId: id, ...named, ...left },

@@ -1,5 +1,4 @@
 "use client";
-import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
@@ -7,6 +6,7 @@ import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
 import { formatCount } from "#app/_ui/format.ts";
 import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
@@ -36,9 +36,12 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
           <li key={alarm.id}>
             <StateText state={alarm.severity} />
             <div>
-              <b className="med"><ShortTimes text={shortTitle(alarm)} /></b>
+              <b className="med">
+                <ShortTimes text={shortTitle(alarm)} />
+              </b>
               <small>
-                <ShortTimes text={alarm.detail} /> <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
+                <ShortTimes text={alarm.detail} />{" "}
+                <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
               </small>
             </div>
             <div>

@@ -1,7 +1,7 @@
 "use client";
-import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { AlarmView } from "#core/notifications/contract.ts";
@@ -21,8 +21,12 @@ export function ResolvedPanel({ alarms }: { alarms: readonly AlarmView[] }) {
           <li key={alarm.id}>
             <StateText state="done" word="Resolved" />
             <div>
-              <b className="med"><ShortTimes text={shortTitle(alarm)} /></b>
-              <small><ShortTimes text={alarm.detail} /></small>
+              <b className="med">
+                <ShortTimes text={shortTitle(alarm)} />
+              </b>
+              <small>
+                <ShortTimes text={alarm.detail} />
+              </small>
             </div>
             <span className="tn t3">
               <Utc at={alarm.since} as="short" /> to <Utc at={alarm.endedAt} as="short" />
