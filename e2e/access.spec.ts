@@ -16,7 +16,8 @@ function allPages(): string[] {
     });
 }
 
-const open = ["/sign-in", "/setup"];
+/** The manual is needed when signing in fails, and has nothing of this installation. */
+const open = ["/sign-in", "/setup", "/manual", "/manual/s-000000000000"];
 
 for (const page of allPages().filter((path) => !open.includes(path))) {
   test(`${page} is not shown without a session`, async ({ world }) => {
