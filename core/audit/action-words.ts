@@ -1,4 +1,5 @@
 import type { Told } from "./contract.ts";
+import { restoreSuffix } from "./target-words.ts";
 import type { Verb } from "./verbs.ts";
 
 /** What the actor does, in the infinitive. `target-words.ts` explains what can be in braces. */
@@ -199,7 +200,8 @@ export const actionWords: Readonly<Record<string, Words>> = {
   "snapshot.note": "change the note of {snapshot}",
   "snapshot.pin": pin,
   "snapshot.summary": "list the latest snapshots",
-  "snapshot.take": "take a snapshot of {datacenter}",
+  "snapshot.take": ({ target }) =>
+    `take a ${restoreSuffix.test(target) ? "safety " : ""}snapshot of {datacenter}`,
   "snapshot.upload": "upload {file}",
   "snapshot.values": "read a value in {snapshot}",
   "snapshot.verify": "verify {snapshot} again",

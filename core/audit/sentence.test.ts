@@ -61,6 +61,8 @@ it.each<[string, string, Partial<Told>, string]>([
   ["restore.request", "dc1 in prod from s-1", { ...system("expiry"), outcome: "failed" }, "Snapkeep ended the expired request to restore dc1 in prod from s-1"],
   ["snapshot.delete", "dc1, s-1", system("retention"), "Retention deleted the snapshot s-1 of dc1"],
   ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep, after a restart, took a snapshot of dc1"],
+  ["snapshot.take", "dc1 in prod from s-1", {}, "ada took a safety snapshot of dc1 in prod"],
+  ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned the snapshot s-1"],
   ["snapshot.download", "a link", { outcome: "denied" }, "ada was not allowed to download a snapshot"],
   ["destination.set", "{user}", { changes: added }, "ada added the destination {user} (/mnt/backup)"],

@@ -24,6 +24,9 @@ function readSnapshot(label: string): Parts {
   return [words("the snapshot "), code(id), ...of];
 }
 
+/** A safety snapshot has the target of its restore, which ends like this. */
+export const restoreSuffix = / from s-\S+(?: \(rollback of \S+\))?$/;
+
 /** `dc1 in prod from s-7f3k (rollback of r-2m9x)`. */
 function readRestore(label: string, preposition: string): Parts {
   const [, datacenter, id = ""] = /^(.*) from (\S+)(?: \(rollback of \S+\))?$/s.exec(label) ?? [];
@@ -82,7 +85,10 @@ export const targetWords: Readonly<Record<string, Target>> = {
   cluster: named("cluster"),
   comparison: plain("two snapshots"),
   // After a restart, the target of a snapshot is `dc1, s-7f3k`.
-  datacenter: { unknown: "a datacenter", read: (label) => [name(label.replace(/, s-\S+$/, ""))] },
+  datacenter: {
+    unknown: "a datacenter",
+    read: (label) => [name(label.replace(/, s-\S+$/, "").replace(restoreSuffix, ""))],
+  },
   destination: { unknown: "a destination", read: readDestination },
   file: {
     unknown: "an archive",
