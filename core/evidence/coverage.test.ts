@@ -76,6 +76,11 @@ it("days before a cluster was added don't count", () => {
   });
 });
 
+it("days before a cluster was added don't count after its removal, either", () => {
+  const known = { times: daily(20, 25), addition: march(20), ...removed(march(25, 12)) };
+  expect(inMarch(known).snapshots).toMatchObject({ longestGapMinutes: dayMinutes, daysWithout: [] });
+});
+
 it("a datacenter without an earlier snapshot may have joined its cluster later", () => {
   expect(inMarch({ times: daily(20, 31) }).mayBeNew).toBe(true);
   expect(inMarch({ times: daily(1, 20) }).mayBeNew).toBe(false);

@@ -9,6 +9,8 @@ type Known = {
   before: Date | null;
   /** When the cluster was last added. null: it was removed. */
   createdAt: Date | null;
+  /** The audit entry about adding the cluster, which outlasts its removal. */
+  addition?: Date | undefined;
   /** Whether Snapkeep monitors the datacenter now. */
   isListed: boolean;
   /** The audit entries about removing the cluster and the datacenter, newest first. */
@@ -43,7 +45,8 @@ export function coverageOf(known: Known, from: Date, until: Date): Coverage {
 }
 
 /** A cluster that was removed and added again isn't new: its earlier days count. */
-function firstAddedAt({ createdAt, times, before, clusterRemovals }: Known, from: Date): Date | null {
+function firstAddedAt({ times, before, clusterRemovals, ...known }: Known, from: Date): Date | null {
+  const createdAt = known.createdAt ?? known.addition ?? null;
   if (createdAt === null || createdAt <= from || before !== null) return null;
   const isFirst = times.firstMs >= createdAt.getTime() && clusterRemovals.every((at) => at >= createdAt);
   return isFirst ? createdAt : null;

@@ -25,6 +25,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: Asked, end:
   const removals = (await store.entries(["cluster.remove", "cluster.remove_datacenter"], always)).reverse();
   const removalsOf = (clusterId: string, datacenter: string | null) =>
     removals.filter((one) => one.clusterId === clusterId && one.datacenter === datacenter);
+  const additions = await store.entries(["cluster.add"], always);
   const settingsOf = await readSettings(store);
 
   const found = tallies.all().map((tally) => {
@@ -36,6 +37,7 @@ export async function gatherDatacenters(store: EvidenceStore, asked: Asked, end:
         times: tally.good,
         before: earlier.get(tally) ?? null,
         createdAt: cluster === undefined ? null : new Date(cluster.createdAt),
+        addition: additions.find(({ targetId }) => targetId === clusterId)?.at,
         isListed: cluster !== undefined && known.some((one) => isSame(one, tally)),
         clusterRemovals: clusterRemovals.map(({ at }) => at),
         ownRemovals: removalsOf(clusterId, datacenter).map(({ at }) => at),
