@@ -58,9 +58,11 @@ export async function gatherEvidence(
 
 async function gatherAccess(sources: EvidenceSources, span: Span) {
   const changes = await sources.store.entries(rolesActions, always);
-  const restorers = await holdersOf(sources, changes, ["restore.run", "snapshot.delete"]);
+  const removals = await sources.store.entries(["cluster.remove"], always);
+  const restorers = await holdersOf(sources, changes, ["restore.run", "snapshot.delete"], removals);
   // A backup token receives the archive of each snapshot that it takes.
-  const readers = await holdersOf(sources, changes, ["snapshot.download", "snapshot.save", "secret.reveal"]);
+  const reading = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
+  const readers = await holdersOf(sources, changes, reading, removals);
   return {
     rolesHeld: heldRoles(restorers.histories, span),
     people: restorers.now,

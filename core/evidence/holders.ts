@@ -10,6 +10,8 @@ import { type History, withUnrecorded } from "./held-roles.ts";
 
 export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
 
+type Removal = { targetId: string | null; target: string };
+
 export type HolderSources = {
   access: Pick<AccessService, "people">;
   tokens: Pick<TokenService, "list">;
@@ -28,9 +30,13 @@ export async function holdersOf(
   deps: HolderSources,
   changes: readonly RoleChange[],
   permissions: readonly Permission[],
+  removals: readonly Removal[],
 ): Promise<Holders> {
   const wanted = roles.filter((role) => permissionsOfRole[role].some((one) => permissions.includes(one)));
-  const clusters = new Map((await deps.clusters.list()).map(({ id, name }) => [id, name]));
+  const clusters = new Map<string | null, string>([
+    ...removals.map(({ targetId, target }) => [targetId, `${target} (removed)`] as const),
+    ...(await deps.clusters.list()).map(({ id, name }) => [id, name] as const),
+  ]);
   const placeOf = ({ clusterId, datacenter }: Grant): string => {
     if (clusterId === null) return "all clusters";
     const name = clusters.get(clusterId) ?? clusterId;
