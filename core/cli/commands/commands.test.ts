@@ -4,6 +4,9 @@ import { adminCommands } from "../admin/commands.ts";
 import { type Commands, runCommandLine } from "../run.ts";
 import { allActions } from "./index.ts";
 
+// Loading all of Snapkeep can take longer than a test may on a busy machine.
+for (const load of Object.values(adminCommands)) await load();
+
 async function run(args: string[], commands?: Commands): Promise<string> {
   let said = "";
   const out = {
