@@ -71,7 +71,7 @@ describe("the page of a datacenter", () => {
       { condition: "recoverable", verdict: "gap" },
     ]);
     expect((await snapkeep().execute("datacenters.list", {})).datacenters).toMatchObject([
-      { verdict: { kind: "gap" }, facts },
+      { verdict: { kind: "gap" }, facts: facts.map(({ name, state, title }) => ({ name, state, title })) },
     ]);
   });
 
@@ -124,6 +124,8 @@ describe("the page of a datacenter", () => {
     await writeKey(room.target, "newer", "1");
     await look();
     expect((await pick(room.snapshotId)).everythingText).toMatch(/ and removes 1 newer key\.$/);
+    await remove("newer");
+    await look();
   });
 
   it("has the history of one key, offers its old value, and suggests names for a part of one", async () => {

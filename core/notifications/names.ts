@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import type { Place } from "#core/kernel/permission.ts";
 
 /** The page of a change that waits for approval. */
 export const changeHref = (id: string): string => `/schedules#${id}`;
@@ -19,8 +19,9 @@ export const isChosen = (only: readonly string[], condition: string): boolean =>
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;
 
 /** The datacenter or the cluster that contains all these places, otherwise the installation. */
-export function commonPlace([first = everywhere, ...others]: readonly Place[]): Place {
+export function commonPlace([first, ...others]: readonly Place[]): Place {
+  if (first === undefined || others.some((one) => one.clusterId !== first.clusterId))
+    return { clusterId: null, datacenter: null };
   const { clusterId, datacenter } = first;
-  if (others.some((one) => one.clusterId !== clusterId)) return everywhere;
   return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
 }
