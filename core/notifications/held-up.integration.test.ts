@@ -89,6 +89,8 @@ describe("an alert that ends before it could be sent", () => {
     await look(dayMs + minuteMs);
     await snapkeep.stop();
     snapkeep = await start(snapkeep.dataFolder);
+    // The start looks for alerts, too, and must not still be sending when the channel works again.
+    await look();
     await snapkeep.take();
     down.way = "works";
     await look(dayMs / 2);

@@ -157,14 +157,14 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
 });
 
 it("an operation without a limit reads no archive, nor has it read", async () => {
+  // Proves that the check works, because it detects a limited operation.
+  await ask("contents.value");
+  expect(readers).toContain("contents.value");
   const unlimited = operationNames.filter((name) => loadOf(name) === undefined);
   const isLast = (name: string): boolean => /\.(remove|delete)/.test(name);
   for (const name of [...unlimited.filter((one) => !isLast(one)), ...unlimited.filter(isLast)])
     await ask(name);
   expect([...readers].filter((name) => loadOf(name) === undefined)).toEqual([]);
-  // Proves that the check works, because it detects a limited operation.
-  await ask("contents.value");
-  expect(readers).toContain("contents.value");
 });
 
 it("the manual lists the right limits", () => {

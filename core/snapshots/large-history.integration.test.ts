@@ -36,7 +36,9 @@ const all = Array.from({ length: 6_000 }, (_, n) => {
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "127.0.0.1:1" });
   const db = await openTestDatabase(snapkeep.dataFolder);
-  await db.prisma.snapshot.createMany({ data: all });
+  // One transaction for all would exceed its time limit on a busy machine.
+  for (let at = 0; at < all.length; at += 1_000)
+    await db.prisma.snapshot.createMany({ data: all.slice(at, at + 1_000) });
   await db.close();
 });
 
