@@ -134,6 +134,7 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
       output: alertList.extend({
         datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict })),
       }),
+      sharesRun: true,
       ...{ ...reading, auditAction: "alert.list" },
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {
