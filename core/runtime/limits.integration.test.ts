@@ -158,16 +158,16 @@ it("thirty calls of a read that grows with the number of datacenters cost no mor
 
 it("an operation without a limit reads no archive, nor has it read", async () => {
   // An index that is already open isn't read again.
-  const useNewSnapshot = async () => {
+  const uploadAnother = async () => {
     const { clusterId, datacenter } = world;
     const snapshotId = await uploadArchive(snapkeep, writeArchive({}), { clusterId, datacenter });
     world = { ...world, snapshotId };
   };
-  await useNewSnapshot();
+  await uploadAnother();
   // Proves that the check works, because it detects a limited operation.
   await ask("contents.value");
   expect(readers).toContain("contents.value");
-  await useNewSnapshot();
+  await uploadAnother();
   const unlimited = operationNames.filter((name) => loadOf(name) === undefined);
   const isLast = (name: string): boolean => /\.(remove|delete)/.test(name);
   for (const name of [...unlimited.filter((one) => !isLast(one)), ...unlimited.filter(isLast)])
