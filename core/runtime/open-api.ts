@@ -126,8 +126,21 @@ function success(endpoint: Endpoint, operation: AnyOperation): Json {
 }
 
 function toSchema(schema: z.ZodType, io: "input" | "output"): JsonObject {
-  const { $schema: _, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: "any" });
+  const { $schema: _, ...rest } = z.toJSONSchema(schema, {
+    io,
+    unrepresentable: "any",
+    override: ({ jsonSchema }) => void (io === "input" && joinNullableText(jsonSchema)),
+  });
   return rest as JsonObject;
+}
+
+/** zod describes a text or null as alternatives once it has a limit. Generated clients should keep their one type. */
+function joinNullableText(schema: z.core.JSONSchema.BaseSchema): void {
+  const [text, other, ...more] = schema.anyOf ?? [];
+  if (text?.type !== "string" || text.enum !== undefined || other?.type !== "null" || more.length > 0) return;
+  if (text.const !== undefined) return;
+  delete schema.anyOf;
+  Object.assign(schema, text, { type: ["string", "null"] });
 }
 
 /**
