@@ -79,12 +79,15 @@ describe("killed before the first byte, nothing was replaced", () => {
     expect(putRequests()).toEqual([]);
   });
 
-  it("when the archive is read once more, right before it is sent", async () => {
+  it("when the safety snapshot is verified, and the archive is still being checked", async () => {
     const isThere = await room.mark();
     const input = await room.look();
     const opened = await room.snapkeep().holdNext("open:before");
     const id = await room.start(input);
     await opened.reached;
+    await waitFor("the safety snapshot", async () =>
+      (await room.read(id)).safetySnapshot?.state === "verified" ? true : null,
+    );
     await room.killAndStartAgain();
     expect(await room.read(id)).toMatchObject({
       state: "failed",

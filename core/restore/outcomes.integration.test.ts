@@ -228,12 +228,12 @@ describe("while a restore runs", () => {
   it("it can be cancelled until the first byte is sent, and another one for the datacenter waits", async () => {
     await room.mark("cancelled");
     const input = await room.input();
-    // The archive is read twice: for its checksum, and for the upload.
-    for (const times of [0, 1]) {
+    // The archive is read twice: for its checksum during the safety snapshot, and for the upload.
+    for (const [times, phase] of ["safety", "sending"].entries()) {
       const { held, release } = holdAfter(times);
       const id = await room.begin(input);
       await held;
-      expect(await room.read(id)).toMatchObject({ state: "running", phase: "sending", cancellable: true });
+      expect(await room.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
       expect(await refusal(room.begin(input))).toBe(
         "conflict: Another restore of dc1 is running. Wait until it finishes.",
       );
@@ -309,7 +309,7 @@ describe("while a restore runs", () => {
 
   it("a stop of Snapkeep before the first byte cancels it", async () => {
     const input = await room.input();
-    const { held, release } = holdAfter(0);
+    const { held, release } = holdAfter(1);
     const id = await room.begin(input);
     await held;
     const again = room.startAgain();

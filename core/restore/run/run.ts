@@ -35,10 +35,11 @@ export function createRestoreRun(deps: RunDeps) {
     await assertUnchangedSincePreflight(deps, restoring);
     const kept = await deps.keepAuthMethods(row, secrets.token);
     if (kept.length > 0) await steps.log(`Auth methods saved with the safety snapshot: ${kept.join(", ")}`);
+    const unneeded = new AbortController();
     const [checkedVersion] = await Promise.all([
-      checkInAdvance(deps, restoring),
+      checkInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
       takeSafety(deps, restoring),
-    ]);
+    ]).finally(() => unneeded.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
     await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));

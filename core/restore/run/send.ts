@@ -13,10 +13,10 @@ type Deps = Pick<
  * Checks the archive while Consul writes the safety snapshot.
  * @returns when the file was last changed, or null if it didn't pass. `send` then checks again and says why.
  */
-export async function checkInAdvance({ snapshots }: Deps, { row, job }: Restoring): Promise<number | null> {
+export async function checkInAdvance(deps: Deps, id: string, signal: AbortSignal): Promise<number | null> {
   try {
-    const archive = await snapshots.openArchive(row.snapshotId);
-    await assertUnchanged(archive, job.signal);
+    const archive = await deps.snapshots.openArchive(id);
+    await assertUnchanged(archive, signal);
     return archive.changedAtMs;
   } catch {
     return null;
