@@ -43,7 +43,8 @@ export function ChannelDialog({ saved, conditions, ...common }: Props) {
   const save = useAction(
     () =>
       saveChannel({
-        ...(saved === null ? {} : { id: saved.id }),
+        // The form has no field for the repetition, which the API or a settings file may have set.
+        ...(saved === null ? {} : { id: saved.id, repeatHours: saved.repeatHours }),
         name,
         ...scope,
         leastSeverity,

@@ -79,7 +79,8 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   });
   const onSave = () =>
     save.mutate({
-      ...(saved === null ? {} : { id: saved.id }),
+      // The form has no field for the interval of checks, which the API or a settings file may have set.
+      ...(saved === null ? {} : { id: saved.id, checkDays: saved.checkDays }),
       ...(isKnown(saved) ? changesOf(saved, typed) : { config: { kind, ...given } as Config }),
       ...settings,
       enabled: enabled && !encrypts,
