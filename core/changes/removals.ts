@@ -265,7 +265,7 @@ export function createRemovals(deps: RemovalDeps) {
       const row = await find(id, tx);
       if (row.state === "over") throw conflict("The records are back. There is nothing to confirm.");
       if (row.state === "confirmed")
-        throw conflict(`${row.confirmedBy ?? "Somebody"} has already confirmed this.`);
+        throw conflict(`${row.confirmedBy ?? "Another user"} has already confirmed this.`);
       await confirm(row, by, tx);
     },
 

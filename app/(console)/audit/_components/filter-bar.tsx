@@ -30,7 +30,7 @@ export function FilterBar({ url, page }: { url: AuditUrl; page: AuditPage | unde
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
       <SearchField value={filters.q} onChange={(q) => change({ q })} />
       <ToggleChip
-        label="People only"
+        label="Users only"
         on={filters.kind === "person"}
         onChange={(on) => change({ kind: on ? "person" : null })}
       />
