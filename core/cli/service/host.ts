@@ -10,7 +10,7 @@ import type { Variables } from "./environment-file.ts";
 import { foldersInUse } from "./installation.ts";
 import { environmentFile, type Host, serviceUser, stateFolder } from "./plan.ts";
 import { hasInstallation, isDataFolderGiven } from "./settings.ts";
-import { readIfPossible, readUnit, runProgram, unitFile, variablesOf } from "./systemd.ts";
+import { isServiceActive, readIfPossible, readUnit, runProgram, unitFile, variablesOf } from "./systemd.ts";
 import type { Program } from "./unit-text.ts";
 
 /** Variables for one start or for commands, which a service must not keep. */
@@ -39,7 +39,13 @@ export async function readHost(flags: Variables): Promise<{ host: Host; env: Env
   assertFlagsApply(flags, env);
   const isNewData = !hasInstallation(env.SNAPKEEP_DATA);
   if (unit === null && isNewData && !isDataFolderGiven()) assertNoEarlierData(env);
-  if (unit?.isRunning !== true) await assertPortFree(env, isNewFile);
+  const isRunning = unit?.isRunning ?? isServiceActive();
+  // The deleted unit may have named another data folder. An empty service must not replace that one.
+  if (unit === null && isRunning && isNewData)
+    throw new UsageError(
+      `The service is running, but ${visible(env.SNAPKEEP_DATA)} has no data. Set SNAPKEEP_DATA in ${environmentFile} to its data folder, or stop it to start empty.`,
+    );
+  if (!isRunning) await assertPortFree(env, isNewFile);
   const sample = (name: string) => readFileSync(path.join(program.root, "deploy", "systemd", name), "utf8");
   const folders = await foldersInUse(env);
   const user = unit?.user ?? serviceUser;

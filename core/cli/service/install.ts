@@ -13,6 +13,7 @@ import { service } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, complain } from "../io.ts";
 import { visible } from "../visible-text.ts";
+import type { Variables } from "./environment-file.ts";
 import { readHost } from "./host.ts";
 import { type Host, type Plan, planInstall, type Step, stateFolder } from "./plan.ts";
 import { waitForStart } from "./started.ts";
@@ -27,17 +28,37 @@ export async function run([act, ...rest]: readonly string[], io: CommandIo): Pro
   const port = wholeNumber("port", values.port, [1, 65_535]);
   const isDry = values["dry-run"] === true;
   assertPossible(isDry);
-  // Edits of the unit count, even if systemd hasn't loaded them yet.
-  if (!isDry) runProgram(["systemctl", "daemon-reload"]);
-  const { host, env } = await readHost({
+  const flags = {
     ...(port === undefined ? {} : { SNAPKEEP_PORT: String(port) }),
     ...(values.host === undefined ? {} : { SNAPKEEP_HOST: values.host.trim() }),
-  });
-  const plan = planInstall(host, values["no-start"] !== true);
+  };
+  const mayStart = values["no-start"] !== true;
   if (isDry) {
-    await say(io, [...dryRunLines(plan), ...plan.notes]);
+    const { host } = await readHost(flags);
+    const plan = planInstall(host, mayStart);
+    await say(io, [...dryRunLines(plan), ...plan.notes, ...host.folders.faults]);
     return exitCodes.fine;
   }
+  // Edits of the unit count, even if systemd hasn't loaded them yet.
+  runProgram(["systemctl", "daemon-reload"]);
+  const first = await install(flags, mayStart, io);
+  if (first === null) return exitCodes.found;
+  // The destinations of an earlier version can only be read after the server has migrated its database.
+  const isIncomplete = first.isChanged && first.start?.isReady === true && first.faults.length > 0;
+  const last = isIncomplete ? await install(flags, mayStart, io) : first;
+  if (last === null) return exitCodes.found;
+  await say(io, [
+    ...(first.isChanged ? [] : ["Nothing to change."]),
+    ...new Set([...first.notes, ...last.notes, ...last.faults]),
+    ...(last.start === null ? [] : ["", ...last.start.lines]),
+  ]);
+  return last.start?.isReady === false ? exitCodes.found : exitCodes.fine;
+}
+
+/** Performs the plan, and waits for the server. @returns null after a failure, which it has printed */
+async function install(flags: Variables, mayStart: boolean, io: CommandIo) {
+  const { host, env } = await readHost(flags);
+  const plan = planInstall(host, mayStart);
   const since = new Date();
   const fault =
     (await perform(plan.first, plan.user, io)) ??
@@ -45,14 +66,14 @@ export async function run([act, ...rest]: readonly string[], io: CommandIo): Pro
     (await perform(plan.steps, plan.user, io));
   if (fault !== null) {
     await complain(io, visible(fault));
-    return exitCodes.found;
+    return null;
   }
-  const isSame = plan.first.length + plan.steps.length === 0;
-  await say(io, [...(isSame ? ["Nothing to change."] : []), ...plan.notes, ...folderNotes(host, plan.user)]);
-  if (!plan.runs) return exitCodes.fine;
-  const { isReady, lines } = await waitForStart(env, since);
-  await say(io, ["", ...lines]);
-  return isReady ? exitCodes.fine : exitCodes.found;
+  return {
+    isChanged: plan.first.length + plan.steps.length > 0,
+    notes: [...plan.notes, ...folderNotes(host, plan.user)],
+    faults: host.folders.faults,
+    start: plan.runs ? await waitForStart(env, since) : null,
+  };
 }
 
 const isRoot = (): boolean => process.geteuid?.() === 0;

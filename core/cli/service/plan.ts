@@ -42,7 +42,7 @@ export type Plan = {
 
 /** Adds what is missing. It only replaces a unit that it has written and that is unedited. */
 export function planInstall(host: Host, mayStart: boolean): Plan {
-  const { unit, folders } = host;
+  const { unit } = host;
   const user = unit?.user ?? serviceUser;
   const written =
     unit === null || isUnedited(host.unitText ?? "") ? toUnit(host.samples.unit, host.program) : null;
@@ -66,7 +66,6 @@ export function planInstall(host: Host, mayStart: boolean): Plan {
   ];
   const notes = [
     ...(written === null ? [`${unit?.file} has your own text, and stays as it is.`] : []),
-    ...folders.faults,
     ...hiddenFiles(host),
     ...allFolders(host)
       .filter((folder) => !fitsInUnit(folder))

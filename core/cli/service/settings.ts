@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync } from "node:fs";
 import path from "node:path";
 import { settingText } from "#core/kernel/setting-text.ts";
 import type { Variables } from "./environment-file.ts";
-import { hasSystemd, readUnit, unitFile, variablesOf } from "./systemd.ts";
+import { hasSystemd, readIfPossible, readUnit, unitFile, variablesOf } from "./systemd.ts";
 
 type Shell = { readonly [name: string]: string | undefined };
 
@@ -17,7 +17,7 @@ export const hasInstallation = (dataFolder: string): boolean =>
  * Gives a command the settings of this host's service. A command that names an installation, or finds one in its
  * default folder, stays with that.
  * @param needs `folders` for the commands that work without a database
- * @returns a hint if this user can't use the service's data
+ * @returns a hint if this user can't use the service's data or settings
  */
 export function applyServiceSettings(args: readonly string[], needs: "all" | "folders"): string | null {
   const { env } = process;
@@ -28,7 +28,11 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
   if (!mayUse(settingText("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, settingsFor(needs, service, env));
-  return null;
+  // The sample of 0.1.0 was only for root.
+  const closed = unit?.environmentFiles.find((file) => existsSync(file) && readIfPossible(file) === null);
+  return closed === undefined
+    ? null
+    : `This user can't read the service's settings in ${closed}. To use them, run the command as root.`;
 }
 
 export function isForOtherData(args: readonly string[], shell: Shell): boolean {

@@ -37,6 +37,9 @@ export function readUnit(): Unit | null {
   return status === 0 ? parseUnit(out) : null;
 }
 
+/** A service keeps running after its unit was deleted. */
+export const isServiceActive = (): boolean => runProgram(["systemctl", "is-active", unitName]).status === 0;
+
 /** @param shown the output of `systemctl show` */
 export function parseUnit(shown: string): Unit | null {
   const all = (name: string) =>
