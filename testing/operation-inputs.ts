@@ -91,6 +91,8 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "protection.markNeeded": { clusterId, fact: "copy" },
     "snapshots.list": {},
     "snapshots.get": snapshot,
+    "snapshots.status": {},
+    "snapshots.charts": {},
     "snapshots.summary": {},
     "snapshots.take": place,
     "snapshots.save": place,

@@ -83,6 +83,8 @@ export const operationTable: Record<OperationName, Line> = {
   "protection.markNeeded": ["change", "cluster.needed", administrator, "place"],
   "snapshots.list": ["none", "snapshot.list", all, "somewhere"],
   "snapshots.get": ["none", "snapshot.get", all, "place"],
+  "snapshots.status": ["none", "snapshot.summary", all, "somewhere"],
+  "snapshots.charts": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.summary": ["none", "snapshot.summary", all, "somewhere"],
   "snapshots.take": ["long-act", "snapshot.take", operator, "place", "snapshot"],
   "snapshots.save": ["long-act", "snapshot.take", saver, "place", "snapshot"],

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
-import { summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { type RightsByPermission, ViewerProvider } from "#app/_client/viewer.tsx";
 import { Prefetch } from "#app/_server/prefetch.tsx";
@@ -22,7 +22,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
     <Providers nonce={nonce} nowMs={Date.now()}>
       <EarlyActsScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={rightsOf(viewer)}>
-        <Prefetch queries={[datacentersQuery, worstVerdictsQuery, summaryQuery, newestRestoresQuery]}>
+        <Prefetch queries={[datacentersQuery, worstVerdictsQuery, snapshotStatusQuery, newestRestoresQuery]}>
           <VersionProvider version={fullVersion}>
             <Shell>{children}</Shell>
           </VersionProvider>

@@ -1,10 +1,12 @@
 import type { ChangeAnswer } from "#core/changes/contract.ts";
 import type {
+  ChartsInput,
   ListInput,
+  SnapshotCharts,
   SnapshotDetail,
   SnapshotPage,
   SnapshotRow,
-  SnapshotSummary,
+  SnapshotStatus,
 } from "#core/snapshots/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
@@ -37,23 +39,16 @@ export const snapshotChangeQuery = (id: string) =>
   });
 
 /** Snapshots in progress. */
-export function runningSnapshots(summary: SnapshotSummary | undefined): SnapshotRow[] {
-  return (summary?.datacenters ?? []).flatMap(({ lastAttempt }) =>
-    lastAttempt !== null && (lastAttempt.state === "taking" || lastAttempt.state === "uploading")
-      ? [lastAttempt]
-      : [],
-  );
-}
+export const runningSnapshots = (status: SnapshotStatus | undefined): SnapshotRow[] =>
+  status?.recent.filter(isInProgress) ?? [];
 
-const summaryEvery = (summary: SnapshotSummary | undefined) =>
-  runningSnapshots(summary).length > 0 ? busyMs : pollInterval(quietMs);
-
-/** Every page loads it, so it has no history. */
-export const summaryQuery = apiQuery<SnapshotSummary>("snapshots", "/snapshots/summary", {
-  input: { history: false },
-  every: summaryEvery,
+/** Every page loads it. */
+export const snapshotStatusQuery = apiQuery<SnapshotStatus>("snapshots", "/snapshots/status", {
+  every: (status) => (runningSnapshots(status).length > 0 ? busyMs : pollInterval(quietMs)),
 });
 
-export const summaryWithHistoryQuery = apiQuery<SnapshotSummary>("snapshots", "/snapshots/summary", {
-  every: summaryEvery,
-});
+/** Of a list's filters, only datacenter and time apply to its charts. */
+export const snapshotChartsQuery = ({ clusterId, datacenter, from, to }: ChartsInput) =>
+  apiListQuery<SnapshotCharts>("snapshots", "/snapshots/charts", {
+    input: { clusterId, datacenter, from, to },
+  });

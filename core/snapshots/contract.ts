@@ -230,10 +230,6 @@ export const datacenterSummary = z.object({
   ),
 });
 export type DatacenterSummary = z.infer<typeof datacenterSummary>;
-export const summaryInput = z.object({
-  /** false: `days` and `sizes` stay empty, which is much quicker for many datacenters. */
-  history: flag.default(true),
-});
 export const snapshotSummary = z.object({
   storedCount: z.number(),
   storedBytes: z.number(),
@@ -249,6 +245,28 @@ export const snapshotSummary = z.object({
   datacenters: z.array(datacenterSummary),
 });
 export type SnapshotSummary = z.infer<typeof snapshotSummary>;
+
+/** What every page shows. Its size doesn't depend on the number of datacenters. */
+export const snapshotStatus = snapshotSummary.pick({ storedCount: true, storedBytes: true }).extend({
+  /** On the archive disk; null: unknown. */
+  freeBytes: z.number().nullable(),
+  /** The snapshots that are being taken, and the latest attempts. Uploads don't count. */
+  recent: z.array(snapshotRow),
+});
+export type SnapshotStatus = z.infer<typeof snapshotStatus>;
+
+export const chartsInput = snapshotFilter.pick({ clusterId: true, datacenter: true, from: true, to: true });
+export type ChartsInput = z.infer<typeof chartsInput>;
+const datacenterName = datacenterSummary.pick({ clusterId: true, clusterName: true, datacenter: true });
+export const snapshotCharts = z.object({
+  /** All datacenters with a snapshot, without the filter. */
+  datacenters: z.array(datacenterName),
+  /** How many of them match the filter. Without `from`, it starts 14 days ago. */
+  matching: z.number(),
+  /** The first three of those. */
+  charted: z.array(datacenterName.extend(datacenterSummary.pick({ days: true, sizes: true }).shape)),
+});
+export type SnapshotCharts = z.infer<typeof snapshotCharts>;
 
 export const snapshotRef = z.object({ id: z.string().min(1).max(60) });
 export const pinInput = snapshotRef.extend({

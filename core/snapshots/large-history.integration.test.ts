@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords, openTestDatabase } from "#testing/test-records.ts";
 
 const nowMs = Date.now();
@@ -98,6 +98,36 @@ it("the overview counts every snapshot of the last 30 days, today's too", async 
     expect(sizes.length).toBeLessThanOrEqual(400);
     expect(sizes.map(({ takenAt }) => takenAt)).toEqual(sizes.map(({ takenAt }) => takenAt).sort());
   }
+});
+
+it("the charts have the history of the datacenters that match, and the names of all", async () => {
+  const { datacenters } = await snapkeep.execute("snapshots.summary", {});
+  const { clusterId, clusterName, days, sizes } = datacenters[1] ?? {};
+  const names = ["dc0", "dc1"].map((datacenter) => ({ clusterId, clusterName, datacenter }));
+  expect(await snapkeep.execute("snapshots.charts", { datacenter: "dc1" })).toEqual({
+    datacenters: names,
+    matching: 1,
+    charted: [{ ...names[1], days, sizes }],
+  });
+  const empty = await snapkeep.execute("snapshots.charts", { to: "2020-01-01T00:00:00Z" });
+  expect(empty).toEqual({ datacenters: names, matching: 0, charted: [] });
+});
+
+it("the status has the latest attempts, and a running snapshot however old it is", async () => {
+  const setState = (state: string) =>
+    askRecords(snapkeep.dataFolder, `UPDATE "Snapshot" SET "state" = ? WHERE "id" = 's-many00500'`, state);
+  await setState("taking");
+  const { recent } = await snapkeep.execute("snapshots.status", {});
+  await setState("verified");
+  expect(recent.map(({ id }) => id)).toEqual(["s-many00500", ...all.slice(0, 10).map(({ id }) => id)]);
+});
+
+it("the status and the charts leave out datacenters in which the user has no role", async () => {
+  const viewer = personWith("viewer", { clusterId: "c-many", datacenter: "dc1" });
+  const { recent } = await snapkeep.execute("snapshots.status", {}, viewer);
+  const { datacenters, charted } = await snapkeep.execute("snapshots.charts", {}, viewer);
+  for (const rows of [recent, datacenters, charted])
+    expect(new Set(rows.map(({ datacenter }) => datacenter))).toEqual(new Set(["dc1"]));
 });
 
 /** Every row, every column, one by one. `%` and `_` stand for any characters, and Latin letters match in both cases. */

@@ -52,3 +52,6 @@ export const lastContactQuietMs = 200;
 export function isNearLimit({ transfer }: { transfer: { ms: number; limitMs: number } | null }): boolean {
   return transfer !== null && transfer.ms * 2 > transfer.limitMs;
 }
+
+/** The period of the charts, unless a filter sets one. */
+export const chartDays = 14;

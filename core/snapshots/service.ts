@@ -14,10 +14,12 @@ import type { Datacenter, Place } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import { createAdopter } from "./adopt.ts";
 import {
+  type ChartsInput,
   keptStates,
   type listInput,
   type SnapshotDetail,
   type SnapshotPage,
+  type SnapshotStatus,
   type SnapshotSummary,
   savesPerHourMax,
 } from "./contract.ts";
@@ -31,7 +33,7 @@ import { recoverSnapshots } from "./recovery.ts";
 import { createRemoteArchives } from "./remote-archives.ts";
 import { type RecordChanges, toSnapshotDetail, toSnapshotRow } from "./rows.ts";
 import { createSnapshotStore, pinnedUntil, type SnapshotRecord } from "./store.ts";
-import { summarize } from "./summary.ts";
+import { chartsOf, summarize } from "./summary.ts";
 import type { TransferProgress } from "./transfer-progress.ts";
 import { createUnlistedCounter } from "./unlisted.ts";
 
@@ -136,6 +138,15 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       const sizes = summary.datacenters.map(({ lastGood }) => lastGood?.archiveBytes ?? 0);
       return { ...summary, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
+    async status(reach: Reach): Promise<SnapshotStatus> {
+      const recent = await store.recent(reach, new Date(clock.nowMs()));
+      return {
+        ...(await store.storedIn(reach)),
+        freeBytes: (await diskSpace.state([])).freeBytes,
+        recent: recent.map((found) => toSnapshotRow(found, progressOf(found.id))),
+      };
+    },
+    charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
 
     ...incoming,
     ...opening,

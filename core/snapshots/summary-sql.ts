@@ -26,6 +26,22 @@ export const takenPlacesSql = `${placesSql} AND EXISTS (SELECT 1 FROM "Snapshot"
     WHERE "s"."clusterId" = "place"."id" AND "s"."datacenter" = "place"."datacenter"
       AND "s"."mode" <> 'file' AND "s"."state" IN ('verified', 'stale'))`;
 
+const attemptsOfPlace = `FROM "Snapshot" AS "s"
+    WHERE "s"."clusterId" = "place"."id" AND "s"."datacenter" = "place"."datacenter" AND "s"."mode" <> 'file'`;
+
+/**
+ * Each datacenter with the cluster's name at its latest attempt, which is null if it only has uploads, and whether it has
+ * something to draw in a period.
+ */
+export const namedPlacesSql = ([from, to]: Span): Sql => ({
+  text: `${withPlaces} SELECT "id" AS "clusterId", "datacenter",
+    (SELECT "s"."clusterName" ${attemptsOfPlace} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
+    (SELECT "s"."id" ${attemptsOfPlace} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
+      AND ("s"."archiveBytes" IS NOT NULL OR "s"."state" = 'failed') LIMIT 1) AS "drawnId"
+    FROM "place" WHERE "datacenter" IS NOT NULL`,
+  params: [from, to],
+});
+
 export const largestOfLatestSql = `${withPlaces} SELECT max((SELECT "archiveBytes" FROM "Snapshot" AS "s"
     WHERE "s"."clusterId" = "place"."id" AND "s"."datacenter" = "place"."datacenter" AND "s"."state" IN ('verified', 'stale')
     ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1)) AS "bytes" FROM "place" WHERE "datacenter" IS NOT NULL`;

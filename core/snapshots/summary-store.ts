@@ -1,4 +1,4 @@
-import { type Reach, touches } from "#core/access/contract.ts";
+import { type Reach, touches, withinReach } from "#core/access/contract.ts";
 import type { Database } from "#core/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
@@ -7,6 +7,7 @@ import {
   type Counts,
   countsSql,
   largestOfLatestSql,
+  namedPlacesSql,
   newestSizesSql,
   partsOf,
   placesSql,
@@ -18,6 +19,9 @@ import {
 
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
+/** Enough to contain a snapshot that has just ended, because only a few are taken at once. */
+const latestAttempts = 10;
+
 /** What the overview says of each datacenter's snapshots. */
 export function createSummaryStore({ prisma, words }: Database) {
   const { ask, askJson } = createAsk(prisma);
@@ -27,6 +31,27 @@ export function createSummaryStore({ prisma, words }: Database) {
     async datacenters(reach: Reach): Promise<Datacenter[]> {
       const places = await ask<Datacenter>({ text: placesSql, params: [] });
       return places.filter((place) => touches(reach, place));
+    },
+    /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
+    async namedPlaces(reach: Reach, period: Span) {
+      type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
+      return (await ask<Found>(namedPlacesSql(period))).flatMap(({ clusterName, drawnId, ...place }) =>
+        clusterName !== null && touches(reach, place)
+          ? [{ ...place, clusterName, isDrawn: drawnId !== null }]
+          : [],
+      );
+    },
+    /** The snapshots that are being taken, and the latest attempts up to `now`. */
+    async recent(reach: Reach, now: Date) {
+      const where = { NOT: { mode: "file" as const }, AND: [withinReach(reach)] };
+      const running = await prisma.snapshot.findMany({ where: { ...where, state: "taking" } });
+      const latest = await prisma.snapshot.findMany({
+        where: { ...where, takenAt: { lte: now } },
+        orderBy: newestFirst,
+        take: latestAttempts,
+      });
+      // The later answer wins, if a snapshot has ended in between.
+      return [...new Map([...running, ...latest].map((row) => [row.id, row])).values()];
     },
     /** The size of the largest of the datacenters' latest archives. */
     async largestOfLatest(): Promise<number> {

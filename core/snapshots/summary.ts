@@ -1,7 +1,8 @@
 import type { Reach } from "#core/access/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { DatacenterSummary, SnapshotSummary } from "./contract.ts";
+import type { ChartsInput, DatacenterSummary, SnapshotCharts, SnapshotSummary } from "./contract.ts";
+import { chartDays } from "./names.ts";
 import { toSnapshotRow } from "./rows.ts";
 import type { SnapshotStore } from "./store.ts";
 import type { Span } from "./summary-sql.ts";
@@ -11,6 +12,45 @@ const days = 30;
 const slackMs = 60_000;
 /** More points than this don't show on a line of 400 pixels. */
 const sizesMax = 400;
+/** More lanes would be too flat, and there are only three colors. */
+const chartedMax = 3;
+
+type Named = Pick<DatacenterSummary, "clusterName" | "datacenter">;
+const byName = (a: Named, b: Named): number =>
+  a.datacenter.localeCompare(b.datacenter) || a.clusterName.localeCompare(b.clusterName);
+
+/** The last days, including today. */
+function historySpan(nowMs: number): Span {
+  const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
+  return [new Date(endMs - days * dayMs), new Date(endMs)];
+}
+
+/** The history of the first few datacenters that match the filter. */
+export async function chartsOf(
+  store: SnapshotStore,
+  nowMs: number,
+  reach: Reach,
+  { clusterId, datacenter, from, to }: ChartsInput,
+): Promise<SnapshotCharts> {
+  const all = historySpan(nowMs);
+  const fromMs = Math.max(
+    all[0].getTime(),
+    from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
+  );
+  const datacenters = (await store.namedPlaces(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
+    byName,
+  );
+  const matching = datacenters.filter(
+    (one) =>
+      one.isDrawn &&
+      one.clusterId === (clusterId || one.clusterId) &&
+      one.datacenter === (datacenter || one.datacenter),
+  );
+  const charted = await Promise.all(
+    matching.slice(0, chartedMax).map(async (one) => ({ ...one, ...(await historyOf(store, one, all)) })),
+  );
+  return { datacenters, matching: matching.length, charted };
+}
 
 /** The figures of every datacenter with a row: the latest good snapshot, thirty days of results, sizes. */
 export async function summarize(
@@ -19,17 +59,14 @@ export async function summarize(
   reach: Reach,
   hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault" | "proxyFault">> {
-  const endMs = (Math.floor(nowMs / dayMs) + 1) * dayMs;
-  const all: Span = [new Date(endMs - days * dayMs), new Date(endMs)];
+  const all = historySpan(nowMs);
   const [stored, places] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
     places.map((place) => summaryOf(store, place, hasHistory ? all : null, new Date(nowMs + slackMs))),
   );
   return {
     ...stored,
-    datacenters: datacenters
-      .filter((one) => one !== null)
-      .sort((a, b) => a.datacenter.localeCompare(b.datacenter) || a.clusterName.localeCompare(b.clusterName)),
+    datacenters: datacenters.filter((one) => one !== null).sort(byName),
   };
 }
 

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { runningSnapshots, summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { useViewer } from "#app/_client/use-viewer.ts";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
@@ -11,22 +11,21 @@ import { isMissing } from "#core/snapshots/names.ts";
 
 /**
  * Announces the end of running snapshots on every page, with a notification and for screen readers. Compares two
- * responses of the summary, so a snapshot that starts and ends in between isn't announced.
+ * responses of the status, so a snapshot that starts and ends in between isn't announced.
  */
 export function JobWatcher() {
-  const { data } = useQuery(summaryQuery);
+  const { data } = useQuery(snapshotStatusQuery);
   const { name } = useViewer();
   const seen = useRef<ReadonlySet<string>>(new Set());
   const [spoken, setSpoken] = useState("");
   useEffect(() => {
     if (data === undefined) return;
-    for (const { lastAttempt } of data.datacenters) {
-      const end = lastAttempt !== null && seen.current.has(lastAttempt.id) ? endOf(lastAttempt) : null;
-      if (end === null || lastAttempt === null) continue;
+    for (const row of data.recent) {
+      const end = seen.current.has(row.id) ? endOf(row) : null;
       // Users only see successes of their own snapshots, but all failures.
-      if (end.tone !== "bad" && lastAttempt.byName !== name) continue;
+      if (end === null || (end.tone !== "bad" && row.byName !== name)) continue;
       setSpoken(`${end.title} ${end.message}`);
-      toast({ ...end, id: lastAttempt.id });
+      toast({ ...end, id: row.id });
     }
     seen.current = new Set(runningSnapshots(data).map((row) => row.id));
   }, [data, name]);

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { newestRestoresQuery, runningRestores } from "#app/_client/restore-queries.ts";
-import { runningSnapshots, summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { formatCount, percentOf } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { jobWords } from "#app/_ui/restores/job-words.ts";
@@ -14,7 +14,7 @@ type Job = { href: string; text: string };
 
 /** The running operations in the top bar of every page, so that closing a dialog never hides them. */
 export function RunningJobs() {
-  const summary = useQuery(summaryQuery);
+  const status = useQuery(snapshotStatusQuery);
   const restores = useQuery(newestRestoresQuery);
   const now = useNow(10_000);
   const jobs: Job[] = [
@@ -22,7 +22,7 @@ export function RunningJobs() {
       href: `/restores/${row.id}`,
       text: jobWords(row, now, percentOf(row.bytesSent, row.bytesTotal)),
     })),
-    ...runningSnapshots(summary.data).map((row) => ({
+    ...runningSnapshots(status.data).map((row) => ({
       href: `/snapshots/${row.id}`,
       text: snapshotText(row),
     })),

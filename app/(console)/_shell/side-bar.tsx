@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
-import { summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { BrandMark } from "#app/_ui/brand.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
@@ -13,7 +13,7 @@ import css from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";
 
 export function SideBar() {
-  const count = useQuery({ ...summaryQuery, select: (summary) => summary.storedCount });
+  const count = useQuery({ ...snapshotStatusQuery, select: (status) => status.storedCount });
   return (
     <aside className={css.side}>
       <Link href="/" className={css.brand} aria-label="Snapkeep">

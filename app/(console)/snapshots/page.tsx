@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { snapshotListQuery, summaryWithHistoryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotChartsQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { History } from "./_components/history/history.tsx";
@@ -10,10 +10,13 @@ import { filterParams, toListInput } from "./_lib/filters.ts";
 export const metadata: Metadata = { title: "Snapshots" };
 
 export default async function SnapshotsPage(props: Search) {
-  const list = snapshotListQuery(toListInput(await readUrl(filterParams, props), Date.now()));
+  const input = toListInput(await readUrl(filterParams, props), Date.now());
+  const list = snapshotListQuery(input);
   const isEmpty = (await prefetched(list))?.total === 0;
   return (
-    <Prefetch queries={[list, summaryWithHistoryQuery, ...(isEmpty ? [clustersQuery, schedulesQuery] : [])]}>
+    <Prefetch
+      queries={[list, snapshotChartsQuery(input), ...(isEmpty ? [clustersQuery, schedulesQuery] : [])]}
+    >
       <History />
     </Prefetch>
   );

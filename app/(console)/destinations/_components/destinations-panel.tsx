@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
-import { summaryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
 import { Empty } from "#app/_ui/empty.tsx";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
@@ -23,13 +23,13 @@ type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess
 /** Lists the destinations with the number of copies, their protection, and problems. */
 export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; test: Test }) {
   const query = useQuery(destinationsQuery);
-  const summary = useQuery(summaryQuery).data;
+  const status = useQuery(snapshotStatusQuery).data;
   const host = (folder: string): Host => ({
     id: "host",
     folder,
-    count: summary?.storedCount ?? 0,
-    bytes: summary?.storedBytes,
-    freeBytes: summary?.store.freeBytes ?? null,
+    count: status?.storedCount ?? 0,
+    bytes: status?.storedBytes,
+    freeBytes: status?.freeBytes ?? null,
   });
   const ask = (destination: Destination) => (act: Act) => dialog.open({ act, destination });
   const error = test.error ?? query.error;

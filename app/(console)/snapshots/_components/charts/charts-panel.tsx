@@ -7,13 +7,14 @@ import { useWidth } from "#app/_client/use-width.ts";
 import { advanceBuckets, bucketWidthMs } from "#app/_ui/chart-math.ts";
 import { Panel } from "#app/_ui/panel.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import { hourMs, minuteMs } from "#core/kernel/durations.ts";
-import type { DatacenterSummary } from "#core/snapshots/contract.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import type { SnapshotCharts } from "#core/snapshots/contract.ts";
+import { chartDays } from "#core/snapshots/names.ts";
 import type { HistoryFilters } from "../../_lib/filters.ts";
 import { parseRange } from "../../_lib/range.ts";
 import classes from "./charts.module.css";
 import { IndexAdvance } from "./index-advance.tsx";
-import { type Lane, lanesMax, toLanes } from "./lanes.ts";
+import { type Lane, toLanes } from "./lanes.ts";
 import type { Span } from "./plot.tsx";
 import { FailedMark, SizeLanes, StaleMark } from "./size-lanes.tsx";
 
@@ -24,21 +25,20 @@ const AdvanceTable = lazy(() =>
   import("./chart-tables.tsx").then((module) => ({ default: module.AdvanceTable })),
 );
 
-type Props = { datacenters: readonly DatacenterSummary[] | undefined; filters: HistoryFilters };
+type Props = { charts: SnapshotCharts | undefined; filters: HistoryFilters };
 
 /** The width of half a panel before it is measured, used by the server. */
 const usualWidth = 560;
-const defaultSpanMs = 14 * 24 * hourMs;
 
 /** Size and raft index over time. Of the filters, only datacenter and time apply. */
-export function ChartsPanel({ datacenters, filters }: Props) {
+export function ChartsPanel({ charts, filters }: Props) {
   // The end of the current minute, to include the latest snapshots.
   const now = useNow(minuteMs) + minuteMs;
-  const { lanes, span } = useMemo(() => plan(datacenters ?? [], filters, now), [datacenters, filters, now]);
+  const { lanes, span } = useMemo(() => plan(charts?.charted ?? [], filters, now), [charts, filters, now]);
   if (lanes.every((lane) => lane.points.length < 2)) return null;
   return (
     <Panel className={classes.panel} aria-label="Charts">
-      <SizeHalf lanes={lanes} span={span} />
+      <SizeHalf lanes={lanes} span={span} matching={charts?.matching ?? 0} />
       <AdvanceHalf lanes={lanes} span={span} />
     </Panel>
   );
@@ -46,30 +46,29 @@ export function ChartsPanel({ datacenters, filters }: Props) {
 
 /** The time range of the filter, or else the last 14 days, starting at the first snapshot. */
 function plan(
-  datacenters: readonly DatacenterSummary[],
+  datacenters: SnapshotCharts["charted"],
   filters: HistoryFilters,
   now: number,
 ): { lanes: Lane[]; span: Span } {
   const range = parseRange(filters.taken, now);
   const toMs = Math.min(now, range?.toMs ?? now);
-  const wanted = { fromMs: range?.fromMs ?? now - defaultSpanMs, toMs };
-  const lanes = toLanes(datacenters, filters, wanted);
+  const wanted = { fromMs: range?.fromMs ?? now - chartDays * dayMs, toMs };
+  const lanes = toLanes(datacenters, wanted);
   const first = Math.min(...lanes.flatMap((lane) => lane.points[0]?.atMs ?? []), toMs - 10 * minuteMs);
   return { lanes, span: { fromMs: Math.max(wanted.fromMs, first), toMs } };
 }
 
-function SizeHalf({ lanes, span }: { lanes: Lane[]; span: Span }) {
-  const shown = lanes.slice(0, lanesMax);
-  const hasStale = shown.some((lane) => lane.staleAt.length > 0);
-  const hasFailed = shown.some((lane) => lane.failedAt.length > 0);
+function SizeHalf({ lanes, span, matching }: { lanes: Lane[]; span: Span; matching: number }) {
+  const hasStale = lanes.some((lane) => lane.staleAt.length > 0);
+  const hasFailed = lanes.some((lane) => lane.failedAt.length > 0);
   const caption =
-    lanes.length > lanesMax
-      ? `${lanesMax} of ${lanes.length} datacenters, each on its own scale`
+    matching > lanes.length
+      ? `${lanes.length} of ${matching} datacenters, each on its own scale`
       : "each on its own scale";
   return (
     <Half
       title="Archive size"
-      caption={shown.length > 1 ? caption : ""}
+      caption={lanes.length > 1 ? caption : ""}
       keys={
         <>
           {hasStale && (
@@ -90,9 +89,9 @@ function SizeHalf({ lanes, span }: { lanes: Lane[]; span: Span }) {
           )}
         </>
       }
-      table={<SizesTable lanes={shown} />}
+      table={<SizesTable lanes={lanes} />}
     >
-      {(width) => <SizeLanes lanes={shown} span={span} width={width} />}
+      {(width) => <SizeLanes lanes={lanes} span={span} width={width} />}
     </Half>
   );
 }

@@ -1,5 +1,5 @@
 import type { Point } from "#app/_ui/chart-math.ts";
-import type { DatacenterSummary } from "#core/snapshots/contract.ts";
+import type { SnapshotCharts } from "#core/snapshots/contract.ts";
 
 export type Lane = {
   key: string;
@@ -11,21 +11,13 @@ export type Lane = {
   failedAt: number[];
 };
 
-export type LaneFilter = { clusterId: string | null; datacenter: string | null };
-
-/** More lanes would be too flat, and there are only three colors. */
-export const lanesMax = 3;
-
 /** The lanes of a time range, without datacenters that have no snapshot in it. */
 export function toLanes(
-  datacenters: readonly DatacenterSummary[],
-  filter: LaneFilter,
+  datacenters: SnapshotCharts["charted"],
   span: { fromMs: number; toMs: number },
 ): Lane[] {
   const inside = (ms: number): boolean => ms >= span.fromMs && ms <= span.toMs;
   return datacenters
-    .filter((one) => filter.datacenter === null || one.datacenter === filter.datacenter)
-    .filter((one) => filter.clusterId === null || one.clusterId === filter.clusterId)
     .map((one) => {
       const sizes = one.sizes
         .map((size) => ({ ...size, atMs: Date.parse(size.takenAt) }))

@@ -12,7 +12,7 @@ const ChartsPanel = lazy(() =>
 /** Loaded after the rows, because the rows matter more. */
 export function LateCharts(props: ComponentProps<typeof ChartsPanel>) {
   const space = <Panel className={classes.waiting} aria-hidden="true" />;
-  if (props.datacenters === undefined) return space;
+  if (props.charts === undefined) return space;
   return (
     <LazyContent fallback={space}>
       <ChartsPanel {...props} />

@@ -1,9 +1,9 @@
 "use client";
 
-import { keepPreviousData, type UseQueryResult, useQuery } from "@tanstack/react-query";
+import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useCallback, useMemo, useState } from "react";
-import { snapshotListQuery, summaryWithHistoryQuery } from "#app/_client/snapshot-queries.ts";
+import { snapshotChartsQuery, snapshotListQuery } from "#app/_client/snapshot-queries.ts";
 import { useStored } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useWide } from "#app/_client/use-wide.ts";
@@ -89,7 +89,7 @@ function Rows({ list, filters, wide, today, onChange }: RowsProps) {
   const router = useRouter();
   const [choices, setChoices] = useStored("snapkeep.history.columns", readChoices);
   const [doomed, setDoomed] = useState<readonly SnapshotRow[]>([]);
-  const summary = useQuery({ ...summaryWithHistoryQuery, placeholderData: keepPreviousData });
+  const charts = useQuery(snapshotChartsQuery(toListInput(filters, today))).data;
   const selection = useSelection(list.data?.rows ?? noRows);
   const acts = useRowActs(setDoomed);
   const open = useCallback((row: SnapshotRow) => router.push(`/snapshots/${row.id}`), [router]);
@@ -99,13 +99,13 @@ function Rows({ list, filters, wide, today, onChange }: RowsProps) {
       <FilterBar
         filters={filters}
         onChange={onChange}
-        datacenters={summary.data?.datacenters ?? []}
+        datacenters={charts?.datacenters ?? []}
         total={list.data?.total ?? null}
         nowMs={today}
         choices={choices}
         onChoices={setChoices}
       />
-      {wide && <LateCharts datacenters={summary.data?.datacenters} filters={filters} />}
+      {wide && <LateCharts charts={charts} filters={filters} />}
       <HistoryPanel
         list={list}
         wide={wide}

@@ -5,7 +5,6 @@ import { IconCamera, IconCircleX, IconHourglassLow, IconRefresh } from "@tabler/
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import { summaryQuery } from "#app/_client/snapshot-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
@@ -22,6 +21,7 @@ import { takeSnapshot } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { ServersTable } from "./servers-table.tsx";
 import classes from "./take.module.css";
+import { useLastGood } from "./use-last-good.ts";
 
 type Mode = "consistent" | "stale";
 
@@ -46,7 +46,7 @@ export function NoLeader({ row }: { row: SnapshotDetail }) {
   const datacenter = row.datacenter ?? "";
   const servers = useQuery({ ...serversQuery(clusterId, datacenter), enabled: clusterId !== "" });
   const [picked, setPicked] = useState<string | null>(null);
-  const lastGood = useLastGood(clusterId, datacenter);
+  const lastGood = useLastGood(clusterId === "" ? null : { clusterId, datacenter });
   const server = useful(servers.data, picked);
   const take = useTakeAgain(row, server?.httpAddress ?? null);
   return (
@@ -166,7 +166,7 @@ function useful(answers: ServerAnswers | undefined, picked: string | null): Serv
 }
 
 /** Compares the possible stale snapshot with the last good one. */
-function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotRow | null }) {
+function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotRow | null | undefined }) {
   const ahead =
     lastGood?.raftIndex == null || server.index === null ? null : server.index - lastGood.raftIndex;
   const contact =
@@ -175,7 +175,7 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
       : ` This server's last contact with a leader was ${formatDuration(server.lastContactMs)} ago.`;
   return (
     <Note tone="warn" icon={IconHourglassLow} title={worthTitle(lastGood, ahead)}>
-      {lastGood !== null && ahead !== null && ahead > 0
+      {lastGood != null && ahead !== null && ahead > 0
         ? `It has ${formatNumber(ahead)} more raft entries than the ${utcTime(lastGood.takenAt)} snapshot. `
         : ""}
       Nothing can be committed without a leader, so little can be missing.{contact} The snapshot is kept and
@@ -184,17 +184,11 @@ function Worth({ server, lastGood }: { server: ServerAnswer; lastGood: SnapshotR
   );
 }
 
-function worthTitle(lastGood: SnapshotRow | null, ahead: number | null): string {
+function worthTitle(lastGood: SnapshotRow | null | undefined, ahead: number | null): string {
   if (lastGood === null) return "Snapkeep has taken no good snapshot of this datacenter yet.";
   if (ahead === null) return "It is unknown whether this would be newer than your last good snapshot.";
   if (ahead > 0) return "A stale snapshot would still be newer than your last good snapshot.";
   return "This server has no data that is newer than your last good snapshot.";
-}
-
-function useLastGood(clusterId: string, datacenter: string): SnapshotRow | null {
-  const { data } = useQuery(summaryQuery);
-  const own = data?.datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
-  return own?.lastGood ?? null;
 }
 
 /** The server with the highest index, or the first of several. */
