@@ -156,6 +156,10 @@ export const evidence = z.object({
       target: z.string(),
       sentence: z.string(),
       edits: z.array(edit),
+      /** As the user entered it; empty if none. */
+      reason: z.string(),
+      /** The period that a silence was set for, also in the entry that ended it early. */
+      silenced: z.object({ from: at, until: at }).nullable(),
     }),
   ),
   /** Who could restore or delete in this period. */

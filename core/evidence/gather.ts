@@ -83,5 +83,12 @@ function toChange(row: Awaited<ReturnType<EvidenceStore["entries"]>>[number]): E
     target,
     sentence: sentenceText(told),
     edits: editsOf(told),
+    reason: row.reason ?? "",
+    silenced: action.startsWith("silence.") ? periodOf(told) : null,
   };
+}
+
+function periodOf({ changes }: Told): Evidence["changes"][number]["silenced"] {
+  const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
+  return typeof from === "string" && typeof until === "string" ? { from, until } : null;
 }

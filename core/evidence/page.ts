@@ -65,11 +65,7 @@ ${table(["Control", "Figures"], controls)}
 <h2>Changes of rules and rights</h2>
 ${table(
   ["Entry", "Time", "Change"],
-  found.changes.map(({ entry, at, sentence, edits }) => [
-    entry,
-    time(at),
-    html`${sentence}.${edits.map((edit) => html`<br><span class="n">${editText(edit)}</span>`)}`,
-  ]),
+  found.changes.map((change) => [change.entry, time(change.at), changeCell(change)]),
 )}
 ${holdersPart(found, found, "restore or delete snapshots", "An API token never has more permissions than the user who created it.")}
 ${holdersPart(found, found.secrets, "download secrets", secretsNote)}
@@ -102,6 +98,15 @@ const secretsNote =
 
 const exceptionPart = ({ text, where }: Evidence["exceptions"][number]): Markup =>
   html`<h3>${text}</h3><p>${where.map(({ name, count }) => (count === 1 ? name : `${name} (${count})`)).join(", ")}</p>`;
+
+function changeCell({ sentence, edits, silenced, reason }: Evidence["changes"][number]): Markup {
+  const lines = [
+    ...edits.map(editText),
+    ...(silenced === null ? [] : [`Set from ${time(silenced.from)} until ${time(silenced.until)}`]),
+    ...(reason === "" ? [] : [`Reason: ${reason}`]),
+  ];
+  return html`${sentence}.${lines.map((line) => html`<br><span class="n">${line}</span>`)}`;
+}
 
 function alertsPart({ losses, criticalAlerts }: Evidence): Markup {
   const times = (one: { since: string; endedAt: string | null }) => [

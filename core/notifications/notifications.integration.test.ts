@@ -286,6 +286,23 @@ describe("a silence", () => {
     expect(received.slice(2)).toEqual(["alarm.raised overdue"]);
   });
 
+  it("ends with its cluster, and stays in the evidence report with its period and reason", async () => {
+    const lab = { name: "lab", addresses: [consul.server.httpAddress] };
+    const { id } = await snapkeep.execute("clusters.create", lab);
+    await silence({ clusterId: id, startsAt: "2027-03-01T15:00:00Z" });
+    await silence(dc1);
+    const scopes = async () => (await silences()).map(({ scope }) => scope);
+    await snapkeep.execute("clusters.remove", { id });
+    expect(await scopes()).toEqual(["all alerts of dc1 in default"]);
+    await look();
+    expect(await snapkeep.execute("clusters.create", lab)).toMatchObject({ id });
+    expect(await scopes()).toEqual(["all alerts of dc1 in default"]);
+    const report = await snapkeep.execute("evidence.report", { from: "2027-03-01", to: "2027-03-01" });
+    expect(JSON.stringify(report)).toMatch(
+      /silenced all alerts of lab\..{0,30}Set from 2027-03-01 15:00 until 2027-03-03 15:00.{0,40}Reason: upgrade/,
+    );
+  });
+
   it("needs the role for its whole scope, and is only listed there", async () => {
     const refused: [object, typeof operator, string][] = [
       [dc1, personWith("viewer"), "forbidden"],

@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import type { Silence } from "./silence.ts";
+import type { Scope, Silence } from "./silence.ts";
 
 export type AlarmRecord = Alarm;
 export type ChannelRecord = Channel;
@@ -12,6 +12,23 @@ const endedShown = 30;
 const silencesKey = "alerts.silences";
 
 export function createNotificationStore({ prisma, transaction }: Database) {
+  const storedSilences = async (tx: Tx): Promise<string> => (await readSetting(tx, silencesKey)) ?? "[]";
+
+  /** A silence ends with its cluster, unless an alert about that cluster is still open. */
+  async function silences(tx: Tx = prisma): Promise<Silence[]> {
+    const stored = JSON.parse(await storedSilences(tx)) as Silence[];
+    if (stored.length === 0) return stored;
+    const clusters = await tx.cluster.findMany({ select: { id: true } });
+    const alerts = await tx.alarm.groupBy({ by: ["clusterId"], where: { endedAt: null } });
+    const known = new Set([null, ...clusters.map(({ id }) => id)]);
+    const alerting = new Set(alerts.map(({ clusterId }) => clusterId));
+    const applies = ({ clusterId, alert }: Scope): boolean =>
+      known.has(clusterId) || (alert !== undefined && alerting.has(clusterId));
+    return stored
+      .map((one) => ({ ...one, scopes: one.scopes.filter(applies) }))
+      .filter(({ scopes }) => scopes.length > 0);
+  }
+
   return {
     transaction,
     openAlarms: (tx: Tx = prisma) =>
@@ -36,9 +53,13 @@ export function createNotificationStore({ prisma, transaction }: Database) {
     },
     removeAlarmsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
 
-    silences: async (tx: Tx = prisma) =>
-      JSON.parse((await readSetting(tx, silencesKey)) ?? "[]") as Silence[],
+    silences,
     putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),
+    /** The same, if they differ from what is stored. */
+    async keepSilences(all: readonly Silence[], tx: Tx): Promise<void> {
+      const text = JSON.stringify(all);
+      if (text !== (await storedSilences(tx))) await writeSetting(tx, silencesKey, text);
+    },
 
     channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),

@@ -109,11 +109,10 @@ export function createWatch(deps: WatchDeps) {
     return { open: still, ended };
   }
 
-  /** Also removes the silences that have ended, so that none returns if the clock is set back. */
+  /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
   async function withoutSilenced(open: readonly AlarmRecord[], tx: Tx): Promise<AlarmRecord[]> {
-    const stored = await store.silences(tx);
-    const current = stored.filter((one) => stateOf(one, clock) !== "ended");
-    if (current.length < stored.length) await store.putSilences(current, tx);
+    const current = (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
+    await store.keepSilences(current, tx);
     const silenceOf = silenceFinder(current, clock);
     return open.filter((alarm) => silenceOf(alarm) === undefined);
   }
