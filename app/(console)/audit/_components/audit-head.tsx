@@ -18,15 +18,15 @@ import type { AuditUrl } from "./use-audit-url.ts";
 export function AuditHead({ url }: { url: AuditUrl }) {
   const chain = useQuery(chainQuery);
   const verify = useVerify();
-  const report = chain.data?.report ?? null;
+  const { report: last = null, unchecked = 0 } = chain.data ?? {};
+  // The check at the first start finds an empty log, which says nothing about later entries.
+  const report = last?.state === "empty" && unchecked > 0 ? null : last;
   return (
     <>
       <div className={css.head}>
         <PageHead
           title="Audit log"
-          badge={
-            <ChainBadge report={report} unchecked={chain.data?.unchecked ?? 0} checking={verify.isPending} />
-          }
+          badge={<ChainBadge report={report} unchecked={unchecked} checking={verify.isPending} />}
           {...(report === null ? {} : { sub: <ChainFacts report={report} /> })}
           actions={
             <>
