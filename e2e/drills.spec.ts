@@ -92,11 +92,9 @@ test("an archive without a proof can be drilled from its preflight, which then s
   // Opening the page again shows the running drill instead of the button.
   await expect(page.getByRole("button", { name: "Cancel drill" })).toBeVisible();
   await page.reload();
-  // The preflight runs again after the drill, and its passed checks come back collapsed.
-  const folded = page.getByRole("list", { name: "Passed checks", includeHidden: true });
-  await expect(folded.getByText("Restore proven", { exact: true })).toBeAttached({ timeout: 180_000 });
+  // The preflight runs again after the drill, and its passed checks stay open.
   await page.getByText("Passed checks").click();
-  await expect(lines.getByText("Restore proven", { exact: true })).toBeVisible();
+  await expect(lines.getByText("Restore proven", { exact: true })).toBeVisible({ timeout: 180_000 });
   await expect(prove).toHaveCount(0);
   const { rows } = await stored<DrillPage>(page, `/api/v1/drills?snapshotId=${id}`);
   expect(rows).toMatchObject([{ state: "passed", trigger: "manual" }]);

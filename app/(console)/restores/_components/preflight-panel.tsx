@@ -89,15 +89,26 @@ const isStanding = ({ result }: PreflightLine): boolean => result !== "pass";
 /** Passed checks come last, because they need no action. */
 export function PassedPanel({ preflight }: { preflight: Preflight | undefined }) {
   const passed = preflight?.lines.filter((line) => !isStanding(line)) ?? [];
-  if (preflight === undefined || preflight.state === "running" || passed.length === 0) return null;
+  const isShown = preflight !== undefined && preflight.state !== "running" && passed.length > 0;
+  // Only hidden while the preflight runs again, so that it stays open.
   return (
-    <Fold title="Passed checks" sub={formatNumber(passed.length)}>
-      <ul className={`lines ${classes.checks}`} aria-label="Passed checks">
-        {passed.map((line) => (
-          <Line key={line.name} line={line} snapshotId={preflight.snapshot.id} again={null} onToken={null} />
-        ))}
-      </ul>
-    </Fold>
+    <div hidden={!isShown}>
+      <Fold title="Passed checks" sub={formatNumber(passed.length)}>
+        {isShown && (
+          <ul className={`lines ${classes.checks}`} aria-label="Passed checks">
+            {passed.map((line) => (
+              <Line
+                key={line.name}
+                line={line}
+                snapshotId={preflight.snapshot.id}
+                again={null}
+                onToken={null}
+              />
+            ))}
+          </ul>
+        )}
+      </Fold>
+    </div>
   );
 }
 

@@ -31,7 +31,7 @@ export function Review(params: ReviewParams) {
   const review = useReview(params);
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null) return <Unreadable error={review.error} params={params} />;
-  if (facts === undefined) return <RestoreWaiting />;
+  if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
   const name = review.target === null ? "a datacenter" : placeName(review.target);
   return (
     <>
@@ -86,9 +86,9 @@ function Body({ review, facts, name }: BodyProps) {
             <RemoteArchiveNote snapshotId={facts.id} />
             <PreflightPanel preflight={preflight} again={again} starting={review.starting} />
             <ImpactPanel preflight={preflight} name={name} />
-            <PassedPanel preflight={preflight} />
           </>
         )}
+        <PassedPanel preflight={preflight} />
       </div>
       <ConfirmRail review={review} facts={facts} draft={draft} onChange={setDraft} />
     </div>

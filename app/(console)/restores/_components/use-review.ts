@@ -9,6 +9,7 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { Verdict } from "#core/access/contract.ts";
+import type { DatacenterList } from "#core/clusters/contract.ts";
 import type { Preflight } from "#core/restore/contract.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { startPreflight } from "../actions.ts";
@@ -25,6 +26,8 @@ export type ReviewState = {
   snapshot: SnapshotDetail | undefined;
   preflight: Preflight | undefined;
   target: DatacenterChoice | null;
+  /** A missing target may still be on its way. */
+  isLoading: boolean;
   /** Whether the viewer may restore this snapshot into this target. */
   can: Verdict;
   /** The snapshot or preflight couldn't be loaded. */
@@ -46,7 +49,8 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
   const preflight = preflightId === null ? undefined : read.data;
   const id = preflight?.snapshot.id ?? snapshotId;
   const detail = useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null });
-  const target = useTarget(preflight, detail.data, chosen);
+  const datacenters = useQuery(datacentersQuery);
+  const target = targetOf(preflight, detail.data, chosen, datacenters.data);
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
   const can = useCanAll("restore.run", placesOf(detail.data, target));
   // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
@@ -70,6 +74,7 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
     snapshot: detail.data,
     preflight,
     target,
+    isLoading: datacenters.isPending || (preflightId !== null && preflight === undefined),
     can,
     error: preflightId === null ? errorOf(detail) : errorOf(read),
     startError: start.error,
@@ -98,15 +103,15 @@ function placesOf(snapshot: SnapshotDetail | undefined, target: DatacenterChoice
 }
 
 /** The target of the preflight, else the chosen one, else the snapshot's own datacenter if it still exists. */
-function useTarget(
+function targetOf(
   preflight: Preflight | undefined,
   snapshot: SnapshotDetail | undefined,
   chosen: DatacenterChoice | null,
+  known: DatacenterList | undefined,
 ): DatacenterChoice | null {
-  const { data } = useQuery(datacentersQuery);
   if (preflight !== undefined) return preflight.target;
   if (chosen !== null) return chosen;
-  const own = data?.datacenters.find(
+  const own = known?.datacenters.find(
     (one) => one.clusterId === snapshot?.clusterId && one.datacenter === snapshot.datacenter,
   );
   return own ? { clusterId: own.clusterId, datacenter: own.datacenter } : null;
