@@ -14,6 +14,7 @@ import { FormFrame } from "./form-frame.tsx";
 import { RetentionPanel } from "./retention-panel.tsx";
 import { RetentionPreviewPanel } from "./retention-preview-panel.tsx";
 import { ScheduleTargetPanel } from "./schedule-target-panel.tsx";
+import { WithoutRules } from "./without-rules.tsx";
 
 type Choice = { place: DatacenterChoice | null; isWhole: boolean };
 
@@ -25,12 +26,13 @@ export function RetentionForm(asked: Choice) {
   const [typedZone, setZone] = useState<string | null>(null);
   const target =
     place === null ? null : { clusterId: place.clusterId, datacenter: isWhole ? null : place.datacenter };
-  const { draft, saved, isChanged, inheritedFrom, setDraft } = useRetentionDraft(target);
+  const { query, draft, saved, isChanged, inheritedFrom, setDraft } = useRetentionDraft(target);
   const timeZone = typedZone ?? saved?.timeZone ?? "UTC";
   const { data: list } = useQuery(schedulesQuery);
   const router = useRouter();
   const save = useAction(saveRetention, () => router.push("/schedules"));
   const errors = fieldErrors(save.error, fields);
+  if (query.data === undefined) return <WithoutRules query={query} />;
   return (
     <FormFrame
       title="Retention"

@@ -17,6 +17,7 @@ import { saveSchedule } from "../actions.ts";
 import { FormFrame } from "./form-frame.tsx";
 import { RetentionPanel } from "./retention-panel.tsx";
 import { RetentionPreviewPanel } from "./retention-preview-panel.tsx";
+import { WithoutRules } from "./without-rules.tsx";
 
 type Draft = Omit<SaveScheduleInput, "clusterId" | "datacenter"> & { timeZone: string };
 
@@ -52,6 +53,7 @@ export function ScheduleForm({
   const errors = fieldErrors(save.error, fields);
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const rules = retention.isChanged ? { retention: { ...retention.draft, timeZone: draft.timeZone } } : {};
+  if (retention.query.data === undefined) return <WithoutRules query={retention.query} />;
   return (
     <FormFrame
       title={title}

@@ -5,11 +5,13 @@ import { type RetentionDraft, rulesAt, type Target, toDraft } from "./retention-
 
 /** The current rules of a datacenter or cluster, with the user's unsaved changes. */
 export function useRetentionDraft(target: Target | null) {
-  const { data } = useQuery(retentionsQuery);
+  const query = useQuery(retentionsQuery);
   const [typed, setTyped] = useState<RetentionDraft | null>(null);
-  const saved = rulesAt(data, target);
+  const saved = rulesAt(query.data, target);
   const isInherited = saved !== null && saved.datacenter !== (target?.datacenter ?? null);
   return {
+    /** Until it has data, the draft says that retention is off. */
+    query,
     draft: typed ?? toDraft(saved),
     saved,
     isChanged: typed !== null,
