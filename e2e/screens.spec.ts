@@ -33,6 +33,18 @@ test("every page is accessible and fits, light and dark, on a desktop and on a p
   }
 });
 
+test("on a phone, the button that takes a snapshot covers no row", async ({ page }) => {
+  await take(page, { datacenter: "dc1" });
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("/snapshots");
+  const gap = async () => {
+    const list = await page.getByRole("main").boundingBox();
+    const button = await page.getByRole("button", { name: "Take snapshot" }).last().boundingBox();
+    return list && button && button.y - (list.y + list.height);
+  };
+  await expect.poll(gap).toBeGreaterThan(0);
+});
+
 test("an address that a page had before leads to it, with its id and its query", async ({ page }) => {
   const moved = {
     "/compare?a=s-1&b=s-2": "/comparisons?a=s-1&b=s-2",
