@@ -26,6 +26,11 @@ describe("search results", () => {
     expect(findsOf("s-7f3k2m9qabcd", [dc("dc1")])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
     expect(findsOf("req-8f20c4", [])).toMatchObject([{ href: "/audit?q=req-8f20c4" }]);
   });
+  it("finds what was pasted with invisible characters, or capitalized by a phone", () => {
+    expect(findsOf("S-7f3k2m9qabcd\u200b", [])).toMatchObject([{ href: "/snapshots/s-7f3k2m9qabcd" }]);
+    expect(found("\u200eEu-West")[0]).toBe("eu-west");
+    expect(found("eu-west\u00a0payments/")[0]).toBe("History of payments/ in eu-west");
+  });
   it("starts with the history of a key if the text looks like one", () => {
     expect(found("payments/")[0]).toBe("History of payments/ in dc1");
     expect(findsOf("a b/", [dc("dc1")])[0]?.href).toBe("/datacenters/c-1/dc1?key=a+b%2F");

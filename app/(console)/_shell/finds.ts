@@ -4,6 +4,7 @@ import { withQuery } from "#app/_client/with-query.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
+import { plainText } from "#app/_ui/table/arrange.ts";
 import type { FoundKey } from "#core/changes/contract.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import { datacenterHref } from "#core/clusters/names.ts";
@@ -54,9 +55,9 @@ export function findsOf(
 ): Find[] {
   const words = typed.trim();
   if (words === "") return [];
-  const lower = words.toLowerCase();
+  const lower = plainText(words);
   const ids = byId.flatMap(([pattern, hint, href]) =>
-    pattern.test(words) ? [{ id: `id ${words}`, label: words, hint, href: href(words) }] : [],
+    pattern.test(lower) ? [{ id: `id ${lower}`, label: lower, hint, href: href(lower) }] : [],
   );
   if (ids.length > 0) return ids;
   const near = nearOf(lower, datacenters);
@@ -97,8 +98,8 @@ export function findsOf(
 /** By name, or by the name of the cluster. An exact name comes first, then one that starts with the text. */
 function nearOf(lower: string, datacenters: readonly DatacenterHealth[]): DatacenterHealth[] {
   const rankOf = ({ datacenter, clusterName }: DatacenterHealth): number => {
-    const name = datacenter.toLowerCase();
-    const full = `${clusterName.toLowerCase()}/${name}`;
+    const name = plainText(datacenter);
+    const full = `${plainText(clusterName)}/${name}`;
     const hasWords = lower.split(/\s+/).every((word) => full.includes(word));
     // A text that ends with a slash is a folder of keys, even if a cluster has the same name.
     return [
@@ -125,7 +126,7 @@ type KeySearch = { q: string; among: readonly DatacenterHealth[]; isNarrowed: bo
 
 /** `eu-west payments/` searches only `eu-west`. */
 export function keySearchOf(words: string, datacenters: readonly DatacenterHealth[]): KeySearch {
-  const lower = words.toLowerCase();
+  const lower = words.toLowerCase().replace(/\s/g, " ");
   const namesOf = (one: DatacenterHealth) => [one.datacenter, `${one.clusterName}/${one.datacenter}`];
   const leads = (name: string) => lower.startsWith(`${name.toLowerCase()} `);
   const among = datacenters.filter((one) => namesOf(one).some(leads));

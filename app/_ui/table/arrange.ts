@@ -35,7 +35,7 @@ export function sortRows<Row>(rows: readonly Row[], sort: Sort<Row> | null): rea
 }
 
 /** Without case, accents and invisible characters, which pasted text can have. */
-const plain = (text: string): string =>
+export const plainText = (text: string): string =>
   text
     .normalize("NFKD")
     .replace(/[\p{Mn}\p{Cf}]/gu, "")
@@ -47,10 +47,10 @@ export function filterRows<Row>(
   filter: string,
   textOf: (row: Row) => string,
 ): readonly Row[] {
-  const words = plain(filter).match(/\S+/g);
+  const words = plainText(filter).match(/\S+/g);
   if (words === null) return rows;
   return rows.filter((row) => {
-    const text = plain(textOf(row));
+    const text = plainText(textOf(row));
     return words.every((word) => text.includes(word));
   });
 }
