@@ -23,7 +23,8 @@ export function startColumn<Row>(
       <>
         <Link href={href} prefetch={false} aria-label={`Open ${name} ${at.slice(11, 19)}`} data-opens>
           <Utc at={at} />
-        </Link>{" "}
+        </Link>
+        {"\u2002"}
         <Ago at={at} className="t3" />
       </>
     );

@@ -91,7 +91,7 @@ function SecondFactor({ person }: { person: PersonView }) {
   const words = secondFactorWords(person.ways);
   if (words !== null) return <span className="t2">{words}</span>;
   return isWeaklyGuarded(person) ? (
-    <StateText state="warning" word="no two-factor" small />
+    <StateText state="warning" word="none" small />
   ) : (
     <span className="t3">none</span>
   );

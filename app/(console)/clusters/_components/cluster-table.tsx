@@ -1,7 +1,9 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { formatObjective, unknownText } from "#app/_ui/format.ts";
+import { withQuery } from "#app/_client/with-query.ts";
+import { formatNumber, formatObjective, unknownText } from "#app/_ui/format.ts";
+import { Link } from "#app/_ui/link.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
@@ -87,13 +89,24 @@ function ClusterName({ cluster }: { cluster: ClusterView }) {
   );
 }
 
+const datacentersShown = 6;
+
+/** Of many datacenters, those in trouble come first, and the overview has the rest. */
 function Datacenters({ health }: { health: readonly DatacenterHealth[] }) {
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
+  const more = health.length - datacentersShown;
+  const shown =
+    more > 0 ? [...health].sort((a, b) => Number(a.state === "ok") - Number(b.state === "ok")) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
-      {health.map((each) => (
+      {shown.slice(0, datacentersShown).map((each) => (
         <DatacenterState key={each.datacenter} health={each} />
       ))}
+      {more > 0 && (
+        <Link className="link" href={withQuery("/", { cluster: health[0]?.clusterId })}>
+          and {formatNumber(more)} more
+        </Link>
+      )}
     </span>
   );
 }

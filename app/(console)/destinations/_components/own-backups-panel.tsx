@@ -81,14 +81,14 @@ const columnsOf = (dialog: Dialog<Asked>): Column<Destination>[] => [
     head: "To restore it, you need",
     cell: (destination) =>
       destination.backup && (
-        <>
-          {needsWords[destination.backup.needs]}{" "}
+        <span className="row" style={{ gap: "4px 12px", flexWrap: "wrap" }}>
+          {needsWords[destination.backup.needs]}
           {destination.backup.needs === "key" && destination.fixed === null && (
             <Button size="xs" onClick={() => dialog.open({ act: "encrypt", destination })}>
               Encrypt…
             </Button>
           )}
-        </>
+        </span>
       ),
   },
 ];

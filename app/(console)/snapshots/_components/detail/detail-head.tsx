@@ -44,7 +44,7 @@ export function DetailHead({ row, onDelete }: Props) {
       <div className={classes.sub}>
         <NoteField row={row} />
         <span className="row t3">
-          · <span className="mono">{row.id}</span>
+          <span className="mono">{row.id}</span>
           <CopyButton text={row.id} label="Copy id" />
         </span>
         <span className="grow" />

@@ -7,14 +7,14 @@ export const columns = [
   { key: "datacenter", label: "Datacenter", from: 0, fixed: true, phone: "title" },
   { key: "raftIndex", label: "Raft index", from: 640, numeric: true, phone: "fact" },
   { key: "mode", label: "Mode", from: 0, phone: "hidden" },
-  { key: "leader", label: "Leader", from: 1_080, phone: "hidden" },
+  { key: "leader", label: "Leader", from: 1_240, phone: "hidden" },
   { key: "lastContact", label: "Last contact", from: 720, numeric: true, phone: "value" },
   { key: "size", label: "Size", from: 0, numeric: true, phone: "value" },
-  { key: "change", label: "Growth", from: 960, numeric: true, phone: "value" },
+  { key: "change", label: "Growth", from: 960, numeric: true, phone: "hidden" },
   { key: "records", label: "Changes", from: 700, numeric: true, phone: "fact" },
   { key: "source", label: "Source", from: 840, phone: "value" },
-  { key: "verified", label: "Verified", from: 1_240, phone: "hidden" },
-  { key: "by", label: "Created by", from: 900, phone: "fact" },
+  { key: "verified", label: "Verified", from: 1_360, phone: "hidden" },
+  { key: "by", label: "Created by", from: 900, phone: "value" },
   { key: "note", label: "Note", from: 1_000, phone: "line" },
 ] as const satisfies readonly ColumnSpec[];
 

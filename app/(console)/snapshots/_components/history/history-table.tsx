@@ -114,6 +114,6 @@ const pinColumn: Column<SnapshotRow> = {
   head: "Pinned",
   heading: <span className="sr-only">Pinned</span>,
   columnClass: classes.pin,
-  phone: "value",
+  phone: "side",
   cell: ({ pinned }) => pinned && <IconPinned size={14} role="img" aria-label="Pinned" />,
 };
