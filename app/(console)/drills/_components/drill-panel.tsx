@@ -26,9 +26,11 @@ const DrillDialog = lazy(() =>
 
 const DrillProof = lazy(() => import("./drill-proof.tsx").then((module) => ({ default: module.DrillProof })));
 
-const unproven = (
+const untested = ({ restored }: SnapshotDetail) => (
   <p className="t2">
-    This snapshot has never been restored or tested in a drill, so it isn't proven that it can be restored.
+    {restored === null
+      ? "This snapshot has never been restored or tested in a drill, so it isn't proven that it can be restored."
+      : "This snapshot has been restored, but never tested in a drill."}
   </p>
 );
 
@@ -73,10 +75,10 @@ export function DrillPanel({ row }: { row: SnapshotDetail }) {
         {query.data !== undefined && (
           <>
             {running !== undefined && <DrillProgress row={running} />}
-            {running === undefined && !isTried && unproven}
+            {running === undefined && !isTried && untested(row)}
             {running === undefined && isTried && (
               <LazyContent>
-                <DrillProof row={row} drills={query.data.rows} unproven={unproven} />
+                <DrillProof row={row} drills={query.data.rows} unproven={untested(row)} />
               </LazyContent>
             )}
           </>
