@@ -68,7 +68,7 @@ export function assertMigrated(file: string, folder: string): void {
   }
   throw new AppError({
     code: "conflict",
-    userMessage: `Another version of Snapkeep is running on ${file}. Restart the server with this version first.`,
+    userMessage: `${file} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
   });
 }
 

@@ -241,6 +241,12 @@ describe("a restore refuses, and leaves nothing", () => {
     expect(errors).toMatch(/is not empty \(.+\)/);
   });
 
+  it("a data folder that can't be created, without blaming the backup", async () => {
+    const { errors } = await refusal(file, path.join(file, "data"));
+    expect(errors).toContain(path.join(file, "data"));
+    expect(errors).not.toMatch(/damaged|^fault/);
+  });
+
   it.each<[string, (copy: string) => void]>([
     ["a file that breaks off", (copy) => truncateSync(copy, statSync(copy).size >> 1)],
     ["a file with a changed byte", (copy) => flipInside(copy)],

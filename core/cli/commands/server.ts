@@ -1,3 +1,4 @@
+import { snapshotStates } from "#core/snapshots/names.ts";
 import { type Command, textOrJson, toggle, valued } from "./definition.ts";
 
 // The commands that ask the running server.
@@ -39,7 +40,10 @@ export const list = {
   flags: {
     cluster: valued("NAME", "only those of this cluster"),
     datacenter: valued("NAME", "only those of this datacenter"),
-    state: valued("STATE", "only those in this state: verified, stale, failed, corrupt, …"),
+    state: {
+      ...valued("STATE", "only those in this state: verified, stale, failed, corrupt, …"),
+      choices: snapshotStates,
+    },
     limit: valued("N", "at most this many (default 20)"),
     ...serverFlags,
     ...textOrJson("a JSON list"),

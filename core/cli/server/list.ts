@@ -34,12 +34,18 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     query.set("cursor", page.nextCursor ?? "");
   } while (page.nextCursor !== null && rows.length < limit);
   if (format === "json") await io.out.write(`${JSON.stringify(rows)}\n`);
-  else if (rows.length === 0) await io.errors.write("No snapshots found.\n");
+  else if (rows.length === 0) await io.errors.write(`${visible(nothingFound(values.datacenter))}\n`);
   else await writeTable(io.out.write, headings, rows.map(toCells));
   if (page.nextCursor !== null && values.limit === undefined)
     await io.errors.write(`These are the latest ${rows.length} of ${page.total}. For more, use --limit.\n`);
   return exitCodes.fine;
 }
+
+/** An unknown datacenter is no error, because one that is gone can still have snapshots. */
+const nothingFound = (datacenter: string | undefined): string =>
+  datacenter === undefined
+    ? "No snapshots found."
+    : `No snapshots found. Check the name "${datacenter.trim()}".`;
 
 async function findCluster(api: Api, wanted: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");

@@ -51,7 +51,7 @@ export async function migratePostgresql(
         userMessage:
           applied.length === 0
             ? `No Snapkeep data in ${place}. Start the server once.`
-            : `Another version of Snapkeep is running on ${place}. Start the server with this version first.`,
+            : `The data in ${place} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
       });
     if (pending.length > 0) {
       options.assertKey?.(applied.length === 0 ? null : await keyMarkOf(client));

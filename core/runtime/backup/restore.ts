@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import { noteInCopy } from "#core/db/index.ts";
+import { noteInCopy, openFault } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
@@ -43,6 +43,9 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
     };
   } catch (error) {
     if (isAppError(error)) throw error;
+    // `entriesIn` explains the system's errors about the backup file, so this one is about the data folder.
+    if (error instanceof Error && "syscall" in error)
+      throw openFault(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
     throw notOurs(file, error instanceof Error ? error.message : String(error));
   }
 }
