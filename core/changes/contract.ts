@@ -14,7 +14,7 @@ const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 export const changePlace = keyName.extend({ isFolder: z.boolean(), ...counts });
 export type ChangePlace = z.infer<typeof changePlace>;
 
-export const kindChange = z.object({
+const kindChange = z.object({
   kind: z.enum(recordKinds),
   /** The numbers of records in both snapshots. */
   before: z.number(),

@@ -1,16 +1,10 @@
 import { z } from "zod";
-import {
-  type ChangeBar,
-  type ChangePlace,
-  changePlace,
-  kindChange,
-  type SnapshotChange,
-} from "./contract.ts";
+import { type ChangeBar, type ChangePlace, changePlace, type SnapshotChange } from "./contract.ts";
 import { isRemovalId } from "./removal-view.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
+import { parseKinds } from "./stored-kinds.ts";
 import { totalsOf } from "./summaries.ts";
 
-const kindList = z.array(kindChange);
 const placeList = z.array(changePlace);
 const barsMax = 100;
 
@@ -18,7 +12,7 @@ export const toPlaces = (json: string): ChangePlace[] => placeList.parse(JSON.pa
 
 /** @param kept the snapshots that still exist */
 export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): SnapshotChange {
-  const kinds = kindList.parse(JSON.parse(row.kindsJson));
+  const kinds = parseKinds(row.kindsJson);
   return {
     snapshotId: row.id,
     takenAt: row.takenAt.toISOString(),
@@ -42,7 +36,7 @@ export function toBars(rows: Awaited<ReturnType<ChangeStore["counts"]>>): Change
   const each = Math.ceil(rows.length / barsMax);
   const bars: ChangeBar[] = [];
   for (const [at, { beforeAt, takenAt, kindsJson }] of rows.entries()) {
-    const keys = kindList.parse(JSON.parse(kindsJson)).find(({ kind }) => kind === "kv");
+    const keys = parseKinds(kindsJson).find(({ kind }) => kind === "kv");
     const to = takenAt.toISOString();
     const last = at % each === 0 ? undefined : bars.at(-1);
     const bar = last ?? { from: (beforeAt ?? takenAt).toISOString(), to, snapshots: 0, ...none };

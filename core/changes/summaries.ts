@@ -15,6 +15,7 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { Removals } from "./removals.ts";
 import { usualDays } from "./rule.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
+import { toKindsJson } from "./stored-kinds.ts";
 
 const checkEveryMs = 15_000;
 /** A summary stays after its snapshot is deleted, like the retention history. */
@@ -88,7 +89,7 @@ export function createSummaries(deps: SummariesDeps) {
       isTaken,
       beforeId: earlier?.id ?? null,
       beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
-      kindsJson: JSON.stringify(kinds),
+      kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
       removedFromJson: JSON.stringify(removedFrom),
     };

@@ -2,6 +2,7 @@ import type { Database, Tx } from "#core/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { LiveCheck } from "../contract.ts";
 import type { Summary } from "../routine.ts";
+import { parseKinds } from "../stored-kinds.ts";
 import type { Found } from "./pieces.ts";
 
 export type LossStore = ReturnType<typeof createLossStore>;
@@ -72,7 +73,7 @@ export function createLossStore({ prisma, transaction }: Database) {
       return rows.map(({ takenAt, kindsJson, mostlyInJson, removedFromJson, ...row }) => ({
         ...row,
         takenAt: takenAt.toISOString(),
-        kinds: JSON.parse(kindsJson) as Summary["kinds"],
+        kinds: parseKinds(kindsJson),
         mostlyIn: JSON.parse(mostlyInJson) as Summary["mostlyIn"],
         removedFrom: JSON.parse(removedFromJson) as Summary["removedFrom"],
       }));
