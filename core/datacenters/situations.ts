@@ -11,16 +11,16 @@ import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
 import type { NotificationService } from "#core/notifications/index.ts";
 import type { Fact } from "#core/protection/contract.ts";
 import type { ProtectionService } from "#core/protection/index.ts";
+import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
-import type { DatacenterStore } from "./store.ts";
 
 export type Known = Omit<Situation, "facts" | "lastGood"> &
   Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
 
 export type SituationDeps = {
-  store: DatacenterStore;
+  snapshots: Pick<SnapshotService, "lastAttempts" | "lastGood" | "lastProven">;
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of">;
@@ -31,8 +31,6 @@ export type SituationDeps = {
 
 /** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
 const quorumKeptMs = minuteMs;
-/** As in the summary of snapshots: clocks are set by seconds all the time. */
-const slackMs = minuteMs;
 const notChecked: Situation["live"] = {
   check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
   losses: [],
@@ -41,11 +39,14 @@ const notChecked: Situation["live"] = {
 
 /** Collects what is stored about datacenters. The number of queries doesn't depend on theirs. */
 export function createSituations(deps: SituationDeps) {
-  const { store, losses, clock } = deps;
+  const { losses, clock } = deps;
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
   const asking = new Map<string, Promise<void>>();
-  const lastGoodOf = (places: readonly Datacenter[]) =>
-    store.lastGood(places, new Date(clock.nowMs() + slackMs));
+
+  async function lastGoodOf(places: readonly Datacenter[]) {
+    const found = [...(await deps.snapshots.lastGood(places))];
+    return new Map(found.map(([key, { id, takenAt, archiveBytes }]) => [key, { id, takenAt, archiveBytes }]));
+  }
 
   /** @param viewer null: Snapkeep itself, which can see everything */
   async function read(viewer: Rights | null, only?: Datacenter) {
@@ -55,10 +56,10 @@ export function createSituations(deps: SituationDeps) {
     const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
     if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
     const nowMs = clock.nowMs();
-    const [good, denials, proven, lives, alerts] = await Promise.all([
+    const [good, attempts, proven, lives, alerts] = await Promise.all([
       lastGoodOf(wanted),
-      store.denials(wanted, new Date(nowMs + slackMs)),
-      store.lastProven(),
+      deps.snapshots.lastAttempts(wanted),
+      deps.snapshots.lastProven(),
       only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
       deps.notifications.open(viewer),
     ]);
@@ -73,11 +74,13 @@ export function createSituations(deps: SituationDeps) {
     const situations = wanted.map((health, at): Known => {
       const asked = quorums.get(keyOf(health));
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
+      const attempt = attempts.get(keyOf(health));
+      const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
       const places = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
         ...{ name: nameOf(health), health, nowMs },
         lastGood: good.get(keyOf(health)) ?? null,
-        denial: denials.get(keyOf(health)) ?? health.tokenProblem ?? null,
+        denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
         alerts: places.flatMap((place) => alertsOf.get(keyOf(place)) ?? []),
         facts: facts[at] ?? [],

@@ -1,5 +1,3 @@
-const rowsAtOnce = 500;
-
 /** Turns a condition into the arguments of `findMany` for the next page. */
 type Page = <const Where>(where: Where) => {
   where: { AND: [Where, { id: { gt: string } }] };
@@ -10,6 +8,7 @@ type Page = <const Where>(where: Where) => {
 /** Reads rows by their IDs, a page at a time, so that memory doesn't grow with a table. Rows can change in between. */
 export async function* inPages<Row extends { id: string }>(
   read: (page: Page) => Promise<Row[]>,
+  rowsAtOnce = 500,
 ): AsyncGenerator<Row[]> {
   for (let after: string | undefined = ""; after !== undefined; ) {
     const id: { gt: string } = { gt: after };

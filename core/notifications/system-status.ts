@@ -4,6 +4,7 @@ import { readTokenSelf } from "#core/consul/index.ts";
 import type { CopyStore, createListingTimes } from "#core/copies/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { SnapshotState } from "#core/snapshots/names.ts";
 
@@ -82,7 +83,7 @@ export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatu
 export function createStatusReader(deps: {
   clusters: Pick<ClusterService, "client" | "list">;
   health: Pick<HealthMonitor, "datacenters">;
-  snapshots: Pick<SnapshotService, "lastProven" | "newestAttempt" | "newestFileAt" | "summary" | "unlisted">;
+  snapshots: Pick<SnapshotService, "lastProven" | "latest" | "newestFileAt" | "unlisted">;
   copies: Pick<
     CopyStore,
     "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
@@ -140,9 +141,10 @@ export function createStatusReader(deps: {
     const yesterday = new Date(clock.nowMs() - 24 * hourMs);
     const tomorrow = new Date(clock.nowMs() + 24 * hourMs);
     const destinations = await troubledDestinations(yesterday);
-    const [seen, summary, all, late, unlocked] = await Promise.all([
+    const [seen, latest, proven, all, late, unlocked] = await Promise.all([
       health.datacenters(),
-      snapshots.summary(),
+      snapshots.latest(sizesCompared),
+      snapshots.lastProven(),
       clusters.list(),
       copies.late(yesterday),
       copies.unlocked(tomorrow),
@@ -150,15 +152,9 @@ export function createStatusReader(deps: {
     const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
       const { state, since, problem, serversHealthy, serversTotal } = one;
-      const found = summary.datacenters.find(
-        (each) => each.clusterId === clusterId && each.datacenter === datacenter,
-      );
       const place = { clusterId, datacenter };
-      const [attempt, proven] = await Promise.all([
-        snapshots.newestAttempt(place),
-        snapshots.lastProven(place),
-      ]);
-      const good = found?.lastGood ?? null;
+      const key = keyOf(place);
+      const good = latest.good.get(key) ?? null;
       const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
       const its = late.filter(
         (copy) =>
@@ -173,36 +169,25 @@ export function createStatusReader(deps: {
         health: { state, since, problem, serversHealthy, serversTotal },
         objectiveMinutes,
         removal,
-        lastGood:
-          good === null
-            ? null
-            : {
-                id: good.id,
-                takenAt: good.takenAt,
-                archiveBytes: good.archiveBytes,
-                verifiedAt: good.verifiedAt,
-              },
+        lastGood: good,
         importedAt: good === null ? (await snapshots.newestFileAt(place))?.toISOString() : undefined,
-        ahead: found?.ahead ?? null,
-        lastAttempt: attempt === null ? null : { ...attempt, takenAt: attempt.takenAt.toISOString() },
-        sizes: (found?.sizes ?? [])
-          .slice(-sizesCompared)
-          .reverse()
-          .map(({ archiveBytes }) => archiveBytes ?? 0),
+        ahead: latest.ahead.get(key) ?? null,
+        lastAttempt: latest.attempts.get(key) ?? null,
+        sizes: latest.sizes.get(key) ?? [],
         copies: {
           bad: its.length,
           text: textOf(its),
           areUnreadable: its.every(({ state }) => state === "unreadable"),
         },
         unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
-        lastProven: proven === null ? null : { at: proven.at.toISOString(), ms: proven.ms },
+        lastProven: proven.get(key) ?? null,
       };
     });
     return {
       datacenters: await Promise.all(datacenters),
       own: {
-        store: summary.store,
-        recordsFault: summary.recordsFault,
+        store: latest.store,
+        recordsFault: latest.recordsFault,
         destinations,
         listings: await listings(),
         unlisted: await snapshots.unlisted(),

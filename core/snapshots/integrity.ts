@@ -136,19 +136,20 @@ export function createIntegrity(deps: IntegrityDeps) {
 
   async function compareSizes(): Promise<void> {
     const doubtful: string[] = [];
-    for await (const rows of store.keptIds())
-      for (let at = 0; at < rows.length && !stopping.signal.aborted; at += sizesAtOnce)
-        await Promise.all(
-          rows.slice(at, at + sizesAtOnce).map(async ({ id, archiveBytes, state }) => {
-            const facts = await archives.stat(id);
-            const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
-            // The archive was missing or damaged earlier and has the right size again, so it is verified.
-            if (isRight && state === "corrupt") doubtful.push(id);
-            if (isRight) return;
-            const row = await store.find(id);
-            if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
-          }),
-        );
+    for await (const rows of store.keptIds(sizesAtOnce)) {
+      if (stopping.signal.aborted) return;
+      await Promise.all(
+        rows.map(async ({ id, archiveBytes, state }) => {
+          const facts = await archives.stat(id);
+          const isRight = facts !== null && (archiveBytes === null || facts.bytes === Number(archiveBytes));
+          // The archive was missing or damaged earlier and has the right size again, so it is verified.
+          if (isRight && state === "corrupt") doubtful.push(id);
+          if (isRight) return;
+          const row = await store.find(id);
+          if (row !== null && keptStates.includes(row.state)) await noteSize(row, facts);
+        }),
+      );
+    }
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
     for (const id of doubtful) if (!stopping.signal.aborted) await check(id);
   }

@@ -10,7 +10,7 @@ import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Datacenter, Place } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf, type Place } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import { createAdopter } from "./adopt.ts";
 import {
@@ -33,7 +33,7 @@ import { recoverSnapshots } from "./recovery.ts";
 import { createRemoteArchives } from "./remote-archives.ts";
 import { type RecordChanges, toSnapshotDetail, toSnapshotRow } from "./rows.ts";
 import { createSnapshotStore, pinnedUntil, type SnapshotRecord } from "./store.ts";
-import { chartsOf, summarize } from "./summary.ts";
+import { chartsOf, readLatest, summarize, withSlack } from "./summary.ts";
 import type { TransferProgress } from "./transfer-progress.ts";
 import { createUnlistedCounter } from "./unlisted.ts";
 
@@ -147,6 +147,13 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       };
     },
     charts: (reach: Reach, filter: ChartsInput) => chartsOf(store, clock.nowMs(), reach, filter),
+    async latest(sizesMost: number) {
+      const latest = await readLatest(store, clock.nowMs(), sizesMost);
+      const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
+      return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
+    },
+    lastGood: (places: readonly Datacenter[]) => store.lastGood(places, withSlack(clock.nowMs())),
+    lastAttempts: (places: readonly Datacenter[]) => store.lastAttempts(places, withSlack(clock.nowMs())),
 
     ...incoming,
     ...opening,
@@ -222,7 +229,11 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
     keptOf: store.keptOf,
     keptPlaces: store.keptPlaces,
-    newestAttempt: (place: Datacenter) => store.newestAttempt(place, new Date(clock.nowMs())),
+    /** The latest finished attempt to take a snapshot. */
+    async newestAttempt(place: Datacenter) {
+      const found = (await store.lastAttempts([place], new Date(clock.nowMs()))).get(keyOf(place));
+      return found === undefined ? null : { ...found, takenAt: new Date(found.takenAt) };
+    },
     newestFileAt: store.newestFileAt,
     lastProven: store.lastProven,
     runningAnywhere: store.runningAnywhere,

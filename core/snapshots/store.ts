@@ -147,9 +147,11 @@ export function createSnapshotStore(db: Database) {
     unfinished: () =>
       prisma.snapshot.findMany({ where: { state: { in: ["taking", "uploading", "deleting"] } } }),
     /** Snapshots that should have a local archive. */
-    keptIds: () =>
-      inPages((page) =>
-        prisma.snapshot.findMany({ ...page(here), select: { id: true, archiveBytes: true, state: true } }),
+    keptIds: (rowsAtOnce?: number) =>
+      inPages(
+        (page) =>
+          prisma.snapshot.findMany({ ...page(here), select: { id: true, archiveBytes: true, state: true } }),
+        rowsAtOnce,
       ),
     /** For an archive folder that lacks archives: except for these, snapshots with a good copy exist only there. */
     leaveToCopies: (now: Date, present: readonly string[]) =>
@@ -240,18 +242,6 @@ export function createSnapshotStore(db: Database) {
         oldestAt: _min.takenAt,
       }));
     },
-    /** The latest finished attempt to take a snapshot; cancelled ones have no result. */
-    newestAttempt: ({ clusterId, datacenter }: Datacenter, now: Date) =>
-      prisma.snapshot.findFirst({
-        where: {
-          clusterId,
-          datacenter,
-          takenAt: { lte: now },
-          NOT: { OR: [{ mode: "file" }, { state: { in: ["taking", "deleting", "cancelled"] } }] },
-        },
-        orderBy: newestFirst,
-        select: { id: true, state: true, takenAt: true, failureCode: true, failureText: true },
-      }),
     /** When the latest good one of the uploaded and imported snapshots was taken. */
     async newestFileAt({ clusterId, datacenter }: Datacenter): Promise<Date | null> {
       const where = { clusterId, datacenter, mode: "file", state: "verified" } as const;
@@ -283,26 +273,6 @@ export function createSnapshotStore(db: Database) {
         select: { takenAt: true },
       });
       return found.map(({ takenAt }) => takenAt);
-    },
-    /** When a drill or a restore last proved a snapshot of a datacenter, and how long the drill took. */
-    async lastProven({ clusterId, datacenter }: Datacenter): Promise<{ at: Date; ms: number | null } | null> {
-      const place = { clusterId, datacenter };
-      const [drilled, restored] = await Promise.all([
-        prisma.snapshot.findFirst({
-          where: { ...place, drillState: "passed" },
-          orderBy: { drilledAt: "desc" },
-          select: { drilledAt: true, drillMs: true },
-        }),
-        prisma.snapshot.findFirst({
-          where: { ...place, NOT: { restoredAt: null } },
-          orderBy: { restoredAt: "desc" },
-          select: { restoredAt: true },
-        }),
-      ]);
-      const byDrill = drilled?.drilledAt ?? null;
-      const byRestore = restored?.restoredAt ?? null;
-      if (byRestore !== null && (byDrill === null || byRestore > byDrill)) return { at: byRestore, ms: null };
-      return byDrill === null ? null : { at: byDrill, ms: drilled?.drillMs ?? null };
     },
     runningAnywhere: () => prisma.snapshot.count({ where: inProgress }),
     /** @param seen the time during which Snapkeep was running, so that a wrong clock ends no pin */

@@ -1,8 +1,8 @@
 import { type Reach, touches, withinReach } from "#core/access/contract.ts";
 import type { Database } from "#core/db/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
-import type { SnapshotState } from "./names.ts";
+import { createLatestStore } from "./latest-store.ts";
 import {
   type Counts,
   countsSql,
@@ -23,10 +23,18 @@ const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 const latestAttempts = 10;
 
 /** What the overview says of each datacenter's snapshots. */
-export function createSummaryStore({ prisma, words }: Database) {
+export function createSummaryStore(db: Database) {
+  const { prisma, words } = db;
+  const latest = createLatestStore(db);
   const { ask, askJson } = createAsk(prisma);
 
+  async function lastGoodRow(place: Datacenter, now: Date) {
+    const good = (await latest.lastGood([place], now)).get(keyOf(place));
+    return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
+  }
+
   return {
+    ...latest,
     /** The visible datacenters with at least one attempt to take a snapshot. */
     async datacenters(reach: Reach): Promise<Datacenter[]> {
       const places = await ask<Datacenter>({ text: placesSql, params: [] });
@@ -64,17 +72,16 @@ export function createSummaryStore({ prisma, words }: Database) {
      * wrong clock, which would hide all others.
      */
     async newestOf(place: Datacenter, now: Date) {
-      const newest = (where: { state?: SnapshotState; takenAt?: { lte: Date } }) =>
+      const newest = (where: { takenAt?: { lte: Date } }) =>
         prisma.snapshot.findFirst({
           where: { ...place, NOT: { mode: "file" }, ...where },
           orderBy: newestFirst,
         });
       const last = await newest({});
       const ahead = last !== null && last.takenAt > now ? last : null;
-      const upToNow = ahead === null ? {} : { takenAt: { lte: now } };
-      const lastAttempt = ahead === null ? last : await newest(upToNow);
+      const lastAttempt = ahead === null ? last : await newest({ takenAt: { lte: now } });
       const isGood = lastAttempt === null || lastAttempt.state === "verified";
-      const lastGood = isGood ? lastAttempt : await newest({ ...upToNow, state: "verified" });
+      const lastGood = isGood ? lastAttempt : await lastGoodRow(place, now);
       return { ahead, lastAttempt, lastGood };
     },
     /** The number of good, stale and failed snapshots in each part of a period. */

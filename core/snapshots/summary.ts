@@ -52,6 +52,20 @@ export async function chartsOf(
   return { datacenters, matching: matching.length, charted };
 }
 
+/** The latest time at which a snapshot isn't dated in the future. */
+export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
+
+/** What alerts and metrics need of every datacenter with a row, by `keyOf`. The number of queries is fixed. */
+export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
+  const places = await store.datacenters(null);
+  return {
+    good: await store.lastGood(places, withSlack(nowMs)),
+    attempts: await store.lastAttempts(places, new Date(nowMs)),
+    ahead: await store.ahead(places, withSlack(nowMs)),
+    sizes: await store.lastSizes(places, historySpan(nowMs), sizesMost),
+  };
+}
+
 /** The figures of every datacenter with a row: the latest good snapshot, thirty days of results, sizes. */
 export async function summarize(
   store: SnapshotStore,
@@ -62,7 +76,7 @@ export async function summarize(
   const all = historySpan(nowMs);
   const [stored, places] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
-    places.map((place) => summaryOf(store, place, hasHistory ? all : null, new Date(nowMs + slackMs))),
+    places.map((place) => summaryOf(store, place, hasHistory ? all : null, withSlack(nowMs))),
   );
   return {
     ...stored,
