@@ -83,11 +83,12 @@ export function createRemovalStore({ prisma, words }: Database) {
     /** The snapshots with a good archive, newest first. */
     async *kept({ clusterId, datacenter }: Datacenter): AsyncGenerator<CountedSnapshot> {
       const isKept = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
-      for (let offset = 0; ; offset += keptPage) {
-        const params = [clusterId, datacenter, keptPage, offset];
+      // The first one is usually wanted, and a full page would search the summaries of a whole year.
+      for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
+        const params = [clusterId, datacenter, size, offset];
         const found = await counted(`${countedSql(words, isKept)} LIMIT ? OFFSET ?`, params);
         yield* found;
-        if (found.length < keptPage) return;
+        if (found.length < size) return;
       }
     },
     async countsOf(id: string): Promise<RecordCounts | null> {

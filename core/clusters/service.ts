@@ -110,6 +110,8 @@ export function createClusterService(deps: {
       return view(await row(id));
     },
 
+    exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,
+
     /** Finds a cluster by its ID, current name or former name, or returns null. */
     async addressed(text: string): Promise<string | null> {
       const found = (await store.find(text)) ?? (await store.findByName(text));

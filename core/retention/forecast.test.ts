@@ -34,14 +34,18 @@ const coming = { now, until: now + dayMs, runs, most: 3 };
 
 it("dates each snapshot by the run that replaces it", () => {
   const rules = { ...noRules, hourly: 48, daily: 30 };
-  const { count, first } = forecast(hourly(24 * 60, rules), rules, coming);
+  const { ids, first } = forecast(hourly(24 * 60, rules), rules, coming);
   expect(first.map(({ id, at }) => `${id} goes at ${new Date(at).toISOString().slice(5, 16)}`)).toEqual([
     "07-21T03:32 goes at 07-23T03:32",
     "07-21T04:32 goes at 07-23T04:32",
     "07-21T05:32 goes at 07-23T05:32",
   ]);
   // The last one of a day stays for that day, and each new day deletes the oldest.
-  expect(count).toBe(24);
+  expect(ids).toHaveLength(24);
+  expect(forecast(hourly(24 * 60, rules), rules, { ...coming, before: first[2]?.at ?? 0 })).toEqual({
+    ids,
+    first: first.slice(0, 2),
+  });
 });
 
 it("finds the same as a look at every moment", () => {
@@ -52,7 +56,7 @@ it("finds the same as a look at every moment", () => {
     { ...noRules, leastDays: 1, timeZone: "Asia/Kolkata" },
   ]) {
     const kept = hourly(24 * 40, rules);
-    const { count, first } = forecast(kept, rules, { ...coming, most: 1_000 });
+    const { ids, first } = forecast(kept, rules, { ...coming, most: 1_000 });
     const moments = [now, ...runs, ...kept.map(({ takenAt }) => takenAt + rules.leastDays * dayMs)]
       .filter((time) => time >= now && time <= coming.until)
       .sort((a, b) => a - b);
@@ -67,7 +71,7 @@ it("finds the same as a look at every moment", () => {
       for (const { id } of kept) if (reasons.get(id)?.length === 0 && !slow.has(id)) slow.set(id, time);
     }
     expect(new Map(first.map(({ id, at }) => [id, at]))).toEqual(slow);
-    expect(count).toBe(slow.size);
+    expect(ids).toHaveLength(slow.size);
   }
 });
 
@@ -75,10 +79,10 @@ it("without a run to come only an age ends, and the latest good one stays", () =
   const rules = { ...noRules, leastDays: 1 };
   const kept = [taken("2026-07-22T04:00Z"), taken("2026-07-22T05:00Z")];
   expect(forecast(kept, rules, { ...coming, runs: [] })).toEqual({
-    count: 1,
+    ids: ["07-22T04:00"],
     first: [{ id: "07-22T04:00", at: Date.parse("2026-07-23T04:00Z") }],
   });
-  expect(forecast(kept, { ...noRules, last: 2 }, { ...coming, runs: [] })).toEqual({ count: 0, first: [] });
+  expect(forecast(kept, { ...noRules, last: 2 }, { ...coming, runs: [] })).toEqual({ ids: [], first: [] });
 });
 
 it("says why no rule keeps one", () => {

@@ -3,7 +3,7 @@ import { type Candidate, plan, type Rules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
 export type Going = { id: string; at: number };
-export type Forecast = { count: number; first: readonly Going[] };
+export type Forecast = { ids: readonly string[]; first: readonly Going[] };
 
 type Dated = Candidate & { ownNow: number };
 type Coming = {
@@ -14,16 +14,18 @@ type Coming = {
   runs: readonly number[];
   /** How many need an exact time, because finding each takes several plans. */
   most: number;
+  /** Those that go at this time or later need no exact time either. */
+  before?: number;
 };
 
 /**
- * Predicts which snapshots of a datacenter will have no reason to stay if all coming runs succeed: how many, and when
+ * Predicts which snapshots of a datacenter will have no reason to stay if all coming runs succeed, and when
  * the first ones will be deleted.
  */
 export function forecast(
   candidates: readonly Dated[],
   rules: Rules,
-  { now, until, runs, most }: Coming,
+  { now, until, runs, most, before = Number.POSITIVE_INFINITY }: Coming,
 ): Forecast {
   const ageEnds = candidates.map(
     ({ takenAt, cameAt, ownNow }) => now + Math.max(takenAt, cameAt) + rules.leastDays * dayMs - ownNow,
@@ -54,8 +56,9 @@ export function forecast(
   };
   const last = times.length - 1;
   const goneAtLast = goneAt(times[last] ?? now);
-  search(-1, [], last, goneAtLast);
-  return { count: goneAtLast.length, first: first.slice(0, most) };
+  const end = times.findLastIndex((time) => time < before);
+  if (end >= 0) search(-1, [], end, end === last ? goneAtLast : goneAt(times[end] ?? now));
+  return { ids: goneAtLast, first: first.slice(0, most) };
 }
 
 const toCandidate = (takenAt: number): Candidate => ({

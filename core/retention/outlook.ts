@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
 import { type Reach, touches } from "#core/access/contract.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import type { Outlook, outlookInput } from "./contract.ts";
 import { deletionReason } from "./deletion-reason.ts";
@@ -14,10 +14,10 @@ const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
   oldDatabase: Pick<OldDatabase, "view">;
-  retention: Pick<RetentionService, "beginsAt" | "judge" | "places">;
-  snapshots: Pick<SnapshotService, "keptPlaces" | "newestAttempt">;
-  /** When snapshots of a datacenter will be taken automatically, up to a time. */
-  runsUntil: (place: Datacenter, until: Date) => Promise<Date[]>;
+  retention: Pick<RetentionService, "beginsAt" | "candidatesOf" | "places">;
+  snapshots: Pick<SnapshotService, "keptPlaces" | "lastAttempts">;
+  /** When the snapshots of each datacenter will be taken automatically, up to a time. */
+  runsUntil: (until: Date) => Promise<(place: Datacenter) => readonly number[]>;
 };
 export type RetentionOutlook = ReturnType<typeof createOutlook>;
 
@@ -25,32 +25,51 @@ type Row = Outlook["rows"][number];
 
 /** Shows what retention keeps of each datacenter, and what it will delete within a day. */
 export function createOutlook(deps: OutlookDeps) {
-  const { retention, snapshots, runsUntil, clock } = deps;
+  const { retention, snapshots, clock } = deps;
 
-  async function goingFrom(held: Held, most: number): Promise<{ count: number; rows: Row[] }> {
-    const { clusterId, clusterName, datacenter, retention: rules } = held;
-    if (!rules?.enabled) return { count: 0, rows: [] };
+  /** What is the same for all datacenters. */
+  async function prepare(places: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
-    const runs = (await runsUntil(held, new Date(until))).map((run) => run.getTime());
-    const rows = (await retention.judge(held, rules)).map(({ row }) => row);
-    const { count, first } = forecast(rows, rules, { now, until, runs, most });
+    const [fullUntil, old] = [deps.fullUntil(), deps.oldDatabase.read()];
+    const [runsOf, attempts] = await Promise.all([
+      deps.runsUntil(new Date(until)),
+      snapshots.lastAttempts(places),
+      fullUntil,
+      old,
+    ]);
+    const holdDeps = { ...deps, fullUntil: () => fullUntil, oldDatabase: { read: () => old } };
+    return { now, until, runsOf, attempts, holdDeps };
+  }
+
+  /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
+  async function goingFrom(
+    held: Held,
+    { now, until, runsOf, attempts, holdDeps }: Awaited<ReturnType<typeof prepare>>,
+    { most, before }: { most: number; before: number },
+  ): Promise<{ count: number; rows: Row[] }> {
+    const { clusterId, clusterName, datacenter, retention: rules } = held;
+    if (!rules?.enabled) return { count: 0, rows: [] };
+    const runs = runsOf(held);
+    const rows = await retention.candidatesOf(held);
+    const coming = { now, until, runs, most };
+    const early = forecast(rows, rules, { ...coming, before });
+    const ids = new Set(early.ids);
+    const unwanted = rows.filter(({ id }) => ids.has(id));
+    const attempt = attempts.get(keyOf(held)) ?? null;
+    const holds = await holdsOf(held, unwanted, attempt, holdDeps);
+    // A snapshot on hold is shown whatever its time.
+    const hasHolds = [...holds.values()].some((its) => its.length > 0);
+    const { first } = hasHolds && before <= until ? forecast(rows, rules, coming) : early;
     const byId = new Map(rows.map((row) => [row.id, row]));
     const going = first.flatMap(({ id, at }) => {
       const row = byId.get(id);
       return row === undefined ? [] : [{ row, at }];
     });
-    const attempt = await snapshots.newestAttempt(held);
-    const holds = await holdsOf(
-      held,
-      going.map(({ row }) => row),
-      attempt,
-      deps,
-    );
     const good = rows.filter(({ state }) => state === "verified").map(({ takenAt }) => takenAt);
     const beginsAt = retention.beginsAt(rules).getTime();
     return {
-      count,
+      count: ids.size,
       rows: going.map(({ row, at }) => {
         const words = heldWords(holds.get(row.id) ?? [], attempt);
         return {
@@ -71,12 +90,15 @@ export function createOutlook(deps: OutlookDeps) {
   return async function look({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
     const seen = (await retention.places()).filter((place) => touches(reach, place));
     const kept = await snapshots.keptPlaces();
+    const shared = await prepare(seen);
     let count = 0;
     const rows: Row[] = [];
     for (const place of seen) {
       // Each datacenter takes a moment, so other requests get a turn.
       await nextTurn();
-      const going = await goingFrom(place, limit);
+      const times = rows.flatMap(({ at }) => (at === null ? [] : [Date.parse(at)])).sort((a, b) => a - b);
+      const before = times[limit - 1] ?? Number.POSITIVE_INFINITY;
+      const going = await goingFrom(place, shared, { most: limit, before });
       count += going.count;
       rows.push(...going.rows);
     }

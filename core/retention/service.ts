@@ -65,15 +65,20 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     });
   }
 
-  /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
-  async function judge(place: Datacenter, rules: Rules) {
-    const now = nowOf(clock);
+  /** All snapshots of a datacenter, with what the rules need to know. */
+  async function candidatesOf(place: Datacenter, now = nowOf(clock)) {
     const full = await deps.fullOf(place);
-    const rows = withOwnClocks(await snapshots.keptOf(place), now).map((row) => ({
+    return withOwnClocks(await snapshots.keptOf(place), now).map((row) => ({
       ...row,
       isFull: row.id === full.latest,
       wasFull: full.before.has(row.id),
     }));
+  }
+
+  /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
+  async function judge(place: Datacenter, rules: Rules) {
+    const now = nowOf(clock);
+    const rows = await candidatesOf(place, now);
     const reasons = plan(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
@@ -88,6 +93,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
   return {
     places,
+    candidatesOf,
     judge,
     beginsAt,
 

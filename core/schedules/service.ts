@@ -102,15 +102,22 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   return {
     places,
 
-    /** When snapshots of a datacenter will begin, up to a time. */
-    async runsUntil({ clusterId, datacenter }: Datacenter, until: Date): Promise<Date[]> {
-      const schedule = holdsFor(await store.list(), { clusterId, datacenter });
-      if (!schedule?.enabled) return [];
-      const spread = spreadMs(schedule, datacenter);
-      const shifted = (time: Date, ms: number): Date => new Date(time.getTime() + ms);
-      return timesUntil(schedule, shifted(now(), -spread), shifted(until, -spread)).map((time) =>
-        shifted(time, spread),
-      );
+    /** When the snapshots of each datacenter will begin, up to a time. Most of them share their times. */
+    async runsUntil(until: Date): Promise<(place: Datacenter) => readonly number[]> {
+      const [all, from] = [await store.list(), now()];
+      const known = new Map<string, number[]>();
+      return (place) => {
+        const schedule = holdsFor(all, place);
+        if (!schedule?.enabled) return [];
+        const spread = spreadMs(schedule, place.datacenter);
+        const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
+        const key = `${schedule.cron} ${schedule.timeZone} ${spread}`;
+        const runs =
+          known.get(key) ??
+          timesUntil(schedule, unshifted(from), unshifted(until)).map((time) => time.getTime() + spread);
+        known.set(key, runs);
+        return runs;
+      };
     },
 
     async recent(reach: Reach): Promise<RecentRuns> {

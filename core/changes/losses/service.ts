@@ -1,5 +1,6 @@
 import { hasKey } from "#core/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/archive/contents-index/index.ts";
+import type { ClusterService } from "#core/clusters/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
@@ -16,7 +17,7 @@ export type Losses = ReturnType<typeof createLosses>;
 const answersMax = 20;
 
 /** Says what is missing in a datacenter now. Only the checks in the background ask Consul. */
-export function createLosses(deps: LiveDeps & ReportDeps) {
+export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<ClusterService, "exists"> }) {
   const { store, clock } = deps;
   const reports = createLossReports(deps);
   const checks = createLiveChecks(deps);
@@ -78,7 +79,7 @@ export function createLosses(deps: LiveDeps & ReportDeps) {
      */
     async neededIn(place: Datacenter): Promise<string[]> {
       // Snapshots outlive their cluster.
-      if (!(await deps.clusters.list()).some(({ id }) => id === place.clusterId)) return [];
+      if (!(await deps.clusters.exists(place.clusterId))) return [];
       // Read first, because a check in between replaces it with the losses that it finds.
       const judgedId = (await store.report(place)).found?.latestId;
       const latestId = (await store.takenUntil(place, new Date(clock.nowMs())))?.id;
