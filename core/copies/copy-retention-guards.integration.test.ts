@@ -110,7 +110,14 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["its datacenter has no snapshots left", (r) => r.db.prisma.snapshot.deleteMany()],
     ["the last check was ten minutes ago", lookBefore(10 * minuteMs)],
     ["the clock was set back since the last check", inTurn(lookBefore(0), (r) => r.setClock(-hourMs))],
-    ["something has changed since the last check", inTurn(lookBefore(0), (r) => r.lookSoon())],
+    [
+      "a snapshot was deleted since the last check, and copies don't outlive theirs",
+      inTurn(
+        lookBefore(0),
+        (r) => r.setDestination("a", { outliveDays: 0 }),
+        (r) => r.lookSoon(),
+      ),
+    ],
   ])("is deleted with its row if %s", async (_, change) => {
     const room = await swept({ "old@a": outlived, "old@b": outlived }, change);
     expect([room.filesIn("a"), room.filesIn("b")]).toEqual([["new@a"], ["old@b"]]);

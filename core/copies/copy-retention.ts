@@ -37,8 +37,12 @@ export type CopyRetentionDeps = SharedHoldDeps & {
 export function createCopyRetention(deps: CopyRetentionDeps) {
   const { store, locks, places, snapshots, deletion, readOther, clock, log } = deps;
   const lookedMs = new Map<string, number>();
-  const isDue = (id: string): boolean =>
-    Math.abs(clock.nowMs() - (lookedMs.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs;
+  /** The destinations that were checked since a snapshot was last deleted. */
+  const upToDate = new Set<string>();
+  /** A check reads all copies. If they outlive their snapshots, a deleted snapshot is no reason for one. */
+  const isDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
+    Math.abs(clock.nowMs() - (lookedMs.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
+    (!upToDate.has(id) && (rulesJson !== null || outliveDays === 0));
   const isFree = ({ lockedUntil, nextTryAt }: HeldCopy): boolean =>
     Math.max(lockedUntil ?? 0, nextTryAt ?? 0) <= clock.nowMs();
 
@@ -49,12 +53,12 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function planCopies(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isDue(id) && places.isSealed(destination)) {
+    if (isDue(destination) && places.isSealed(destination)) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
       await store.sealAll(id, { now, seenAfter });
     }
     const rules = ownRules(destination);
-    if (rules === null || !(isDue(id) || (await store.nextWaiting(id, now)))) return;
+    if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
     for await (const { copies } of store.held(id, clock)) {
       const { spared, wanted } = copiesToMake(copies, rules, clock.nowMs());
       await store.setStates(idsOf(spared), "waiting", "expired");
@@ -65,9 +69,10 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** After copying: deletes expired copies and extends locks. */
   async function deleteExpired(destination: DestinationRecord, place: CopyPlace): Promise<void> {
     const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
-    if (!isDue(id)) return;
+    if (!isDue(destination)) return;
     const nowMs = clock.nowMs();
     lookedMs.set(id, nowMs);
+    upToDate.add(id);
     for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
       if (await claim(copy)) await deleteClaimed(place, copy);
@@ -84,23 +89,23 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     await locks.extend(destination, place);
   }
 
-  /** Deletes the copies whose time is over, the oldest first. */
+  /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
   async function sweep(destination: DestinationRecord, place: CopyPlace): Promise<void> {
-    const tried = new Set<string>();
-    for (;;) {
-      let going: HeldCopy[] = [];
-      for await (const { copies, ...datacenter } of store.held(destination.id, clock)) {
-        const its = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
+    const failed = new Set<string>();
+    for await (const { copies: all, ...datacenter } of store.held(destination.id, clock)) {
+      const tried = new Set<string>();
+      for (let copies = all; ; copies = await store.heldIn(destination.id, datacenter, clock)) {
+        const going = copiesToDelete(copies, keepingOf(destination), clock.nowMs()).filter(
           (copy) => isFree(copy) && !tried.has(copy.id),
         );
-        if (its.length === 0) continue;
+        if (going.length === 0) break;
         const holdsOf = await holdsIn(datacenter);
-        const free = its.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0);
-        going = [...going, ...free].sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce);
+        const free = going.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0);
+        const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
+        if (!(await removeAll(place, next, failed))) return;
+        if (free.length <= atOnce) break;
+        for (const id of next) tried.add(id);
       }
-      const next = idsOf(going);
-      if (next.length === 0 || !(await removeAll(place, next))) return;
-      for (const id of next) tried.add(id);
     }
   }
 
@@ -122,13 +127,16 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** @returns whether the destination worked most of the time. */
-  async function removeAll(place: CopyPlace, ids: readonly string[]): Promise<boolean> {
-    let failures = 0;
+  async function removeAll(
+    place: CopyPlace,
+    ids: readonly string[],
+    failed = new Set<string>(),
+  ): Promise<boolean> {
     for (const id of ids) {
-      if (place.signal.aborted || failures >= failuresMost) return false;
+      if (place.signal.aborted || failed.size >= failuresMost) return false;
       const copy = await store.find(id);
       if (copy === null || !(await claim(copy))) continue;
-      if (!(await deleteClaimed(place, copy))) failures += 1;
+      if (!(await deleteClaimed(place, copy))) failed.add(id);
     }
     return true;
   }
@@ -164,8 +172,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   return {
     planCopies,
     deleteExpired,
-    /** Call it after a change that can make copies expire. */
-    lookSoon: () => lookedMs.clear(),
+    /** Call it after snapshots were deleted. */
+    lookSoon: () => upToDate.clear(),
   };
 }
 

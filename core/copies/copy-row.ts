@@ -1,8 +1,13 @@
+import { createHash } from "node:crypto";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 
 /** The ID of a copy with one of Snapkeep's names. SQL builds it, too. */
 export const copyIdOf = (destinationId: string, snapshotId: string): string =>
   `${destinationId}/${snapshotId}`;
+
+/** The ID of the row of any other file in a destination. */
+export const fileIdOf = (destinationId: string, name: string): string =>
+  `${destinationId}/${createHash("sha256").update(name).digest("hex").slice(0, 20)}`;
 
 /** The row of a copy that has yet to be written or read. */
 export function copyRow(destinationId: string, found: SnapshotDetail, objectName: string) {

@@ -5,27 +5,45 @@ import type { CopyRecord, DestinationRecord } from "./store.ts";
 export type FoundStore = ReturnType<typeof createFoundStore>;
 
 const atOnce = 500;
-const compared = {
-  ...{ id: true, snapshotId: true, objectName: true, version: true },
-  ...{ state: true, bytes: true, copiedAt: true, leftAt: true },
-} as const;
-export type KnownObject = Pick<CopyRecord, keyof typeof compared>;
+const compared = ["id", "snapshotId", "objectName", "version", "state"] as const;
+export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
+  bytes: number;
+  copiedAt: string | null;
+  hasLeft: boolean;
+};
 
 /** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
-export function createFoundStore({ prisma }: Database) {
+export function createFoundStore({ prisma, words }: Database) {
+  /** As one JSON text, which is many times faster than Prisma's objects. */
+  async function objects(ids: readonly string[]): Promise<KnownObject[]> {
+    const row = words.jsonObject({
+      ...Object.fromEntries(compared.map((name) => [name, `"${name}"`])),
+      bytes: '"bytes"',
+      copiedAt: words.jsonTime('"copiedAt"'),
+      hasLeft: words.jsonFlag('"leftAt" IS NOT NULL'),
+    });
+    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+      `SELECT ${words.jsonText(words.jsonList(row))} AS "json" FROM "Copy" WHERE "id" IN (${words.texts("?")})`,
+      JSON.stringify(ids),
+    );
+    return JSON.parse(found?.json ?? "[]");
+  }
+
   return {
-    /** All known objects in a destination. */
-    async *objectsIn(destinationId: string): AsyncGenerator<KnownObject> {
+    objects,
+    /** The known objects in a destination, except for some IDs. */
+    async *objectsIn(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {
         // IDs begin with the destination's, so this reads a range of the primary key.
         const id = { gt: after || `${destinationId}/`, lt: `${destinationId}0` };
         const rows = await prisma.copy.findMany({
           where: { id },
           orderBy: { id: "asc" },
-          select: compared,
+          select: { id: true },
           take: atOnce,
         });
-        yield* rows;
+        const ids = rows.map((row) => row.id).filter((one) => !except.has(one));
+        if (ids.length > 0) yield* await objects(ids);
         if (rows.length < atOnce) return;
         after = rows.at(-1)?.id ?? "";
       }

@@ -1,10 +1,11 @@
 import { backupPrefix, trialPrefix } from "#core/deletion/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { OldDatabase } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { type CopyPlace, type Listed, sealedSuffix } from "#core/storage/index.ts";
-import { copyIdOf, copyRow } from "./copy-row.ts";
+import { copyIdOf, copyRow, fileIdOf } from "./copy-row.ts";
 import type { FoundStore, KnownObject } from "./found-store.ts";
 import { parseCopyName } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
@@ -33,6 +34,7 @@ export type Listing = {
   unencrypted: string[];
 };
 
+const filesAtOnce = 250;
 const archivedText = "The copy was moved to an archive storage class.";
 /** Snapkeep's own files that aren't copies. */
 const isOwnFile = (name: string): boolean =>
@@ -50,13 +52,7 @@ export async function reconcile(
   place: CopyPlace,
 ): Promise<Listing | null> {
   const { found, ownership, log } = deps;
-  const files = new Map<string, Listed>();
-  const isSealed = deps.places.isSealed(destination);
-  const unencrypted: string[] = [];
-  for await (const file of place.list()) {
-    if (!isOwnFile(file.name)) files.set(file.name, file);
-    if (isSealed && isUnencrypted(file.name)) unencrypted.push(file.name);
-  }
+  const { files, inOrder, unencrypted } = await readListing(deps, destination, place);
   // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
   await ownership.whyHeld(destination, place, { atOnce: true }).catch(() => undefined);
   if (!ownership.isRight(destination)) return null;
@@ -64,16 +60,14 @@ export async function reconcile(
   const unknown = new Map(files);
   const removed: string[] = [];
   let doubted = 0;
-  for await (const row of found.objectsIn(destination.id)) {
+  for await (const row of found.objectsIn(destination.id, inOrder)) {
     const file = files.get(row.objectName);
     if (row.id === copyIdOf(destination.id, row.snapshotId)) {
       unknown.delete(row.objectName);
       if (await correct(deps, place, row, file)) doubted += 1;
     } else if (file === undefined) removed.push(row.id);
-    else if (file.changedAt.getTime() === row.copiedAt?.getTime()) {
-      // A version that imported the destination's own files has left a second row for them.
-      const isSecond = row.leftAt === null && parseCopyName(file.name)?.snapshotId === row.snapshotId;
-      if (isSecond) await found.forget([row.id]);
+    else if (isUnchanged(file, row)) {
+      if (isSecond(file, row)) await found.forget([row.id]);
       else unknown.delete(row.objectName);
     }
   }
@@ -89,6 +83,55 @@ export async function reconcile(
   };
 }
 
+/**
+ * Lists a destination, and changes nothing. Most files match their rows, so only the IDs of those stay in memory.
+ * @returns `files`: all other files, by name.
+ */
+async function readListing(
+  { found, places }: ReconcileDeps,
+  destination: DestinationRecord,
+  place: CopyPlace,
+) {
+  const files = new Map<string, Listed>();
+  const inOrder = new Set<string>();
+  const unencrypted: string[] = [];
+  const isSealed = places.isSealed(destination);
+  const page: Listed[] = [];
+
+  async function sortPage(): Promise<void> {
+    const ids = page.flatMap(({ name }) => {
+      const own = parseCopyName(name);
+      return [fileIdOf(destination.id, name), ...(own ? [copyIdOf(destination.id, own.snapshotId)] : [])];
+    });
+    const rowsOf = groupBy(await found.objects(ids), (row) => row.objectName);
+    for (const file of page.splice(0)) {
+      const [row, second] = rowsOf.get(file.name) ?? [];
+      if (row !== undefined && second === undefined && isInOrder(destination, file, row)) inOrder.add(row.id);
+      else files.set(file.name, file);
+    }
+  }
+
+  for await (const file of place.list()) {
+    if (isSealed && isUnencrypted(file.name)) unencrypted.push(file.name);
+    if (!isOwnFile(file.name) && page.push(file) === filesAtOnce) await sortPage();
+  }
+  await sortPage();
+  return { files, inOrder, unencrypted };
+}
+
+/** Whether there is nothing to correct or to read. */
+const isInOrder = ({ id }: DestinationRecord, file: Listed, row: KnownObject): boolean =>
+  row.id === copyIdOf(id, row.snapshotId)
+    ? row.state === "good" && !file.isArchived && hasSize(file, row.bytes)
+    : isUnchanged(file, row) && !isSecond(file, row);
+
+const isUnchanged = ({ changedAt }: Listed, { copiedAt }: KnownObject): boolean =>
+  copiedAt !== null && changedAt.getTime() === Date.parse(copiedAt);
+
+/** A version that imported the destination's own files has left a second row for them. */
+const isSecond = ({ name }: Listed, row: KnownObject): boolean =>
+  !row.hasLeft && parseCopyName(name)?.snapshotId === row.snapshotId;
+
 /** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
 async function correct(
   { store, clock }: ReconcileDeps,
@@ -103,7 +146,7 @@ async function correct(
     return false;
   }
   if (file?.isArchived) await store.updateIf(row, { nextTryAt: new Date(clock.nowMs()), text: archivedText });
-  if (file !== undefined && hasSize(file, Number(row.bytes))) return false;
+  if (file !== undefined && hasSize(file, row.bytes)) return false;
   // In a bucket with versions, a copy stays readable after it was hidden or overwritten.
   const source =
     row.version === null ? null : await place.open(row.objectName, row.version).catch(() => null);

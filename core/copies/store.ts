@@ -18,13 +18,20 @@ export type CopyStore = ReturnType<typeof createCopyStore>;
 
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 const atOnce = 500;
+const badSql = badCopyStates.map((state) => `'${state}'`).join(", ");
+const notGoodSql = `'waiting', 'copying', ${badSql}`;
 /** No copy waits longer than a day, so a later time was set by a wrong clock. */
-const isDue = (now: Date) => [
-  { nextTryAt: { lte: now } },
-  { nextTryAt: { gt: new Date(now.getTime() + 2 * dayMs) } },
-];
+const tooLate = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
+const isDue = (now: Date) => [{ nextTryAt: { lte: now } }, { nextTryAt: { gt: tooLate(now) } }];
 
 export function createCopyStore({ prisma, words }: Database) {
+  /** The copies of a datacenter in a destination that its rules apply to. */
+  async function heldIn(destinationId: string, { clusterId, datacenter }: Datacenter, clock: SeenClock) {
+    const params = [destinationId, clusterId, datacenter];
+    const found = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
+    return withClocks(found.map(toHeldCopy), { wallMs: clock.nowMs(), seenMs: clock.seenMs() });
+  }
+
   return {
     ...createCoverageStore({ prisma, words }),
     ...createDestinationStore({ prisma }),
@@ -141,30 +148,40 @@ export function createCopyStore({ prisma, words }: Database) {
       }),
     /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
     async longestUnread(destinationId: string, before: Date, now: Date): Promise<Copy | null> {
-      const oldest = (where: Prisma.CopyWhereInput) =>
-        prisma.copy.findFirst({
-          where: { destinationId, ...where },
-          orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
-        });
-      const isOld = { nextTryAt: null, OR: [{ checkedAt: { lt: before } }, { checkedAt: { gt: now } }] };
+      const isDueSql = `("nextTryAt" <= ? OR "nextTryAt" > ?)`;
+      const due = [now, tooLate(now)];
+      /** Reads only an index, in its order, because usually no copy is due. */
+      const oldest = async (condition: string, ...params: Date[]) => {
+        const [found] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+          `SELECT "id" FROM "Copy" ${words.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
+            ORDER BY "checkedAt" NULLS FIRST LIMIT 1`,
+          ...[destinationId, ...params],
+        );
+        return found === undefined ? null : prisma.copy.findUnique({ where: { id: found.id } });
+      };
+      const isOld = `"nextTryAt" IS NULL AND ("checkedAt" < ? OR "checkedAt" > ?)`;
       return (
-        (await oldest({ state: "good", OR: [isOld, ...isDue(now)] })) ??
-        oldest({ state: { in: [...badCopyStates] }, OR: isDue(now) })
+        (await oldest(`"state" = 'good' AND (${isOld} OR ${isDueSql})`, before, now, ...due)) ??
+        oldest(`"state" IN (${badSql}) AND ${isDueSql}`, ...due)
       );
     },
     /** Copies whose local archive may be removed, oldest first. */
     async givable(destinationId: string, takenBefore: Date, fetchedBefore: Date): Promise<Copy[]> {
-      const found = await prisma.$queryRaw<{ id: string }[]>`
-        SELECT "Copy"."id" FROM "Copy" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
+      const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
+        WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
+            UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
+          AND "s"."id" = "snapshotId" AND ${words.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
           AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
           AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
-            ELSE "s"."takenAt" < ${takenBefore} END
-          AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ${fetchedBefore})
+            ELSE "s"."takenAt" < ? END
+          AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ?)
           AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
             AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
             AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
-        ORDER BY "s"."takenAt" LIMIT ${atOnce}`;
+        ORDER BY "s"."takenAt" LIMIT ${atOnce}`,
+        ...[destinationId, takenBefore, destinationId, takenBefore, fetchedBefore],
+      );
       const rows = await prisma.copy.findMany({ where: { id: { in: found.map(({ id }) => id) } } });
       return rows.sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
     },
@@ -197,36 +214,23 @@ export function createCopyStore({ prisma, words }: Database) {
       return found.map(({ objectName }) => objectName);
     },
     /** Expired copies of deleted snapshots that no rules apply to: without a datacenter, or bad without separate rules. */
-    outlived: ({ id: destinationId, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
-      prisma.copy.findMany({
-        where: {
-          destinationId,
-          isFound: false,
-          leftSeenAt: { lte: seenBefore },
-          state: { not: "expired" },
-          AND: [
-            {
-              OR: [
-                { clusterId: null },
-                { datacenter: null },
-                ...(rulesJson === null ? [{ state: { not: "good" as const } }] : []),
-              ],
-            },
-            { OR: [{ lockedUntil: null }, { lockedUntil: { lte: now } }] },
-            { OR: [{ nextTryAt: null }, { nextTryAt: { lte: now } }] },
-          ],
-        },
-        select: { id: true },
-        take: atOnce,
-      }),
-    /** The copies in a destination that its rules apply to. Each datacenter has its own history, so one is read at a time. */
+    outlived: ({ id, rulesJson }: DestinationRecord, seenBefore: Date, now: Date) =>
+      // The inner query reads only indexes, and finds few.
+      prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "id" FROM "Copy" WHERE "id" IN (
+            SELECT "id" FROM "Copy" ${words.indexedBy("Copy_clusterId_datacenter_destinationId_idx")}
+              WHERE ("clusterId" IS NULL OR "datacenter" IS NULL) AND "destinationId" = ?
+            UNION SELECT "id" FROM "Copy" WHERE "destinationId" = ? AND "state" IN (${notGoodSql}) AND ${rulesJson === null})
+          AND NOT "isFound" AND "leftSeenAt" <= ? AND "state" <> 'expired'
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND ("nextTryAt" IS NULL OR "nextTryAt" <= ?) LIMIT ${atOnce}`,
+        ...[id, id, seenBefore, now, now],
+      ),
+    heldIn,
+    /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *held(destinationId: string, clock: SeenClock) {
-      const places = await prisma.$queryRawUnsafe<Datacenter[]>(heldPlacesSql(words), destinationId);
-      for (const { clusterId, datacenter } of places) {
-        const params = [destinationId, clusterId, datacenter];
-        const found = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
-        const now = { wallMs: clock.nowMs(), seenMs: clock.seenMs() };
-        if (found.length > 0) yield { clusterId, datacenter, copies: withClocks(found.map(toHeldCopy), now) };
+      for (const place of await prisma.$queryRawUnsafe<Datacenter[]>(heldPlacesSql(words), destinationId)) {
+        const copies = await heldIn(destinationId, place, clock);
+        if (copies.length > 0) yield { ...place, copies };
       }
     },
     async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
@@ -283,8 +287,9 @@ export function createCopyStore({ prisma, words }: Database) {
     /** Missing and damaged copies of good snapshots wait to be written again. */
     async replaceBad(): Promise<void> {
       const found = await prisma.$queryRaw<{ id: string }[]>`
-        SELECT "c"."id" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
+        SELECT "c"."id" FROM "Copy" AS "c" CROSS JOIN "Snapshot" AS "s"
         WHERE "c"."destinationId" IN (SELECT "id" FROM "Destination") AND "c"."state" IN ('damaged', 'gone')
+          AND "s"."id" = "c"."snapshotId"
           AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
       if (found.length === 0) return;
       const where = { id: { in: found.map(({ id }) => id) } };
@@ -338,11 +343,19 @@ export function createCopyStore({ prisma, words }: Database) {
         take: atOnce,
       }),
     /** Locks that couldn't be extended are no longer needed. */
-    forgetLocks: (destinationId: string) =>
-      prisma.copy.updateMany({
+    async forgetLocks(destinationId: string): Promise<void> {
+      // Few copies have failed attempts, so only their index is used.
+      const failed = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "id" FROM "Copy" ${words.indexedBy("Copy_attempts_idx")}
+          WHERE "attempts" > 0 AND "destinationId" = ? AND "state" = 'good' LIMIT 1`,
+        destinationId,
+      );
+      if (failed.length === 0) return;
+      await prisma.copy.updateMany({
         where: { destinationId, state: "good", attempts: { gt: 0 } },
         data: { attempts: 0, text: null, said: null },
-      }),
+      });
+    },
     async page(where: Prisma.CopyWhereInput, before: TimeCursor | null, limit: number, reach: Reach) {
       const found = await prisma.copy.findMany({
         where: {

@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import { inspectArchive, kindOfFile, startBytes } from "#core/archive/index.ts";
 import { systemSubject } from "#core/audit/index.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
@@ -8,7 +7,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/snapshots/index.ts";
 import type { CopyPlace, Listed } from "#core/storage/index.ts";
-import { copyIdOf } from "./copy-row.ts";
+import { copyIdOf, fileIdOf } from "./copy-row.ts";
 import type { FoundRow, FoundStore } from "./found-store.ts";
 import { type CopyName, folderNameOf, parseCopyName } from "./object-name.ts";
 import { readStart } from "./read-start.ts";
@@ -51,7 +50,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     const own = parseCopyName(name);
     const cluster = await clusterOf(destination, own);
     const row = {
-      id: `${destination.id}/${createHash("sha256").update(name).digest("hex").slice(0, 20)}`,
+      id: fileIdOf(destination.id, name),
       destinationId: destination.id,
       objectName: name,
       ...cluster,
