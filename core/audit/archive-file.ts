@@ -5,9 +5,10 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
 import { ownAsFolder } from "#core/kernel/owner.ts";
-import { createSeals, type EarlierKey, entryOf, type Seals, type StoredRow } from "./canonical.ts";
+import { createSeals, type EarlierKey, type Seals, type StoredRow } from "./canonical.ts";
 import { isIntact } from "./chain-check.ts";
 import { parseStoredRow } from "./rows.ts";
+import { mapWithBreaks } from "./with-breaks.ts";
 
 const packed = promisify(gzip);
 const unpacked = promisify(gunzip);
@@ -43,7 +44,7 @@ export async function writeArchive(
   seals: Seals,
 ): Promise<{ fileBytes: number; fileSha256: string }> {
   const first: ArchiveHeader = { format, ...facts, seal: seals.segment({ ...facts, fileSha256: null }) };
-  const text = [first, ...rows].map((line) => `${JSON.stringify(line)}\n`).join("");
+  const text = (await mapWithBreaks([first, ...rows], (line) => `${JSON.stringify(line)}\n`)).join("");
   const bytes = await packed(text);
   const partial = `${file}.partial`;
   const handle = await open(partial, "w", 0o600);
@@ -75,7 +76,7 @@ export async function readArchive(
   const [first = "", ...lines] = text.trimEnd().split("\n");
   return {
     header: header.parse(JSON.parse(first)),
-    rows: lines.map(parseStoredRow),
+    rows: await mapWithBreaks(lines, (line) => parseStoredRow(line)),
     fileSha256: sha256(bytes),
   };
 }
@@ -89,29 +90,41 @@ export async function verifyArchive(
   const seals = createSeals(chainKey, earlierKeys);
   try {
     const { header: facts, rows } = await readArchive(file);
-    return { header: facts, ...checkArchive(facts, rows, seals) };
+    return { header: facts, ...(await checkArchive(facts, rows, seals)) };
   } catch (error) {
     const words = `Can't read the file: ${error instanceof Error ? error.message : String(error)}`;
     return { ok: false, header: null, broken: { entry: null, words } };
   }
 }
 
-export function checkArchive(
+/** The first entry of a segment that isn't the original one, or null. */
+export async function firstChanged(
+  rows: readonly StoredRow[],
+  { firstEntry, previousHash }: Pick<ArchiveHeader, "firstEntry" | "previousHash">,
+  seals: Seals,
+): Promise<number | null> {
+  const intact = await mapWithBreaks(rows, (row, index) =>
+    isIntact(row, firstEntry + index, index === 0 ? previousHash : (rows[index - 1]?.[1] ?? ""), seals),
+  );
+  return intact.includes(false) ? firstEntry + intact.indexOf(false) : null;
+}
+
+export async function checkArchive(
   facts: ArchiveHeader,
   rows: readonly StoredRow[],
   seals: Seals,
-): Pick<ArchiveCheck, "ok" | "broken"> {
+): Promise<Pick<ArchiveCheck, "ok" | "broken">> {
   const bad = (entry: number | null, words: string) => ({ ok: false, broken: { entry, words } });
   if (facts.seal !== seals.segment({ ...facts, fileSha256: null }))
     return bad(null, "The file header was not signed with this log's key.");
-  let { previousHash } = facts;
-  let entry = facts.firstEntry;
-  for (const row of rows) {
-    if (!isIntact(row, entry, previousHash, seals))
-      return bad(entry, `Line ${entry - facts.firstEntry + 2} doesn't match the original entry ${entry}.`);
-    previousHash = row[1] ?? "";
-    entry = entryOf(row) + 1;
-  }
+  const changed = await firstChanged(rows, facts, seals);
+  if (changed !== null)
+    return bad(
+      changed,
+      `Line ${changed - facts.firstEntry + 2} doesn't match the original entry ${changed}.`,
+    );
+  const entry = facts.firstEntry + rows.length;
+  const previousHash = rows.at(-1)?.[1] ?? facts.previousHash;
   if (entry !== facts.lastEntry + 1) return bad(entry, `The file ends before entry ${facts.lastEntry}.`);
   if (previousHash !== facts.lastHash) return bad(facts.lastEntry, "The last hash doesn't match the header.");
   return { ok: true, broken: null };

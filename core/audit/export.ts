@@ -4,7 +4,8 @@ import type { Cursor, Filter } from "./filter-sql.ts";
 import { type AuditReads, toCursor } from "./reads.ts";
 import { toEntry } from "./rows.ts";
 
-const stepRows = 1_000;
+/** Few enough that other requests hardly wait. */
+const stepRows = 200;
 
 /** One column per field of an entry, in the same order. */
 const csvColumns = auditEntry.keyof().options;
@@ -15,7 +16,7 @@ export const exportTypes: Record<ExportFormat, string> = {
   jsonl: "application/jsonl; charset=utf-8",
 };
 
-/** All matching entries, newest first, in texts of up to some thousand rows. */
+/** All matching entries, newest first, in texts of some hundred rows. */
 export async function* exportRows(
   reads: AuditReads,
   filter: Filter,

@@ -2,18 +2,19 @@ import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
-import { archiveName, checkArchive, readArchive, writeArchive } from "./archive-file.ts";
+import { archiveName, checkArchive, firstChanged, readArchive, writeArchive } from "./archive-file.ts";
 import { canonicalOf, columnOf, type Seals, type StoredRow } from "./canonical.ts";
-import { isIntact } from "./chain-check.ts";
 import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "./contract.ts";
 import type { FolderFiles } from "./folder-files.ts";
 import { toIso, toStoredTime } from "./rows.ts";
 import type { AuditStore, SegmentRow } from "./store.ts";
+import { batches } from "./verify.ts";
+import { mapWithBreaks } from "./with-breaks.ts";
 
 /** Small enough not to delay other writes. */
-const removeBatch = 500;
+const removeBatch = 200;
 
 type Deps = {
   store: AuditStore;
@@ -56,9 +57,14 @@ export function createSegments(deps: Deps) {
     // The last row is usually too recent, so the others needn't be read.
     const [end] = await store.chainRows(lastEntry, lastEntry, 1);
     if (end === undefined || timeOf(end) >= cutoff || lastEntry > (await deps.sentThrough())) return null;
-    const rows = await store.chainRows(firstEntry, lastEntry, size);
+    const rows: StoredRow[] = [];
+    for await (const batch of batches(store)(firstEntry, lastEntry)) rows.push(...batch);
     const previousHash = before?.lastHash ?? firstPreviousHash;
-    const lastHash = checked(rows, firstEntry, previousHash, seals);
+    const changed = await firstChanged(rows, { firstEntry, previousHash }, seals);
+    // A broken segment isn't archived, so that it can be examined.
+    if (changed !== null)
+      throw conflict(`Entry ${changed} was changed. Nothing is archived until you verify the log.`);
+    const lastHash = rows.at(-1)?.[1] ?? previousHash;
     const times = rows.map(timeOf).sort();
     const [firstAt = "", lastAt = ""] = [times[0], times.at(-1)];
     if (rows.length !== size || lastAt >= cutoff) return null;
@@ -102,20 +108,6 @@ export function createSegments(deps: Deps) {
 
 const timeOf = ([fields]: StoredRow) => String(columnOf(fields, "at"));
 
-/** @returns the last hash. A broken segment isn't archived, so that it can be examined. */
-function checked(rows: readonly StoredRow[], firstEntry: number, previousHash: string, seals: Seals): string {
-  let hash = previousHash;
-  for (const [index, row] of rows.entries()) {
-    if (!isIntact(row, firstEntry + index, hash, seals))
-      throw new AppError({
-        code: "conflict",
-        userMessage: `Entry ${firstEntry + index} was changed. Nothing is archived until you verify the log.`,
-      });
-    hash = row[1] ?? "";
-  }
-  return hash;
-}
-
 async function readBack(
   file: string,
   rows: readonly StoredRow[],
@@ -123,11 +115,13 @@ async function readBack(
   seals: Seals,
 ): Promise<void> {
   const read = await readArchive(file);
+  const isSame = ([fields]: StoredRow, index: number) =>
+    canonicalOf(fields) === canonicalOf(rows[index]?.[0] ?? []);
   const same =
     read.fileSha256 === fileSha256 &&
     read.rows.length === rows.length &&
-    checkArchive(read.header, read.rows, seals).ok &&
-    read.rows.every((row, index) => canonicalOf(row[0]) === canonicalOf(rows[index]?.[0] ?? []));
+    (await checkArchive(read.header, read.rows, seals)).ok &&
+    (await mapWithBreaks(read.rows, isSame)).every(Boolean);
   if (!same)
     throw new AppError({
       code: "storage_failed",

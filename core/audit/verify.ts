@@ -8,8 +8,8 @@ import type { FolderFiles } from "./folder-files.ts";
 import { type Archives, checkSegment, disagrees, type Walk } from "./segment-check.ts";
 import type { AuditStore, Bounds, SegmentRow } from "./store.ts";
 
-/** About 10 ms of work, so that other requests aren't delayed. */
-const batchRows = 1_000;
+/** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
+const batchRows = 250;
 
 type Deps = {
   store: AuditStore;
