@@ -1,4 +1,5 @@
 import { closeSync, fstatSync, openSync, read as readCallback } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
@@ -22,8 +23,10 @@ export type DatabaseImage = {
 /**
  * Reads a database file while others write to it. SQLite first writes to a log. Once that log is empty and a reader is
  * active, the file itself doesn't change until the reader ends.
+ * @param isChecking whether the check after a start is running. It keeps the log from being emptied, for minutes
+ * in a large database.
  */
-export function createDatabaseImages(db: Database, file: string) {
+export function createDatabaseImages(db: Database, file: string, isChecking = () => false) {
   const reader = new Sqlite(file, { readonly: true, fileMustExist: true });
   const writer = new Sqlite(file, { fileMustExist: true, timeout: 0 });
   // Closing any handle of a file releases all locks of this process on it, including SQLite's. So this one stays open
@@ -52,7 +55,8 @@ export function createDatabaseImages(db: Database, file: string) {
 
   return {
     /** One at a time. @throws AppError `conflict` while an old reader is active. */
-    async read<T>(work: (image: DatabaseImage) => Promise<T>): Promise<T> {
+    async read<T>(work: (image: DatabaseImage) => Promise<T>, signal?: AbortSignal): Promise<T> {
+      while (isChecking()) await sleep(100, undefined, signal && { signal });
       let attempts = 0;
       while (!(await freeze())) {
         attempts += 1;
@@ -62,7 +66,7 @@ export function createDatabaseImages(db: Database, file: string) {
             userMessage: "Another program is reading Snapkeep's database without a pause.",
             retryable: true,
           });
-        await new Promise((resolve) => setTimeout(resolve, 50 * attempts));
+        await sleep(50 * attempts);
       }
       try {
         return await work({

@@ -136,11 +136,11 @@ async function openFile(
   },
 ): Promise<OpenRecords> {
   const db = await openDatabase({ file, ...options });
-  const images = createDatabaseImages(db, file);
   const check = checkDatabase(file);
   // The server still starts, because the readable data may be exactly what is needed.
   let fault: string | null = null;
   let isChecked = false;
+  const images = createDatabaseImages(db, file, () => !isChecked);
   void check.fault.then((found) => {
     isChecked = true;
     if (found === null) return;

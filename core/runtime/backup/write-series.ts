@@ -85,7 +85,7 @@ export async function writePart(
       if (damage === null) return packed;
       const userMessage = `The database is damaged (${damage}), so it isn't uploaded. The earlier backups stay.`;
       throw new AppError({ code: "conflict", userMessage });
-    });
+    }, place.signal);
     if (sums === null) return written;
     return { ...written, sums, parts: [...parts, await send(place, partName(series, part, isSealed), file)] };
   } finally {
