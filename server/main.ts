@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import next from "next";
 import { type Env, keptOddPaths, readEnv, serviceLinks, unknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -15,6 +16,9 @@ import { listenForMetrics } from "./metrics.ts";
 import { setupTokenLines } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
 import { createStaticFiles } from "./static-files.ts";
+
+// V8 otherwise lets garbage grow to a multiple of the data in use, which a long job reaches.
+setFlagsFromString("--heap-growing-percent=30");
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
