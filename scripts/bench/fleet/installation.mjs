@@ -68,18 +68,18 @@ async function setUp(stage, { folder, consul, receiver }) {
     mkdirSync(config.path);
     destinationIds.push((await stage.execute("copies.saveDestination", { name, config })).id);
   }
+  // The operations that read a value ask for this key.
+  await fetch(`${consul.address}/v1/kv/a`, { method: "PUT", body: "a value" });
   const [first, template] = [(await stage.take()).row, (await stage.take()).row];
   await stage.execute("snapshots.note", { id: template.id, note: "template" });
   for (const job of ["summarize", "copy"]) await stage.ask("job", { job });
   await stage.remove(first.id);
-  await stage.execute("copies.chooseDatabase", { id: destinationIds[0], getsDatabase: true }).catch(() => {
-    // Snapkeep doesn't back up PostgreSQL.
-  });
   await stage.execute("alerts.saveChannel", { name: "on call", config: { kind: "slack", url: receiver } });
-  while (clusterIds.length < datacenters) {
-    const cluster = { name: `cluster-${clusterIds.length}`, addresses: [consul.address] };
-    clusterIds.push((await stage.execute("clusters.create", cluster)).id);
-  }
+  // At the same time, because each new cluster starts a health check of all, unless one is running.
+  const others = Array.from({ length: datacenters - 1 }, (_, at) =>
+    stage.execute("clusters.create", { name: `cluster-${at + 1}`, addresses: [consul.address] }),
+  );
+  for (const { id } of await Promise.all(others)) clusterIds.push(id);
   for (const clusterId of clusterIds) {
     await stage.execute("schedules.save", { clusterId, cron: "0 * * * *", enabled: false });
     await stage.execute("retention.save", { clusterId, ...usualRules });

@@ -18,6 +18,7 @@ const creating = {
   "copies.saveDestination": ["spareDestinationId"],
   "clusters.create": ["spareClusterId"],
   "alerts.saveChannel": ["channelId"],
+  "silences.create": ["silenceId"],
 };
 
 /** Every operation of the API once: first those that create something, and last those that remove something. */
@@ -47,13 +48,15 @@ function inputOf(name, { inputsFor, world, installation, days }) {
   const changes = {
     "evidence.report": { from: dateOf(Math.min(days, 364)), to: dateOf(0) },
     "audit.export": { from: new Date(Date.now() - 7 * dayMs).toISOString() },
-    // The oldest three days fill a segment.
-    "audit.archive": { keepDays: days - 3 },
+    // The oldest week fills a segment, which is read and checked. It stays, because it has today's setup, too.
+    "audit.archive": { keepDays: Math.max(1, days - 7) },
     "restores.start": { accepted: world.warnings },
     "clusters.update": { name: world.clusterName },
     "clusters.remove": { id: world.spareClusterId },
     "snapshots.delete": { id: world.takenId },
     "copies.saveDestination": { enabled: false },
+    // It has all copies read again, which would delay the next round by many minutes.
+    "copies.confirmDestination": { id: world.spareDestinationId },
     "copies.removeDestination": { id: world.spareDestinationId },
   };
   const input = JSON.parse(JSON.stringify(inputsFor(world)[name]), (_, value) =>

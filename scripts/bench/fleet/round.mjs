@@ -6,13 +6,14 @@ import { callEveryOperation } from "./operations.mjs";
 const pages = ["/", "/snapshots", "/schedules", "/destinations", "/alerts", "/audit"];
 const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
 
-/** Snapkeep starts a backup of SQLite within 15 seconds. */
+/** Snapkeep starts the backups of SQLite within 15 seconds, one destination after the other. */
 async function untilBackedUp(stage, since) {
   for (;;) {
-    const [{ backup }] = (await stage.execute("copies.destinations", {})).destinations;
-    if (backup === null || Date.parse(backup.lastAt) > since) return;
-    if (backup.fault !== null) throw new Trouble(`The backup failed: ${backup.fault}`);
-    await sleep(3_000);
+    const { destinations } = await stage.execute("copies.destinations", {});
+    const backups = destinations.flatMap(({ backup }) => backup ?? []);
+    for (const { fault } of backups) if (fault !== null) throw new Trouble(`The backup failed: ${fault}`);
+    if (backups.every(({ lastAt }) => Date.parse(lastAt) > since)) return;
+    await sleep(5_000);
   }
 }
 

@@ -12,7 +12,7 @@ const bySnapkeep = {
   ...{ address: "local", userAgent: null, door: "system" },
 };
 
-/** Every snapshot gets the entries of a real one that was taken and deleted. */
+/** Every snapshot gets the entries that name a real one that was taken and deleted: all but the first of four. */
 export async function addAuditEntries(db: Database, chainKey: string, history: History): Promise<void> {
   const { prisma } = db;
   const { targetId } = await prisma.auditEntry.findFirstOrThrow({ where: { action: "snapshot.delete" } });

@@ -13,6 +13,7 @@ import { postgresqlSource } from "#core/runtime/postgresql-marks.ts";
 import { addAuditEntries } from "./seed-audit.ts";
 import { addFiles } from "./seed-files.ts";
 import { createRows, type Slot, slotsAt } from "./seed-rows.ts";
+import { backToNormal, speedUp } from "./seed-speed.ts";
 import { readSizes } from "./sizes.ts";
 
 const [step, days = "365"] = process.argv.slice(2);
@@ -29,9 +30,7 @@ const db =
         statementMs: hourMs,
       });
 const { prisma } = db;
-if (db.words.database === "sqlite")
-  for (const pragma of ["synchronous = OFF", "journal_mode = MEMORY", "cache_size = -500000", "threads = 2"])
-    await prisma.$queryRawUnsafe(`PRAGMA ${pragma}`);
+await speedUp(db);
 const rows = await createRows(db);
 const nowMs = Date.now();
 
@@ -84,7 +83,6 @@ async function addNineTimesAsMany(): Promise<void> {
 }
 
 await (step === "history" ? addHistory() : addNineTimesAsMany());
-if (db.words.database === "postgresql") await prisma.$executeRawUnsafe("VACUUM ANALYZE");
-else await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL");
+await backToNormal(db);
 console.log(JSON.stringify(await readSizes(db)));
 await db.close();
