@@ -1,3 +1,4 @@
+import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { Database } from "./database.ts";
 import { readSetting, writeSetting } from "./settings.ts";
 
@@ -9,3 +10,7 @@ export const readKeyMark = ({ prisma }: Database): Promise<string | null> => rea
 /** Sets the fingerprint of the key that encrypts the database. */
 export const writeKeyMark = ({ prisma }: Database, value: string): Promise<void> =>
   writeSetting(prisma, key, value);
+
+/** A fingerprint of the instance key, which the database stores. */
+export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
+export const markOfKey = (key: string): string => markOf(createSecretBox(key));

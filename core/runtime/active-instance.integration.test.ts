@@ -7,7 +7,7 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/postgres.ts";
 import { becomeActive } from "./active-instance.ts";
-import { markOf } from "./master-key.ts";
+import { markOf } from "#core/db/index.ts";
 import { postgresqlMigrationsOf } from "./open-records.ts";
 
 const secret = "a secret that all instances share";

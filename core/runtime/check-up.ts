@@ -10,7 +10,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import { openToOthers, prepareDataFolder } from "./data-folder.ts";
-import { databaseUrl } from "./database-url.ts";
+import { databaseUrl } from "#core/db/index.ts";
 import type { Finding } from "./finding.ts";
 import { type LocalRuntime, openLocal } from "./local.ts";
 import { databaseOf } from "./open-records.ts";

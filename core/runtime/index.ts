@@ -10,7 +10,7 @@ export { buildRuntime, type Runtime } from "./build.ts";
 export { bearerIn } from "./caller-of.ts";
 export { checkUp } from "./check-up.ts";
 export { removeFormerPrograms } from "./data-folder.ts";
-export { databaseUrl } from "./database-url.ts";
+export { databaseUrl } from "#core/db/index.ts";
 export { createInstanceSignature } from "./instance-signature.ts";
 export { type Rotation, rotateKey } from "./keyring/rotate.ts";
 export { type LocalRuntime, openLocal } from "./local.ts";

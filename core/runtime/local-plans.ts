@@ -22,7 +22,7 @@ import {
   createScheduleStore,
 } from "#core/schedules/index.ts";
 import { createBackupStates } from "./backup/state.ts";
-import { databaseUrl } from "./database-url.ts";
+import { databaseUrl } from "#core/db/index.ts";
 import type { createRecords } from "./records.ts";
 
 const nobody = () => Promise.reject(noSuch("snapshot"));

@@ -6,10 +6,8 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
-import { keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "./keyring/key-file.ts";
-import { type Keyring, markOf, markOfKey, readKeyring } from "./keyring/keyring.ts";
-
-export { keyFileOf, markOf };
+import { isKeyFileOf, markOfKey, keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "#core/db/index.ts";
+import { type Keyring, readKeyring } from "./keyring/keyring.ts";
 
 type Place = { env: Env; dataFolder: string };
 
@@ -93,13 +91,6 @@ function checked(secret: string, where: string): string {
     code: "invalid_input",
     userMessage: `${where} must have at least ${secretCharsMin} characters.`,
   });
-}
-
-/** Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake.
- * Finishes an interrupted rotation first. */
-export function isKeyFileOf(dataFolder: string, known: string | null): boolean {
-  settleKeyFile(dataFolder, known);
-  return known !== null && markInFile(keyFileOf(dataFolder)) === known;
 }
 
 function otherKey({ env, dataFolder }: Place, known: string | null): AppError {

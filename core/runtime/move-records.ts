@@ -13,7 +13,7 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
+import { databaseUrl, saveDatabaseUrl } from "#core/db/index.ts";
 import { assertKeyOf, keyOfCommand } from "./master-key.ts";
 import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";

@@ -14,7 +14,7 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { databaseUrl } from "./database-url.ts";
+import { databaseUrl } from "#core/db/index.ts";
 import { assertKeyOf } from "./master-key.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";

@@ -6,7 +6,7 @@ import { conflict } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { CopyPlace, Listed } from "#core/storage/index.ts";
-import { markOf } from "../master-key.ts";
+import { markOf } from "#core/db/index.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
 import { heldObject, newSeries, ownerName } from "./series.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { isKeyFileOf, keyFileOf } from "../master-key.ts";
+import { isKeyFileOf, keyFileOf } from "#core/db/index.ts";
 import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyName } from "./held.ts";
 import {

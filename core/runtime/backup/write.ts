@@ -7,8 +7,8 @@ import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import { databaseUrl } from "../database-url.ts";
-import { isKeyFileOf, keyFileOf } from "../master-key.ts";
+import { databaseUrl } from "#core/db/index.ts";
+import { isKeyFileOf, keyFileOf } from "#core/db/index.ts";
 import { addAnchors } from "./add-anchors.ts";
 import {
   anchorsName,

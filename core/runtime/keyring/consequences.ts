@@ -9,8 +9,9 @@ import { openIfFits } from "#core/kernel/secret-box.ts";
 import { hasSecret, placeWords, storedPlace } from "#core/storage/contract.ts";
 import { databaseName } from "../backup/held.ts";
 import { backupKeyOf } from "../backup/state.ts";
-import { keyFileOf, markInFile, oldKeyFiles } from "./key-file.ts";
-import { type Keyring, markOf } from "./keyring.ts";
+import { keyFileOf, markInFile, oldKeyFiles } from "#core/db/index.ts";
+import { markOf } from "#core/db/index.ts";
+import type { Keyring } from "./keyring.ts";
 
 /** What an administrator has to know after a rotation. It contains no secrets. */
 export type Consequences = Awaited<ReturnType<typeof readConsequences>>;

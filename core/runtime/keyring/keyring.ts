@@ -1,3 +1,4 @@
+import { markOf } from "#core/db/index.ts";
 import { z } from "zod";
 import { type Database, readKeyMark, readSetting, writeKeyMark, writeSetting } from "#core/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
@@ -19,10 +20,6 @@ export type Keyring = SecretBox & {
   /** A box for each generation, newest first. */
   boxes: readonly [SecretBox, ...SecretBox[]];
 };
-
-/** A fingerprint of the instance key, which the database stores. */
-export const markOf = (box: SecretBox): string => box.sign("key-mark", "snapkeep");
-export const markOfKey = (key: string): string => markOf(createSecretBox(key));
 
 /** Named after its key, so that SNAPKEEP_KEY_LOST doesn't overwrite the keyring of a key that may be found again. */
 const settingOf = (box: SecretBox): string => `key.ring:${markOf(box)}`;

@@ -3,7 +3,7 @@ import { type Database, holdLease, lockInstance, openPostgresql } from "#core/db
 import type { Env } from "#core/kernel/env.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { databaseUrl } from "../database-url.ts";
+import { databaseUrl } from "#core/db/index.ts";
 import { openBesideServer, postgresqlMigrationsOf } from "../open-records.ts";
 import { postgresqlSource } from "../postgresql-marks.ts";
 import { ownAddress } from "../records.ts";

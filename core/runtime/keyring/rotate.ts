@@ -1,3 +1,4 @@
+import { markOf, markOfKey } from "#core/db/index.ts";
 import path from "node:path";
 import { changeSignInKey } from "#core/access/index.ts";
 import { systemRequest, systemSubject } from "#core/audit/index.ts";
@@ -13,13 +14,11 @@ import { instanceKeyOf, newKey } from "../master-key.ts";
 import { createRecords } from "../records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
-import { prepareKeyFile, settleKeyFile } from "./key-file.ts";
+import { prepareKeyFile, settleKeyFile } from "#core/db/index.ts";
 import {
   chainKeyOf,
   createKeyring,
   type Keyring,
-  markOf,
-  markOfKey,
   readKeyring,
   replaceKeyring,
 } from "./keyring.ts";

@@ -2,11 +2,11 @@
 // the next process that opens the database moves it into place.
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { openFault } from "#core/db/index.ts";
+import { openFault } from "./open-fault.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { syncNow } from "#core/kernel/sync-folder.ts";
-import { markOfKey } from "./keyring.ts";
+import { markOfKey } from "./key-mark.ts";
 
 export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 
@@ -64,6 +64,15 @@ export function settleKeyFile(dataFolder: string, known: string | null): void {
       cause,
     });
   }
+}
+
+/**
+ * Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake. Finishes an
+ * interrupted rotation first.
+ */
+export function isKeyFileOf(dataFolder: string, known: string | null): boolean {
+  settleKeyFile(dataFolder, known);
+  return known !== null && markInFile(keyFileOf(dataFolder)) === known;
 }
 
 function writeKey(file: string, key: string): void {
