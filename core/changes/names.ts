@@ -1,4 +1,5 @@
 // Texts and lists, without zod, because the browser imports this file.
+import { allOf } from "#core/kernel/words.ts";
 
 /**
  * suspected: a large part of the records is missing in one snapshot, and a second one will be taken. open: the second
@@ -60,12 +61,9 @@ const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
   service: ["service instance", "service instances"],
 };
 
-const listed = (words: readonly string[]): string =>
-  words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
-
 /** `keys and nodes`. */
 export const kindWords = (kinds: readonly LossKind[]): string =>
-  listed(kinds.map((kind) => lossNouns[kind][1]));
+  allOf(kinds.map((kind) => lossNouns[kind][1]));
 
 /** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
 export function lossWords(parts: readonly { kind: LossKind; count: number }[]): string {
@@ -73,7 +71,7 @@ export function lossWords(parts: readonly { kind: LossKind; count: number }[]): 
     const count = parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0);
     return count === 0 ? [] : [`${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`];
   });
-  return listed(words);
+  return allOf(words);
 }
 
 type Hit = { text: string; missing: object | null };

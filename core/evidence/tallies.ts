@@ -1,3 +1,4 @@
+import { keyOf } from "#core/kernel/permission.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Evidence } from "./contract.ts";
 import { type GoodTimes, noGoodTimes } from "./good-times.ts";
@@ -31,16 +32,15 @@ const newestShown = 10;
 
 export function createTallies() {
   const all = new Map<string, Tally>();
-  const keyOf = (clusterId: string | null, datacenter: string | null) => `${clusterId} ${datacenter}`;
-  return {
+    return {
     all: (): Tally[] => [...all.values()],
-    find: (clusterId: string | null, datacenter: string | null) => all.get(keyOf(clusterId, datacenter)),
+    find: (clusterId: string | null, datacenter: string | null) => all.get(keyOf({ clusterId, datacenter })),
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
     of(clusterId: string | null, datacenter: string | null, clusterName: string | null = null): Tally | null {
       if (clusterId === null || datacenter === null) return null;
-      const found = all.get(keyOf(clusterId, datacenter)) ?? newTally(clusterId, datacenter);
+      const found = all.get(keyOf({ clusterId, datacenter })) ?? newTally(clusterId, datacenter);
       found.clusterName ??= clusterName;
-      all.set(keyOf(clusterId, datacenter), found);
+      all.set(keyOf({ clusterId, datacenter }), found);
       return found;
     },
   };

@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import type { Place } from "#core/kernel/permission.ts";
+import { everywhere, type Place } from "#core/kernel/permission.ts";
 
 /** The page of a change that waits for approval. */
 export const changeHref = (id: string): string => `/schedules#${id}`;
@@ -21,7 +21,7 @@ export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1
 /** The datacenter or the cluster that contains all these places, otherwise the installation. */
 export function commonPlace([first, ...others]: readonly Place[]): Place {
   if (first === undefined || others.some((one) => one.clusterId !== first.clusterId))
-    return { clusterId: null, datacenter: null };
+    return everywhere;
   const { clusterId, datacenter } = first;
   return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
 }

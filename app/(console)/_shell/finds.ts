@@ -1,3 +1,4 @@
+import { keyOf } from "#core/kernel/permission.ts";
 import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { placeName } from "#app/_client/place-name.ts";
 import { withQuery } from "#app/_client/with-query.ts";
@@ -69,7 +70,7 @@ export function findsOf(
       .slice(0, perKind)
       .map(({ name, href }) => ({ id: `page ${href}`, label: name, hint: "page", href })),
     ...near.slice(0, perKind).map((one) => ({
-      id: `datacenter ${one.clusterId}/${one.datacenter}`,
+      id: `datacenter ${keyOf(one)}`,
       label: placeName(one),
       hint: "datacenter",
       href: datacenterHref(one),
@@ -79,7 +80,7 @@ export function findsOf(
   return [
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
     ...acts.slice(0, perKind).map((one) => ({
-      id: `take ${one.clusterId}/${one.datacenter}`,
+      id: `take ${keyOf(one)}`,
       label: `Take snapshot of ${placeName(one)}…`,
       hint: "action",
       href: "/snapshots",
@@ -147,7 +148,7 @@ function historyFinds({ q, among }: KeySearch): Find[] {
       },
     ];
   return among.map((one) => ({
-    id: `key ${one.clusterId}/${one.datacenter}`,
+    id: `key ${keyOf(one)}`,
     label: `History of ${q} in ${placeName(one)}`,
     hint: "key, in all snapshots",
     isFallback: true,
@@ -160,7 +161,7 @@ function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], now: n
   const health = datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
   const place = health === undefined ? datacenter : placeName(health);
   return {
-    id: `found ${clusterId}/${datacenter}/${key.keyId}`,
+    id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
     label: `${keyWords(text, 60)} in ${place}`,
     hint: missingHint(key, now) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),

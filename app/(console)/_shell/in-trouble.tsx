@@ -1,4 +1,5 @@
 "use client";
+import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
@@ -51,7 +52,7 @@ const linesOf = ({ datacenters, unreached }: VerdictList): Line[] => [
   ...datacenters
     .filter(({ verdict }) => verdict.isInTrouble)
     .map((row) => ({
-      id: `${row.clusterId}/${row.datacenter}`,
+      id: keyOf(row),
       href: datacenterHref(row),
       name: row.datacenter,
       cluster: row.clusterName,

@@ -1,5 +1,6 @@
 "use client";
 
+import { keyOf } from "#core/kernel/permission.ts";
 import { InputBase } from "@mantine/core";
 import { IconChevronDown, IconServer } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -32,7 +33,6 @@ type Props = {
   disabled?: boolean;
 };
 
-const keyOf = (one: DatacenterChoice): string => `${one.clusterId}/${one.datacenter}`;
 
 /** Selects a datacenter of a known cluster. Each is shown with its leader or problem. */
 export function DatacenterSelect({ label, value, onChange, optional = false, description, disabled }: Props) {

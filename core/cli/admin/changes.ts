@@ -1,3 +1,4 @@
+import { keyOf } from "#core/kernel/permission.ts";
 import type { LiveState, Loss, MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
 import { lossWords } from "#core/changes/names.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
@@ -26,7 +27,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
     const places = new Map(
-      rows.map(({ clusterId, datacenter }) => [`${clusterId} ${datacenter}`, { clusterId, datacenter }]),
+      rows.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
     );
     const missing: Missing[] = [];
     for (const place of places.values()) {

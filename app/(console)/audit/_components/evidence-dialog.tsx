@@ -1,5 +1,6 @@
 "use client";
 
+import { keyOf } from "#core/kernel/permission.ts";
 import { SegmentedControl, Select, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -94,6 +95,3 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
     </ActionDialog>
   );
 }
-
-const keyOf = ({ clusterId, datacenter }: { clusterId: string; datacenter: string }): string =>
-  JSON.stringify([clusterId, datacenter]);

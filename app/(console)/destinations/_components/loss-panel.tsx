@@ -1,4 +1,5 @@
 "use client";
+import { keyOf } from "#core/kernel/permission.ts";
 import { formatCount, unknownText } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
@@ -27,7 +28,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
         density="tall"
         columns={columnsOf(destinations)}
         rows={datacenters}
-        rowKey={({ clusterId, datacenter }) => `${clusterId}/${datacenter}`}
+        rowKey={keyOf}
         filter={{ label: "Filter datacenters", text: nameOf }}
       />
     </Panel>

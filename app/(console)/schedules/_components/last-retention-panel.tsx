@@ -1,4 +1,5 @@
 "use client";
+import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import { formatBytes, formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
@@ -20,7 +21,7 @@ export function LastRetentionPanel() {
       <PanelHeader title="Last retention run" sub="deleted and kept snapshots" />
       <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
         {places.map(({ clusterId, clusterName, datacenter, lastRun }) => (
-          <li key={`${clusterId}/${datacenter}`}>
+          <li key={keyOf({ clusterId, datacenter })}>
             <b className="med">{datacenter}</b>
             <span className="t3">{clusterName}</span>
             {lastRun === null ? <span className="t3">no runs yet</span> : <Last run={lastRun} />}

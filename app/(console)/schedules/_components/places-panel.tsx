@@ -1,4 +1,5 @@
 "use client";
+import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { placeName } from "#app/_client/place-name.ts";
@@ -78,7 +79,7 @@ export function PlacesPanel({ list: { schedules, places } }: { list: ScheduleLis
         columns={columns}
         rows={rows}
         rowKey={({ place, schedule }) =>
-          place === null ? schedule.id : `${place.clusterId}/${place.datacenter}`
+          place === null ? schedule.id : keyOf(place)
         }
         filter={{ label: "Filter datacenters", text: textOf }}
         actions={ofPlace(Menu)}
