@@ -1,6 +1,6 @@
 import type { Deletion } from "#core/deletion/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -17,11 +17,11 @@ import { objectNameOf } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
 import type { Places } from "./places.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
+import { createRepair } from "./repair.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 const checkEveryMs = 15_000;
-const mendEveryMs = hourMs;
 
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
@@ -46,9 +46,9 @@ export function createCopier(deps: CopierDeps) {
   const listing = createListing(deps);
   const retention = createCopyRetention({ ...deps, locks, readOther });
   const localArchives = createLocalArchiveRemoval({ ...deps, check: checks.vouch });
+  const repair = createRepair({ ...deps, fromCopies });
   const lanes = createKeyedQueue();
-  const fetchedMs = new Map<string, number>();
-  let looking: Promise<void> = Promise.resolve();
+  let lastRound: Promise<void> = Promise.resolve();
   const now = (): Date => new Date(clock.nowMs());
   const warnOf =
     ({ name }: DestinationRecord) =>
@@ -151,25 +151,12 @@ export function createCopier(deps: CopierDeps) {
     });
   }
 
-  /** A bad copy of a good archive is written anew; a bad archive with a good copy is fetched. */
-  async function mend(): Promise<void> {
-    await store.replaceBad();
-    for (const { id } of await store.mendable()) {
-      // Limits how often an archive that can't be repaired is downloaded.
-      if (clock.monotonicMs() - (fetchedMs.get(id) ?? Number.NEGATIVE_INFINITY) < mendEveryMs) continue;
-      fetchedMs.set(id, clock.monotonicMs());
-      await fromCopies(id, (source) => snapshots.replaceArchive(id, source)).catch((error: unknown) =>
-        log.warn({ err: error, snapshotId: id }, "damaged archive could not be repaired from a copy"),
-      );
-    }
-  }
-
-  async function lookOnce(): Promise<void> {
+  async function startAll(): Promise<void> {
     const left = await store.left();
     for (const { id } of left)
       await store.update(id, { leftAt: now(), leftSeenAt: new Date(clock.seenMs()) });
     if (left.length > 0) retention.lookSoon();
-    await mend();
+    await repair();
     await listing.dropLost();
     for (const destination of await store.destinations()) {
       if (!destination.enabled) await store.holdIfUnread(destination, now());
@@ -186,9 +173,9 @@ export function createCopier(deps: CopierDeps) {
 
   /** One round at a time, because two would plan the same copy twice. */
   function runRound(): Promise<void> {
-    const found = looking.then(lookOnce);
-    looking = found.catch(() => undefined);
-    return found;
+    const round = lastRound.then(startAll);
+    lastRound = round.catch(() => undefined);
+    return round;
   }
 
   const rounds = createRounds(runRound, {
@@ -200,7 +187,7 @@ export function createCopier(deps: CopierDeps) {
   return {
     runRound,
     /** Resolves when nothing is being copied. */
-    idle: (): Promise<void> => looking.then(lanes.idle),
+    idle: (): Promise<void> => lastRound.then(lanes.idle),
     recover: () => store.resumeInterrupted(),
     start: () => rounds.start({ atOnce: true }),
     async stop(): Promise<void> {
