@@ -15,7 +15,7 @@ export const copyOf = (takenAt: number, change: Partial<HeldCopy> = {}): HeldCop
   isProven: false,
   isNeeded: false,
   takenAt,
-  cameAt: takenAt,
+  receivedAt: takenAt,
   startedAt: takenAt,
   seenAt: takenAt,
   leftAt: null,

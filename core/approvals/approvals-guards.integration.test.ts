@@ -14,14 +14,14 @@ import {
   user,
 } from "#testing/approval-room.ts";
 import { refusal } from "#testing/refusal.ts";
-import type { ApprovalService, Asked } from "./service.ts";
+import type { ApprovalService, ChangeRequest } from "./service.ts";
 
 const weekMs = 7 * dayMs;
 const [ada, bob] = [user("ada"), user("bob")];
 const dc2 = { ...dc1, datacenter: "dc2" };
 const inDc1 = user("bob", "administrator", dc1);
 const inDc2 = user("bob", "administrator", dc2);
-const asked: Asked = {
+const asked: ChangeRequest = {
   operation: "schedules.save",
   input: { on: false },
   ...dc1,
@@ -45,7 +45,7 @@ let state: string;
 let made: { by: string; operation: string; input: object }[];
 
 /** An operation that asks for approval before it changes anything. @returns the ID of its request. */
-function change(caller: Caller, more: Partial<Asked> = {}, cause?: RequestContext["cause"]) {
+function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: RequestContext["cause"]) {
   const wanted = { ...asked, state, ...more };
   return room.act(
     caller,
@@ -93,7 +93,7 @@ describe("a change", () => {
     expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
   });
 
-  it.each<[string, Account, Caller, Partial<Asked>, boolean]>([
+  it.each<[string, Account, Caller, Partial<ChangeRequest>, boolean]>([
     ["waits for another user with the permission there", account("bob", "administrator", dc1), ada, {}, true],
     ["doesn't wait for its own user", account("ada"), ada, {}, false],
     ["doesn't wait for the creator of its token", account("ada"), tokenOf("ada"), {}, false],
@@ -117,7 +117,7 @@ describe("a change", () => {
     ],
   ])("that a single user can make %s", async (_, other, caller, more, isHeld) => {
     accounts.push(other);
-    await change(caller, { ...more, unlessAlone: true });
+    await change(caller, { ...more, skipWithoutApprover: true });
     expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
   });
 
@@ -178,7 +178,7 @@ describe("a request", () => {
     expect([await refusal(approved), made]).toEqual([expect.stringMatching(/^conflict/), []]);
   });
 
-  it.each<[string, Caller, Partial<Asked>, boolean]>([
+  it.each<[string, Caller, Partial<ChangeRequest>, boolean]>([
     ["is declined by a user with the permission there", inDc1, {}, true],
     ["is withdrawn by its user", ada, {}, true],
     ["is declined by Snapkeep itself", system, {}, true],

@@ -20,7 +20,7 @@ export type Effect = {
 };
 
 /** The requested operation. */
-export type Asked = {
+export type ChangeRequest = {
   operation: string;
   input: object;
   clusterId: string;
@@ -30,14 +30,14 @@ export type Asked = {
   /**
    * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.
    */
-  unlessAlone?: boolean;
+  skipWithoutApprover?: boolean;
 } & Effect;
 /** Older requests are probably no longer wanted. */
-const keptMs = 7 * 24 * 3_600_000;
+const validMs = 7 * 24 * 3_600_000;
 const inputContext = encryptedColumns.Approval.sealedInput;
 export const changedSinceRequest = (): AppError =>
   conflict("The settings have changed since this was requested. Decline it and make the change again.");
-type Where = Pick<Asked, "operation" | "clusterId" | "datacenter">;
+type RequestTarget = Pick<ChangeRequest, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
 /** Holds changes until another user approves them. */
@@ -53,30 +53,30 @@ export function createApprovalService(deps: {
   perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
 }) {
   const { store, clusters, box, clock } = deps;
-  const weekAgo = () => new Date(clock.nowMs() - keptMs);
+  const oldestValid = () => new Date(clock.nowMs() - validMs);
 
   async function find(id: string): Promise<ApprovalRecord> {
     const found = await store.find(id);
-    if (found === null || found.at < weekAgo()) throw noSuch("request");
+    if (found === null || found.at < oldestValid()) throw noSuch("request");
     return found;
   }
 
-  const needed = (asked: Where) => ({
-    permission: deps.permissionOf(asked.operation),
-    places: placesOf(asked),
+  const requirementOf = (change: RequestTarget) => ({
+    permission: deps.permissionOf(change.operation),
+    places: placesOf(change),
   });
 
   /** @returns why the caller can't make the requested change; null: they can. */
-  function refusalOf(caller: Caller, asked: Where): string | null {
-    const { permission, places } = needed(asked);
+  function refusalOf(caller: Caller, change: RequestTarget): string | null {
+    const { permission, places } = requirementOf(change);
     const verdict = caller.kind === "system" ? null : evaluate(caller, permission, places);
     return verdict?.allowed === false ? verdict.reason : null;
   }
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
-  async function waits(asked: Where & Pick<Asked, "unlessAlone">, caller: Caller): Promise<boolean> {
-    if (asked.unlessAlone !== true) return true;
-    const { permission, places } = needed(asked);
+  async function mustWait(change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">, caller: Caller): Promise<boolean> {
+    if (change.skipWithoutApprover !== true) return true;
+    const { permission, places } = requirementOf(change);
     return (await deps.people()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
         id !== personOf(caller) &&
@@ -87,23 +87,23 @@ export function createApprovalService(deps: {
   }
 
   /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
-  async function request({ caller, subject, tx }: ActContext, asked: Asked): Promise<string> {
-    const { operation, clusterId, datacenter, state, alsoIn } = asked;
+  async function request({ caller, subject, tx }: ActContext, change: ChangeRequest): Promise<string> {
+    const { operation, clusterId, datacenter, state, alsoIn } = change;
     const { name } = await clusters.get(clusterId);
     // The log must not say that the change was made.
     subject.action = `${subject.action}.request`;
     const id = newApprovalId();
     const by = { byUserId: personOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
-    const text = `${asked.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
-    const input = { inputJson: "null", sealedInput: box.seal(JSON.stringify(asked.input), inputContext(id)) };
-    await store.removeBefore(weekAgo(), tx);
+    const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
+    const input = { inputJson: "null", sealedInput: box.seal(JSON.stringify(change.input), inputContext(id)) };
+    await store.removeBefore(oldestValid(), tx);
     await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
     return id;
   }
 
   return {
     find,
-    waits,
+    mustWait,
     request,
 
     /**
@@ -111,30 +111,30 @@ export function createApprovalService(deps: {
      * @returns the ID of the waiting request; null: the change can be made now.
      * @throws AppError `conflict` if the state has changed since the request.
      */
-    async hold(context: ActContext, asked: Asked): Promise<string | null> {
+    async hold(context: ActContext, change: ChangeRequest): Promise<string | null> {
       const { caller } = context;
       const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
-      if (approved !== null && approved.state !== asked.state) throw changedSinceRequest();
-      if (caller.kind === "system" || asked.text === null || approved !== null) return null;
-      if ((await clusters.get(asked.clusterId)).restoreApproval !== "second-person") return null;
-      return (await waits(asked, caller)) ? request(context, asked) : null;
+      if (approved !== null && approved.state !== change.state) throw changedSinceRequest();
+      if (caller.kind === "system" || change.text === null || approved !== null) return null;
+      if ((await clusters.get(change.clusterId)).restoreApproval !== "second-person") return null;
+      return (await mustWait(change, caller)) ? request(context, change) : null;
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
-      const waiting = (await store.list(weekAgo())).filter((one) => touches(reach, one));
+      const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
       return {
         waiting: waiting.map(({ id, operation, clusterId, datacenter, text, byUserId, byName, at }) => ({
           id,
           clusterId,
           datacenter,
-          ...needed({ operation, clusterId, datacenter }),
+          ...requirementOf({ operation, clusterId, datacenter }),
           text:
             refusalOf(caller, { operation, clusterId, datacenter }) === null
               ? text
               : textForAll({ operation, text }),
           byName,
           at: at.toISOString(),
-          expiresAt: new Date(at.getTime() + keptMs).toISOString(),
+          expiresAt: new Date(at.getTime() + validMs).toISOString(),
           isOwn: byUserId !== null && byUserId === personOf(caller),
         })),
       };

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { AuditEntry } from "./contract.ts";
-import { custodyOf, reallyOf } from "./custody.ts";
+import { custodyOf, restoredInstead } from "./custody.ts";
 
 const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
   ({
@@ -14,18 +14,18 @@ const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
   }) as AuditEntry;
 
 /** A restore of s-before, and its rollback to s-safety, which an old version logged as another restore of s-before. */
-const [restore, wayBack] = [entry(1, {}), entry(2, {})];
-const returned = {
-  returnedIn: async (ids: readonly string[]) => new Map(ids.includes("x-2") ? [["x-2", "s-safety"]] : []),
-  returnsOfSnapshot: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
+const [restore, rollback] = [entry(1, {}), entry(2, {})];
+const rollbacks = {
+  restoredByRollbacks: async (ids: readonly string[]) => new Map(ids.includes("x-2") ? [["x-2", "s-safety"]] : []),
+  rollbacksTo: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
 };
 const audit = {
-  custody: async (id: string) => ({ events: id === "s-before" ? [wayBack, restore] : [], more: false }),
+  custody: async (id: string) => ({ events: id === "s-before" ? [rollback, restore] : [], more: false }),
   correlated: async (ids: readonly string[]) =>
-    ids.includes("x-2") ? [entry(2, { outcome: "intent" }), wayBack] : [],
+    ids.includes("x-2") ? [entry(2, { outcome: "intent" }), rollback] : [],
 };
 const of = async (id: string) =>
-  (await custodyOf(audit, returned, id)).events.map((event) => [event.entry, event.reallyOf]);
+  (await custodyOf(audit, rollbacks, id)).events.map((event) => [event.entry, event.reallyOf]);
 
 it("a rollback logged with the wrong snapshot is listed for the right one", async () => {
   expect(await of("s-before")).toEqual([
@@ -33,5 +33,5 @@ it("a rollback logged with the wrong snapshot is listed for the right one", asyn
     [1, null],
   ]);
   expect(await of("s-safety")).toEqual([[2, null]]);
-  expect([await reallyOf(returned, restore), await reallyOf(returned, wayBack)]).toEqual([null, "s-safety"]);
+  expect([await restoredInstead(rollbacks, restore), await restoredInstead(rollbacks, rollback)]).toEqual([null, "s-safety"]);
 });

@@ -6,11 +6,11 @@ import type { AuditService } from "./service.ts";
  * Old versions logged a rollback as another restore of the same snapshot. Entries are never changed, so readers get the
  * snapshot that was really restored.
  */
-export type ReturnedSnapshots = {
+export type Rollbacks = {
   /** By correlation ID: the snapshot restored by a rollback. */
-  returnedIn: (correlationIds: readonly string[]) => Promise<Map<string, string>>;
-  /** Correlation ids of the ways back that restored this snapshot. */
-  returnsOfSnapshot: (snapshotId: string) => Promise<string[]>;
+  restoredByRollbacks: (correlationIds: readonly string[]) => Promise<Map<string, string>>;
+  /** The correlation IDs of the rollbacks that restored this snapshot. */
+  rollbacksTo: (snapshotId: string) => Promise<string[]>;
 };
 
 type Event = AuditEntry & Pick<CustodyEvent, "reallyOf">;
@@ -18,30 +18,30 @@ type Event = AuditEntry & Pick<CustodyEvent, "reallyOf">;
 /** The events of a snapshot, including the rollbacks to it. */
 export async function custodyOf(
   audit: Pick<AuditService, "custody" | "correlated">,
-  returned: ReturnedSnapshots,
+  rollbacks: Rollbacks,
   id: string,
 ): Promise<{ events: Event[]; more: boolean }> {
   const { events, more } = await audit.custody(id);
-  const really = await returned.returnedIn(restoresOf(events));
-  const here = new Set(events.map(({ correlationId }) => correlationId));
-  const elsewhere = (await returned.returnsOfSnapshot(id)).filter((one) => !here.has(one));
-  const strays = (await audit.correlated(elsewhere)).filter(
+  const restoredBy = await rollbacks.restoredByRollbacks(restoresOf(events));
+  const known = new Set(events.map(({ correlationId }) => correlationId));
+  const missing = (await rollbacks.rollbacksTo(id)).filter((one) => !known.has(one));
+  const filedElsewhere = (await audit.correlated(missing)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
-  const all = [...events, ...strays].map((event) => ({ ...event, reallyOf: otherThan(id, really, event) }));
+  const all = [...events, ...filedElsewhere].map((event) => ({ ...event, reallyOf: otherThan(id, restoredBy, event) }));
   all.sort((a, b) => b.at.localeCompare(a.at) || b.entry - a.entry);
   return { events: all.slice(0, custodyMax), more: more || all.length > custodyMax };
 }
 
 /** The affected snapshot, if the entry names another one. */
-export async function reallyOf(returned: ReturnedSnapshots, entry: AuditEntry): Promise<string | null> {
-  return otherThan(entry.snapshotId, await returned.returnedIn(restoresOf([entry])), entry);
+export async function restoredInstead(rollbacks: Rollbacks, entry: AuditEntry): Promise<string | null> {
+  return otherThan(entry.snapshotId, await rollbacks.restoredByRollbacks(restoresOf([entry])), entry);
 }
 
 const restoresOf = (entries: readonly AuditEntry[]): string[] =>
   entries.filter(({ action }) => action === "restore.run").map(({ correlationId }) => correlationId);
 
-function otherThan(id: string | null, really: ReadonlyMap<string, string>, { correlationId }: AuditEntry) {
-  const restored = really.get(correlationId) ?? null;
+function otherThan(id: string | null, restoredBy: ReadonlyMap<string, string>, { correlationId }: AuditEntry) {
+  const restored = restoredBy.get(correlationId) ?? null;
   return restored === id ? null : restored;
 }

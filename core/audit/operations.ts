@@ -20,7 +20,7 @@ import {
   lastChainReport,
   type Told,
 } from "./contract.ts";
-import { custodyOf, type ReturnedSnapshots, reallyOf } from "./custody.ts";
+import { custodyOf, type Rollbacks, restoredInstead } from "./custody.ts";
 import { editsOf } from "./edits.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
@@ -32,7 +32,7 @@ export type AuditOperationDeps = {
   audit: AuditService;
   /** The snapshot as a target, with its datacenters. Throws `not_found`. */
   placeOf: (snapshotId: string) => Promise<OperationTarget>;
-  returned: ReturnedSnapshots;
+  rollbacks: Rollbacks;
   issueTicket: (
     ticket: {
       kind: "audit-export";
@@ -60,7 +60,7 @@ export function createAuditOperations(deps: AuditOperationDeps) {
   return { ...readingOperations(deps), ...keepingOperations(deps) };
 }
 
-function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
+function readingOperations({ audit, placeOf, rollbacks }: AuditOperationDeps) {
   return {
     "audit.list": operation({
       api: ["GET /audit", "List audit log entries, newest first"],
@@ -82,7 +82,7 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       run: async (_, input) => {
         const found = await audit.get(input.entry);
         const correlated = found.correlated.map(withWords);
-        return { ...withWords(found), correlated, reallyOf: await reallyOf(returned, found) };
+        return { ...withWords(found), correlated, reallyOf: await restoredInstead(rollbacks, found) };
       },
     }),
     "audit.facets": operation({
@@ -116,7 +116,7 @@ function readingOperations({ audit, placeOf, returned }: AuditOperationDeps) {
       seenWith: "snapshot.read",
       target: (_, input) => placeOf(input.id),
       run: async ({ reach }, { id }) => {
-        const found = await custodyOf(audit, returned, id);
+        const found = await custodyOf(audit, rollbacks, id);
         return reach === null
           ? found
           : { ...found, events: found.events.map((event) => ofThisAlone(event, id)) };

@@ -32,4 +32,4 @@ export const teams: Channel<{ url: string }> = ({ url, caFile }, message, target
 };
 
 /** Older connectors respond with 200 and the error of Teams: "… Microsoft Teams endpoint returned HTTP error 413 …". */
-const isNotPosted = (said: string): boolean => /delivery failed|returned HTTP error/i.test(said);
+const isNotPosted = (response: string): boolean => /delivery failed|returned HTTP error/i.test(response);

@@ -100,7 +100,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         );
         if (going.length === 0) break;
         const holdsOf = await holdsIn(datacenter);
-        const free = going.filter((copy) => holdsOf({ ...copy, cameAt: copy.startedAt }).length === 0);
+        const free = going.filter((copy) => holdsOf({ ...copy, receivedAt: copy.startedAt }).length === 0);
         const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
         if (!(await removeAll(place, next, failed))) return;
         if (free.length <= atOnce) break;
@@ -120,7 +120,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const takenAt = copy.takenAt.getTime();
     const dated = {
       takenAt,
-      cameAt: copy.startedAt?.getTime() ?? takenAt,
+      receivedAt: copy.startedAt?.getTime() ?? takenAt,
       seenAt: copy.seenAt?.getTime() ?? takenAt,
     };
     return (await holdsIn(copy))(dated).length === 0 && deletion.claimCopy(copy, readOther);

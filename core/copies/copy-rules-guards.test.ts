@@ -28,9 +28,9 @@ it.each<[string, HeldCopy[], string[]]>([
   ["it doesn't exist yet", pair(waiting), []],
   ["it is needed", pair({ isNeeded: true }), []],
   ["its restore is proven", pair({ isProven: true }), []],
-  ["it was only copied today", pair({ cameAt: now }), []],
-  ["it is young by its own clock", pair({ ownNow: now - 3 * dayMs }), []],
-  ["the clock was set back between the two", pair({}, { era: 1 }), []],
+  ["it was only copied today", pair({ receivedAt: now }), []],
+  ["it is young by its own clock", pair({ nowByItsClock: now - 3 * dayMs }), []],
+  ["the clock was set back between the two", pair({}, { clockSetBacks: 1 }), []],
 ])("a destination's own rules delete the right copies if %s", (_, copies, going) => {
   expect(ids(copiesToDelete(copies, { rules, outliveDays: 30 }, now))).toEqual(going);
 });
@@ -82,17 +82,17 @@ it.each<[string, Change, number | null]>([
   ["doesn't start while the snapshot exists", {}, null],
 ])("after the clock jumped ahead, the time since a deletion %s", (_, change, leftAt) => {
   const [old] = withClocks(pair(change), { wallMs: now + 9 * dayMs, seenMs: now });
-  expect(old).toMatchObject({ leftAt, ownNow: now });
+  expect(old).toMatchObject({ leftAt, nowByItsClock: now });
 });
 
 it.each([
   [hourMs, 0],
   [hourMs + 1, 1],
-])("a copy whose snapshot came %i ms after it was taken belongs to the era %i", (lateMs, era) => {
+])("a copy whose snapshot came %i ms after it was taken counts %i set-backs of the clock", (lateMs, clockSetBacks) => {
   const beforeSetBack = copyOf("before", now + dayMs, { seenAt: now - dayMs });
   const late = copyOf("late", now - lateMs, { startedAt: now, seenAt: now });
   expect(withClocks([beforeSetBack, late], { wallMs: now, seenMs: now })).toMatchObject([
-    { era: 1 },
-    { era },
+    { clockSetBacks: 1 },
+    { clockSetBacks },
   ]);
 });

@@ -109,12 +109,12 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
           if (copy.state !== "waiting") return copy;
           if (spared.includes(copy)) return { ...copy, state: "expired" };
           const lockedUntil = firstLock(atMs, { from: atMs, leastDays: rules.leastDays });
-          return { ...copy, state: "good", cameAt: atMs, lockedUntil };
+          return { ...copy, state: "good", receivedAt: atMs, lockedUntil };
         });
         const going = copiesToDelete(copies, { rules, outliveDays: 0 }, atMs);
         const certain = guaranteedUntil(copies, rules, atMs);
-        for (const { lockedUntil, cameAt } of going)
-          expect(lockedUntil ?? 0).toBeLessThanOrEqual(Math.max(atMs, cameAt + leastLockMs));
+        for (const { lockedUntil, receivedAt } of going)
+          expect(lockedUntil ?? 0).toBeLessThanOrEqual(Math.max(atMs, receivedAt + leastLockMs));
         copies = copies.map((copy) => {
           if (going.includes(copy) && (copy.lockedUntil ?? 0) <= atMs) return { ...copy, state: "expired" };
           const until = longerLock(certain.get(copy.id) ?? 0, copy.lockedUntil, atMs);

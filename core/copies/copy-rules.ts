@@ -79,16 +79,16 @@ const toCandidate = ({
   isProven,
   isNeeded,
   takenAt,
-  cameAt,
-  ownNow,
-  era,
+  receivedAt,
+  nowByItsClock,
+  clockSetBacks,
 }: HeldCopy): Candidate => ({
-  ...(ownNow === undefined ? {} : { ownNow }),
-  ...(era === undefined ? {} : { era }),
+  ...(nowByItsClock === undefined ? {} : { nowByItsClock }),
+  ...(clockSetBacks === undefined ? {} : { clockSetBacks }),
   id,
   state: isStale ? "stale" : "verified",
   takenAt,
-  cameAt,
+  receivedAt,
   pinned: isNeeded,
   isScripted,
   isProven,
@@ -101,9 +101,9 @@ const toCandidate = ({
 export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
   const dated = copies.map(({ id, takenAt, startedAt, seenAt }) => {
     const isFile = startedAt - takenAt > hourMs;
-    return { id, takenAt, cameAt: startedAt, seenAt, isFile };
+    return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
   });
-  const clocks = new Map(withOwnClocks(dated, now).map(({ id, ownNow, era }) => [id, { ownNow, era }]));
+  const clocks = new Map(withOwnClocks(dated, now).map(({ id, nowByItsClock, clockSetBacks }) => [id, { nowByItsClock, clockSetBacks }]));
   return copies.map((copy) => {
     const { leftAt, leftSeenAt } = copy;
     const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);

@@ -21,7 +21,7 @@ export type HeldCopy = {
   /** The snapshot is pinned, or has no other good archive. */
   isNeeded: boolean;
   takenAt: number;
-  cameAt: number;
+  receivedAt: number;
   /** When its snapshot came, by the wall clock of that moment and by the time that Snapkeep saw pass. */
   startedAt: number;
   seenAt: number;
@@ -29,8 +29,8 @@ export type HeldCopy = {
   leftAt: number | null;
   leftSeenAt: number | null;
   /** Added by `withClocks`. */
-  ownNow?: number;
-  era?: number;
+  nowByItsClock?: number;
+  clockSetBacks?: number;
   bytes: number;
   lockedUntil: number | null;
   nextTryAt: number | null;
@@ -44,7 +44,7 @@ const isNeeded = `("s"."pinned" OR (("s"."awayAt" IS NOT NULL OR "s"."state" = '
 const fields = ({
   jsonFlag: flag,
   jsonTime: time,
-}: SqlWords): Record<Exclude<keyof HeldCopy, "era" | "ownNow">, string> => ({
+}: SqlWords): Record<Exclude<keyof HeldCopy, "clockSetBacks" | "nowByItsClock">, string> => ({
   id: `"c"."id"`,
   snapshotId: `"c"."snapshotId"`,
   clusterId: `"c"."clusterId"`,
@@ -58,7 +58,7 @@ const fields = ({
   isProven: flag(`"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`),
   isNeeded: flag(isNeeded),
   takenAt: time(`"c"."takenAt"`),
-  cameAt: time(
+  receivedAt: time(
     `COALESCE(CASE "c"."state" WHEN 'good' THEN "c"."copiedAt" END, "s"."startedAt", "c"."takenAt")`,
   ),
   startedAt: time(`COALESCE("c"."startedAt", "c"."takenAt")`),
@@ -86,7 +86,7 @@ export const heldSql = (
 
 const times = [
   "takenAt",
-  "cameAt",
+  "receivedAt",
   "startedAt",
   "seenAt",
   "leftAt",

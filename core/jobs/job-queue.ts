@@ -1,7 +1,7 @@
 export type JobQueue = ReturnType<typeof createJobQueue>;
 
 /** Limits how many jobs run at once. The others wait in order of arrival. */
-export function createJobQueue(most: number) {
+export function createJobQueue(limit: number) {
   let busy = 0;
   const waiting = new Set<() => void>();
 
@@ -12,7 +12,7 @@ export function createJobQueue(most: number) {
   }
 
   return {
-    isFree: () => busy < most,
+    isFree: () => busy < limit,
     /**
      * Resolves when the job can run, with a function that ends its turn.
      * @throws the signal's reason if that aborts first. The job then leaves the queue.
@@ -30,7 +30,7 @@ export function createJobQueue(most: number) {
           resolve(end);
         };
         if (signal.aborted) leave();
-        else if (busy < most) begin();
+        else if (busy < limit) begin();
         else {
           waiting.add(begin);
           signal.addEventListener("abort", leave, { once: true });

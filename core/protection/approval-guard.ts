@@ -24,7 +24,7 @@ const canChangeSettings = ({ audit, permission }: Declared): boolean =>
 export function createApprovalGuard(deps: {
   readSettings: () => Promise<Settings>;
   clusters: Pick<ClusterService, "list">;
-  approvals: Pick<ApprovalService, "request" | "waits">;
+  approvals: Pick<ApprovalService, "request" | "mustWait">;
   clock: Clock;
 }) {
   const { readSettings, approvals, clock } = deps;
@@ -57,7 +57,7 @@ export function createApprovalGuard(deps: {
       const { output, after, found, state } = await effectOf(() => operation.run(trying, input));
       const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
       const asked = weaker.length === 0 ? null : { ...requestFor(weaker, after), operation: operation.name };
-      if (asked === null || !(await approvals.waits(asked, context.caller))) {
+      if (asked === null || !(await approvals.mustWait(asked, context.caller))) {
         for (const work of later) context.afterCommit(work);
         return output;
       }
@@ -108,6 +108,6 @@ function requestFor(weaker: readonly Weakening[], after: Settings) {
     // Users of one cluster see no names of others.
     alsoIn: others.length === 0 ? null : countOf(others.length, "more cluster"),
     text: [...new Set(weaker.map(({ text }) => text))].join(" and "),
-    unlessAlone: endsApprovals && others.length === 0,
+    skipWithoutApprover: endsApprovals && others.length === 0,
   };
 }

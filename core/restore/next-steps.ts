@@ -1,6 +1,6 @@
 import { toNextSteps } from "#core/verdict/index.ts";
 import type { PreflightName, RestoreDetail } from "./contract.ts";
-import type { LookedLine } from "./preflight/line.ts";
+import type { CheckResult } from "./preflight/line.ts";
 import { otherTrustDomain } from "./preflight/target-lines.ts";
 
 /**
@@ -9,7 +9,7 @@ import { otherTrustDomain } from "./preflight/target-lines.ts";
  */
 export function nextStepsOf(
   { state, openRepairs }: Pick<RestoreDetail, "state" | "openRepairs">,
-  lines: readonly LookedLine[],
+  lines: readonly CheckResult[],
 ): RestoreDetail["nextSteps"] {
   if (state !== "succeeded" && state !== "unknown") return [];
   const warnings = lines.filter(({ result }) => result === "warning");

@@ -23,7 +23,7 @@ import {
   type TokenCheck,
   type WithoutSafety,
 } from "./contract.ts";
-import { isTicked, storedLines, warningText } from "./preflight/line.ts";
+import { wasAccepted, storedLines, warningText } from "./preflight/line.ts";
 import type { createPreflightChecks, Found } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
@@ -78,7 +78,7 @@ export function createPreflights(deps: PreflightsDeps) {
     return {
       subject,
       outcome: failureText === null ? "ok" : "failed",
-      text: failureText ?? inWords(lines),
+      text: failureText ?? summaryOf(lines),
       row: (tx) => store.updatePreflight(row.id, ended, tx),
     };
   }
@@ -89,7 +89,7 @@ export function createPreflights(deps: PreflightsDeps) {
     { token, subject }: { token: string | undefined; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
-    const looking = {
+    const context = {
       token,
       signal,
       onLines: (lines: readonly PreflightLine[]) => {
@@ -106,7 +106,7 @@ export function createPreflights(deps: PreflightsDeps) {
       },
     };
     const found = await checks
-      .everything({ snapshotId, clusterId, datacenter }, looking)
+      .runAll({ snapshotId, clusterId, datacenter }, context)
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");
         return { failureText: toAppError(error).userMessage };
@@ -222,12 +222,12 @@ export function createPreflights(deps: PreflightsDeps) {
       archiveSha256: string,
     ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
       const found = await row(wanted.preflightId);
-      const isOfThis =
+      const isSameRestore =
         found.snapshotId === wanted.snapshotId &&
         found.clusterId === wanted.clusterId &&
         found.datacenter === wanted.datacenter &&
         found.archiveSha256 === archiveSha256;
-      if (!isOfThis)
+      if (!isSameRestore)
         throw conflict("This preflight is for another snapshot or target. Run the checks again.");
       if (found.state !== "ready" || found.finishedAt === null)
         throw conflict("The preflight hasn't finished successfully. Run the checks again.");
@@ -268,11 +268,11 @@ export function createPreflights(deps: PreflightsDeps) {
       preflightId: string | null,
       token: string | undefined,
     ): Promise<PreflightLine[]> {
-      const lines = await checks.again(place, token);
+      const lines = await checks.repeatQuickChecks(place, token);
       const blocks = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blocks;
       const known = storedLines(await row(preflightId));
-      return [...blocks, ...lines.filter((line) => line.result === "warning" && !isTicked(line, known))];
+      return [...blocks, ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, known))];
     },
 
     async checkToken(id: string, token: string): Promise<TokenCheck> {
@@ -306,7 +306,7 @@ function validUntil(finishedAt: Date): string {
   return new Date(finishedAt.getTime() + preflightValidMs).toISOString();
 }
 
-function inWords(lines: readonly PreflightLine[]): string {
+function summaryOf(lines: readonly PreflightLine[]): string {
   const number = (result: PreflightLine["result"]) => lines.filter((line) => line.result === result).length;
   return `${number("pass")} passed, ${countOf(number("warning"), "warning")}, ${countOf(number("block"), "blocker")}`;
 }

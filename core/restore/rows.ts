@@ -18,7 +18,7 @@ import {
 } from "./contract.ts";
 import { nextStepsOf } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
-import { type LookedLine, warningsBut } from "./preflight/line.ts";
+import { type CheckResult, warningsBut } from "./preflight/line.ts";
 import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { acceptedOf } from "./run/outcome-words.ts";
@@ -49,9 +49,9 @@ export type DetailParts = {
   withoutSafety: WithoutSafety;
   authMethods: KeptAuthMethods | null;
   /** The checks of its preflight. */
-  lines: readonly LookedLine[];
+  lines: readonly CheckResult[];
   /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
-  undoneLines: readonly LookedLine[] | null;
+  undoneLines: readonly CheckResult[] | null;
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };

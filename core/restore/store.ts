@@ -10,7 +10,7 @@ import type { Database, Tx } from "#core/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import type { RestoreState } from "./names.ts";
-import { type LookedLine, storedLines } from "./preflight/line.ts";
+import { type CheckResult, storedLines } from "./preflight/line.ts";
 
 export type RestoreRecord = Omit<Restore, keyof typeof omit>;
 export type EventRecord = RestoreEvent;
@@ -79,7 +79,7 @@ export function createRestoreStore(db: Database) {
       return (await prisma.restore.count({ where: { ...later, state: "succeeded" } })) > 0;
     },
     /** The checks of a restore's preflight. A rollback has none. */
-    async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<LookedLine[]> {
+    async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
       if (preflightId === null) return [];
       return storedLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
     },
@@ -95,7 +95,7 @@ export function createRestoreStore(db: Database) {
     },
     busyInCluster: (clusterId: string) => prisma.restore.count({ where: { clusterId, state: busy } }),
     /** The snapshots restored by rollbacks. Old audit entries name the previous restore instead. */
-    async returnedIn(correlationIds: readonly string[]): Promise<Map<string, string>> {
+    async restoredByRollbacks(correlationIds: readonly string[]): Promise<Map<string, string>> {
       const where = { correlationId: { in: [...correlationIds] }, NOT: { returnOf: null } };
       const found = await prisma.restore.findMany({
         where,
@@ -104,7 +104,7 @@ export function createRestoreStore(db: Database) {
       return new Map(found.map(({ correlationId, snapshotId }) => [correlationId, snapshotId]));
     },
     /** The correlation IDs of the rollbacks to this safety snapshot. */
-    async returnsOfSnapshot(snapshotId: string): Promise<string[]> {
+    async rollbacksTo(snapshotId: string): Promise<string[]> {
       const where = { snapshotId, NOT: { returnOf: null } };
       const found = await prisma.restore.findMany({ where, select: { correlationId: true } });
       return found.map(({ correlationId }) => correlationId);

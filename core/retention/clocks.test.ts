@@ -23,7 +23,7 @@ function live(steps: readonly Step[], rules: Rules): number[][] {
     trueMs += (hours + offHours) * hourMs;
     seenMs += hours * hourMs;
     const wallMs = trueMs + wrongMs;
-    const taken = { id: String(trueMs), takenAt: wallMs, cameAt: wallMs, seenAt: seenMs };
+    const taken = { id: String(trueMs), takenAt: wallMs, receivedAt: wallMs, seenAt: seenMs };
     const rest = {
       state: "verified",
       isFile: false,

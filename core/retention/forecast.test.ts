@@ -13,10 +13,10 @@ function taken(at: string | number, change: Partial<Candidate> = {}) {
     id: new Date(takenAt).toISOString().slice(5, 16),
     state: "verified" as const,
     takenAt,
-    cameAt: takenAt,
+    receivedAt: takenAt,
     pinned: false,
     isProven: false,
-    ownNow: now,
+    nowByItsClock: now,
     ...change,
   };
 }
@@ -64,7 +64,7 @@ it("finds the same as a look at every moment", () => {
     for (const time of moments) {
       const there = [...kept, ...runs.filter((run) => run <= time).map((run) => taken(run))];
       const reasons = plan(
-        there.map((one) => ({ ...one, ownNow: time })),
+        there.map((one) => ({ ...one, nowByItsClock: time })),
         rules,
         time,
       );

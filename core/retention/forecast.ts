@@ -5,7 +5,7 @@ import { type Candidate, plan, type Rules } from "./plan.ts";
 export type Going = { id: string; at: number };
 export type Forecast = { ids: readonly string[]; first: readonly Going[] };
 
-type Dated = Candidate & { ownNow: number };
+type Dated = Candidate & { nowByItsClock: number };
 type Coming = {
   now: number;
   /** The end of the forecast. */
@@ -28,13 +28,13 @@ export function forecast(
   { now, until, runs, most, before = Number.POSITIVE_INFINITY }: Coming,
 ): Forecast {
   const ageEnds = candidates.map(
-    ({ takenAt, cameAt, ownNow }) => now + Math.max(takenAt, cameAt) + rules.leastDays * dayMs - ownNow,
+    ({ takenAt, receivedAt, nowByItsClock }) => now + Math.max(takenAt, receivedAt) + rules.leastDays * dayMs - nowByItsClock,
   );
   const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);
 
   const goneAt = (time: number): string[] => {
-    const older = candidates.map((one) => ({ ...one, ownNow: one.ownNow + time - now }));
+    const older = candidates.map((one) => ({ ...one, nowByItsClock: one.nowByItsClock + time - now }));
     const taken = runs.filter((run) => run <= time).map(toCandidate);
     const reasons = plan([...older, ...taken], rules, time);
     return older.flatMap(({ id }) => (reasons.get(id)?.length === 0 ? [id] : []));
@@ -65,7 +65,7 @@ const toCandidate = (takenAt: number): Candidate => ({
   id: `run ${takenAt}`,
   state: "verified",
   takenAt,
-  cameAt: takenAt,
+  receivedAt: takenAt,
   pinned: false,
   isProven: false,
   isFull: true,

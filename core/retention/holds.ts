@@ -13,7 +13,7 @@ const copyWaitMs = 14 * 24 * 3_600_000;
  */
 export type Hold = "copy" | "failure" | "removal" | "old database";
 type Attempt = { state: SnapshotState } | null;
-type Dated = Pick<KeptSnapshot, "takenAt" | "cameAt" | "seenAt">;
+type Dated = Pick<KeptSnapshot, "takenAt" | "receivedAt" | "seenAt">;
 
 export type SharedHoldDeps = {
   /** For datacenters that seem to have lost many records, by `keyOf`: the last time at which they may have had them. */
@@ -37,11 +37,11 @@ export async function sharedHolds(
 ): Promise<(one: Dated) => Hold[]> {
   const fullUntil = (await deps.fullUntil()).get(keyOf(place)) ?? Number.NEGATIVE_INFINITY;
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
-  return ({ takenAt, cameAt, seenAt }) => {
+  return ({ takenAt, receivedAt, seenAt }) => {
     const holds: Hold[] = [];
     if (takenAt <= fullUntil) holds.push("removal");
     // An archive that is imported later can be from before, too.
-    if (seenAt - Math.max(0, cameAt - takenAt) <= oldUntil) holds.push("old database");
+    if (seenAt - Math.max(0, receivedAt - takenAt) <= oldUntil) holds.push("old database");
     if (attempt !== null && attempt.state !== "verified") holds.push("failure");
     return holds;
   };

@@ -15,7 +15,7 @@ export type Now = {
  * The current time of a clock that showed `wallMs` at a moment and was never changed, if it had only run together with
  * Snapkeep.
  */
-export function ownNowOf(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
+export function nowByClockOf(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now): number {
   const ownMs = atMs + seenMs - seenAtMs;
   return Math.abs(ownMs - wallMs) < setMs ? wallMs : ownMs;
 }
@@ -25,28 +25,28 @@ export function ownNowOf(atMs: number, seenAtMs: number, { wallMs, seenMs }: Now
  * together. While it is stopped, only the wall clock advances. If the wall clock lost time, it was set back.
  */
 export function withOwnClocks<
-  Row extends Pick<KeptSnapshot, "id" | "takenAt" | "cameAt" | "seenAt" | "isFile">,
->(rows: readonly Row[], { wallMs, seenMs }: Now): (Row & Required<Pick<Candidate, "era" | "ownNow">>)[] {
+  Row extends Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt" | "isFile">,
+>(rows: readonly Row[], { wallMs, seenMs }: Now): (Row & Required<Pick<Candidate, "clockSetBacks" | "nowByItsClock">>)[] {
   const byArrival = rows.toSorted((a, b) => b.seenAt - a.seenAt);
-  const eras = new Map<string, number>();
-  /** The start of each era, beginning with the current one. */
+  const setBacks = new Map<string, number>();
+  /** The first arrival after each set-back of the clock, beginning with the latest set-back. */
   const begins = [wallMs];
   let ahead = wallMs - seenMs;
-  for (const { id, cameAt, seenAt } of byArrival) {
-    const its = cameAt - seenAt;
-    if (its > ahead + setMs) begins.push(cameAt);
+  for (const { id, receivedAt, seenAt } of byArrival) {
+    const its = receivedAt - seenAt;
+    if (its > ahead + setMs) begins.push(receivedAt);
     ahead = its;
-    begins[begins.length - 1] = cameAt;
-    eras.set(id, begins.length - 1);
+    begins[begins.length - 1] = receivedAt;
+    setBacks.set(id, begins.length - 1);
   }
-  /** A file contains its own creation time, so it belongs to that era. */
-  const eraOfFile = (takenAt: number): number => {
+  /** A file contains its own creation time, so it counts the set-backs since then. */
+  const setBacksOfFile = (takenAt: number): number => {
     const found = begins.findIndex((begin) => takenAt >= begin);
     return found === -1 ? begins.length - 1 : found;
   };
   return rows.map((row) => ({
     ...row,
-    ownNow: ownNowOf(row.cameAt, row.seenAt, { wallMs, seenMs }),
-    era: row.isFile ? eraOfFile(row.takenAt) : (eras.get(row.id) ?? 0),
+    nowByItsClock: nowByClockOf(row.receivedAt, row.seenAt, { wallMs, seenMs }),
+    clockSetBacks: row.isFile ? setBacksOfFile(row.takenAt) : (setBacks.get(row.id) ?? 0),
   }));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules, type RuleName } from "./names.ts";
-import { ownNowOf, withOwnClocks } from "./own-clocks.ts";
+import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
 import { type Candidate, certainUntil, plan, type Rules } from "./plan.ts";
 
 /** A Saturday. */
@@ -19,7 +19,7 @@ const corrupt = { state: "corrupt" } as const;
 
 function reasonsOf(given: Given[], rules: Partial<Rules>) {
   const usual = { state: "verified", pinned: false, isProven: false } as const;
-  const all = given.map((one, index) => ({ id: String(index), cameAt: one.takenAt, ...usual, ...one }));
+  const all = given.map((one, index) => ({ id: String(index), receivedAt: one.takenAt, ...usual, ...one }));
   return [...plan(all, { ...noRules, ...rules }, now).values()];
 }
 /** The reasons of each snapshot, or `-` if it is deleted. */
@@ -61,13 +61,13 @@ it.each<[string, Given[], string]>([
   ["the latest full one", [days(1), days(2, { isFull: true }), days(3, { isFull: true })], "newest full -"],
   [
     "all with records that were removed since",
-    [days(1), days(2, { wasFull: true }), days(3, { wasFull: true })],
+    [days(1), days(2, { isBeforeRemoval: true }), days(3, { isBeforeRemoval: true })],
     "newest full full",
   ],
-  ["the one taken last, although the clock was set back", [days(1, { era: 1 }), days(2)], "- newest"],
+  ["the one taken last, although the clock was set back", [days(1, { clockSetBacks: 1 }), days(2)], "- newest"],
   [
     "no others that a wrong clock has dated in the future",
-    [days(-1, { era: 1, ownNow: now + 2 * dayMs }), days(2)],
+    [days(-1, { clockSetBacks: 1, nowByItsClock: now + 2 * dayMs }), days(2)],
     "- newest",
   ],
 ])("without any rule, retention keeps %s", (_, given, words) => {
@@ -77,9 +77,9 @@ it.each<[string, Given[], string]>([
 it.each<[string, Given, string]>([
   ["is a moment too young", ago(2 * dayMs - 1), "age"],
   ["has reached it", days(2), "-"],
-  ["is old, but was just uploaded", days(9, { cameAt: now }), "age"],
-  ["was dated later than it came", days(1, { cameAt: now - 9 * dayMs }), "age"],
-  ["only looks old because the clock jumped ahead", days(9, { ownNow: now - 8 * dayMs }), "age"],
+  ["is old, but was just uploaded", days(9, { receivedAt: now }), "age"],
+  ["was dated later than it came", days(1, { receivedAt: now - 9 * dayMs }), "age"],
+  ["only looks old because the clock jumped ahead", days(9, { nowByItsClock: now - 8 * dayMs }), "age"],
 ])("the minimum age of a snapshot that %s", (_, one, word) => {
   expect(wordsOf([ago(0), one], { leastDays: 2 })).toBe(`age+newest ${word}`);
 });
@@ -101,7 +101,7 @@ describe("a rule", () => {
     ).toBe(`newest+${rule} - ${rule} -`);
   });
 
-  const setBack = { era: 1, ownNow: now + 5 * dayMs };
+  const setBack = { clockSetBacks: 1, nowByItsClock: now + 5 * dayMs };
   it.each<[string, Partial<Rules>, Given[], string]>([
     [
       "counts only good ones as the last",
@@ -136,7 +136,7 @@ describe("a rule", () => {
     [
       "counts the same hour of a script twice if the clock was set back",
       { last: 2 },
-      [ago(0, scripted), ago(1, scripted), ago(2, { ...scripted, era: 1 }), days(1, { era: 1 })],
+      [ago(0, scripted), ago(1, scripted), ago(2, { ...scripted, clockSetBacks: 1 }), days(1, { clockSetBacks: 1 })],
       "newest+last last last -",
     ],
     [
@@ -172,7 +172,7 @@ describe("a rule", () => {
     [
       "keeps both parts of a day that a clock has split",
       { daily: 1 },
-      [ago(0), ago(hourMs, { era: 1 })],
+      [ago(0), ago(hourMs, { clockSetBacks: 1 })],
       "newest+daily daily",
     ],
     [
@@ -198,7 +198,7 @@ describe("a rule", () => {
     ["monthly", "2026-10-31T23:59", "2026-10-01T00:00"],
     ["yearly", "2024-12-31T23:59", "2024-01-01T00:00"],
   ])("%s keeps each part of a split period, however early it ends", (rule, last, first) => {
-    const given = [at(last), at(last, { era: 1 }), at(first, { era: 2 }), at("2020-01-01T00:00", { era: 2 })];
+    const given = [at(last), at(last, { clockSetBacks: 1 }), at(first, { clockSetBacks: 2 }), at("2020-01-01T00:00", { clockSetBacks: 2 })];
     expect(wordsOf(given, { [rule]: 1 })).toBe(`newest+${rule} ${rule} ${rule} -`);
   });
 });
@@ -219,7 +219,7 @@ it.each<[string, Given, Partial<Rules>, string | null]>([
   ["its month isn't over", at("2026-12-10T10:00"), { monthly: 3, last: 1 }, null],
   [
     "its day isn't over by its own clock",
-    at("2026-12-10T10:00", { ownNow: Date.parse("2026-12-10T20:00Z") }),
+    at("2026-12-10T10:00", { nowByItsClock: Date.parse("2026-12-10T20:00Z") }),
     { daily: 7 },
     null,
   ],
@@ -231,13 +231,13 @@ it.each<[string, Given, Partial<Rules>, string | null]>([
   ],
   [
     "the clock was set back by a day",
-    at("2026-12-18T10:00", { ownNow: now + dayMs }),
+    at("2026-12-18T10:00", { nowByItsClock: now + dayMs }),
     { daily: 7 },
     "2026-12-24T00:00",
   ],
   [
     "the clock jumped ahead",
-    at("2026-12-17T10:00", { ownNow: now - dayMs }),
+    at("2026-12-17T10:00", { nowByItsClock: now - dayMs }),
     { daily: 7 },
     "2026-12-24T00:00",
   ],
@@ -258,14 +258,14 @@ describe("the clock that dated a snapshot", () => {
     [-minuteMs, 0],
   ])("ignores a wall clock that is wrong by a minute or more: %i ms count as %i", (wrongMs, countedMs) => {
     const clocks = { wallMs: now + wrongMs, seenMs: 5 * dayMs };
-    expect(ownNowOf(now - dayMs, 4 * dayMs, clocks)).toBe(now + countedMs);
+    expect(nowByClockOf(now - dayMs, 4 * dayMs, clocks)).toBe(now + countedMs);
   });
 
   /** A snapshot that came some hours ago, when the clock was ahead by this much. */
   const came = (hours: number, aheadMs: number, fileAt?: number) => {
     const seenAt = now - hours * hourMs;
-    const cameAt = seenAt + aheadMs;
-    return { id: String(hours), seenAt, cameAt, takenAt: fileAt ?? cameAt, isFile: fileAt !== undefined };
+    const receivedAt = seenAt + aheadMs;
+    return { id: String(hours), seenAt, receivedAt, takenAt: fileAt ?? receivedAt, isFile: fileAt !== undefined };
   };
 
   it.each([
@@ -290,12 +290,12 @@ describe("the clock that dated a snapshot", () => {
       [came(3, dayMs), came(2, 0), came(1, 0, now - 9 * dayMs)],
       [1, 0, 1],
     ],
-  ])("%s", (_, rows, eras) => {
-    expect(withOwnClocks(rows, { wallMs: now, seenMs: now }).map(({ era }) => era)).toEqual(eras);
+  ])("%s", (_, rows, setBacks) => {
+    expect(withOwnClocks(rows, { wallMs: now, seenMs: now }).map(({ clockSetBacks }) => clockSetBacks)).toEqual(setBacks);
   });
 
   it("of an upload is the one at its arrival", () => {
     const [one] = withOwnClocks([came(1, -dayMs, 0)], { wallMs: now, seenMs: now });
-    expect(one?.ownNow).toBe(now - dayMs);
+    expect(one?.nowByItsClock).toBe(now - dayMs);
   });
 });

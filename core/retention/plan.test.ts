@@ -10,7 +10,7 @@ const snapshot = (takenAt: number, change: Partial<Candidate> = {}): Candidate =
   id: new Date(takenAt).toISOString(),
   state: "verified",
   takenAt,
-  cameAt: takenAt,
+  receivedAt: takenAt,
   pinned: false,
   isProven: false,
   ...change,
@@ -111,7 +111,7 @@ describe("whatever the rules say", () => {
   });
 
   it("the least age counts from when it came here, so that an old archive can be uploaded", () => {
-    const uploaded = at("2020-01-01T00:00Z", { cameAt: now - dayMs });
+    const uploaded = at("2020-01-01T00:00Z", { receivedAt: now - dayMs });
     expect(reasonsOf([newest, uploaded], uploaded, { leastDays: 2 })).toEqual(["age"]);
     expect(reasonsOf([newest, uploaded], uploaded, { leastDays: 1 })).toEqual([]);
   });

@@ -10,7 +10,7 @@ export type Candidate = {
   state: "verified" | "stale" | "corrupt";
   takenAt: number;
   /** When Snapkeep received it: later than `takenAt` for an upload. */
-  cameAt: number;
+  receivedAt: number;
   pinned: boolean;
   isProven: boolean;
   /** Whether it was taken with an API token, as by a backup script. */
@@ -18,13 +18,13 @@ export type Candidate = {
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
   /** Whether it is needed because records were removed since. */
-  wasFull?: boolean;
+  isBeforeRemoval?: boolean;
   /**
    * The current time of the clock that dated it, if that had never been changed. If unset, the clock wasn't changed.
    */
-  ownNow?: number;
+  nowByItsClock?: number;
   /** How often the clock was set back since. Snapshots from before that are older, whatever their date. */
-  era?: number;
+  clockSetBacks?: number;
 };
 
 /**
@@ -71,7 +71,7 @@ const periods: Record<Periodic, Period> = {
 /** The number of the period that a time is in, by the clocks of a zone. */
 export const periodOf = (rule: Periodic, utc: number, zone: Zone): number =>
   periods[rule].of(zone.toLocal(utc));
-const eraOf = ({ era = 0 }: Candidate): number => era;
+const setBacksOf = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
 const monthOf = (date: Date): number => date.getUTCFullYear() * 12 + date.getUTCMonth();
 
 /**
@@ -86,30 +86,30 @@ export function plan(
 ): Map<string, readonly Reason[]> {
   const reasons = new Map<string, Reason[]>(candidates.map(({ id }) => [id, []]));
   // Time without Snapkeep delays the deletion. How much will follow is unknown.
-  const keep: Keep = ({ id, ownNow = now }, by, until = null, isCertain = false) =>
+  const keep: Keep = ({ id, nowByItsClock = now }, by, until = null, isCertain = false) =>
     void reasons
       .get(id)
-      ?.push({ by, until: until === null ? null : until + Math.min(0, now - ownNow), isCertain });
+      ?.push({ by, until: until === null ? null : until + Math.min(0, now - nowByItsClock), isCertain });
 
   const counted: Candidate[] = [];
   for (const one of candidates) {
-    const { ownNow = now } = one;
+    const { nowByItsClock = now } = one;
     if (one.pinned) keep(one, "pinned");
-    const young = Math.max(one.takenAt, one.cameAt) + rules.leastDays * dayMs;
-    if (young > ownNow) keep(one, "age", young, true);
-    if (one.takenAt > ownNow) keep(one, "ahead");
+    const minimumAgeEnd = Math.max(one.takenAt, one.receivedAt) + rules.leastDays * dayMs;
+    if (minimumAgeEnd > nowByItsClock) keep(one, "age", minimumAgeEnd, true);
+    if (one.takenAt > nowByItsClock) keep(one, "ahead");
     else if (one.state === "corrupt") keep(one, "damaged");
     else counted.push(one);
   }
-  counted.sort((a, b) => eraOf(a) - eraOf(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1));
-  keepNewest(counted, keep);
+  counted.sort((a, b) => setBacksOf(a) - setBacksOf(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1));
+  keepLatest(counted, keep);
 
   const verified = counted.filter(({ state }) => state === "verified");
   keepLast(verified, rules.last, keep);
   const zone = createZone(rules.timeZone);
   for (const rule of ruleNames) {
     if (rule !== "last" && rules[rule] > 0)
-      keepPeriods(counted, rule, { most: rules[rule], zone, keep, now });
+      keepPeriods(counted, rule, { limit: rules[rule], zone, keep, now });
   }
   return reasons;
 }
@@ -123,27 +123,27 @@ export function certainUntil(reasons: readonly Reason[]): number | null {
 }
 
 /** Always keeps the latest good, proven and full snapshots, and all that are newer than any good one. */
-function keepNewest(counted: readonly Candidate[], keep: Keep): void {
-  const newest = counted.findIndex(({ state }) => state === "verified");
-  for (const one of newest === -1 ? counted : counted.slice(0, newest)) keep(one, "alone");
-  const good = counted[newest];
+function keepLatest(counted: readonly Candidate[], keep: Keep): void {
+  const latestGoodIndex = counted.findIndex(({ state }) => state === "verified");
+  for (const one of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex)) keep(one, "alone");
+  const good = counted[latestGoodIndex];
   if (good !== undefined) keep(good, "newest");
   const proven = counted.find(({ isProven }) => isProven);
   if (proven !== undefined) keep(proven, "proven");
   const full = counted.find(({ isFull }) => isFull);
-  for (const one of counted) if (one === full || one.wasFull) keep(one, "full");
+  for (const one of counted) if (one === full || one.isBeforeRemoval) keep(one, "full");
 }
 
 /**
  * Keeps the latest snapshots. Those of scripts in one hour count as one, the latest of them, so that a script in a loop
  * can't displace the history. The others of that hour stay while they are among the very latest.
  */
-function keepLast(verified: readonly Candidate[], most: number, keep: Keep): void {
+function keepLast(verified: readonly Candidate[], limit: number, keep: Keep): void {
   const counted = new Set<string>();
   for (const [at, one] of verified.entries()) {
-    const key = one.isScripted ? `${eraOf(one)} ${Math.floor(one.takenAt / hourMs)}` : one.id;
-    if (at < most || !counted.has(key)) {
-      if (counted.size >= most) return;
+    const key = one.isScripted ? `${setBacksOf(one)} ${Math.floor(one.takenAt / hourMs)}` : one.id;
+    if (at < limit || !counted.has(key)) {
+      if (counted.size >= limit) return;
       keep(one, "last");
     }
     counted.add(key);
@@ -161,37 +161,37 @@ const wrongPeriods = 2;
 function keepPeriods(
   counted: readonly Candidate[],
   rule: Periodic,
-  { most, zone, keep, now }: { most: number; zone: Zone; keep: Keep; now: number },
+  { limit, zone, keep, now }: { limit: number; zone: Zone; keep: Keep; now: number },
 ): void {
   const { of, begin, longestMs } = periods[rule];
   const numberOf = (utc: number): number => of(zone.toLocal(utc));
-  const ageOf = ({ takenAt, ownNow = now }: Candidate): number => ownNow - takenAt;
+  const ageOf = ({ takenAt, nowByItsClock = now }: Candidate): number => nowByItsClock - takenAt;
   /** The periods with a kept snapshot, by the running time. */
   const kept = new Set<number>();
   let count = 0;
-  const setBacks = counted.reduce((most, one) => Math.max(most, eraOf(one)), 0);
+  const setBacks = counted.reduce((highest, one) => Math.max(highest, setBacksOf(one)), 0);
   let oldestMs = 0;
-  let best: Candidate | null = null;
+  let keeper: Candidate | null = null;
   let period = Number.NaN;
-  const close = () => {
-    if (best === null) return;
-    const its = numberOf(now - ageOf(best));
-    if (kept.size >= most && !kept.has(its)) return;
-    if (count >= most + wrongPeriods * (1 + setBacks)) return;
-    kept.add(its);
+  const closePeriod = () => {
+    if (keeper === null) return;
+    const itsPeriod = numberOf(now - ageOf(keeper));
+    if (kept.size >= limit && !kept.has(itsPeriod)) return;
+    if (count >= limit + wrongPeriods * (1 + setBacks)) return;
+    kept.add(itsPeriod);
     count += 1;
-    oldestMs = Math.max(oldestMs, ageOf(best));
-    const open = numberOf((best.ownNow ?? now) - lateMs);
-    keep(best, rule, zone.toUtc(begin(period + most)), period < open);
+    oldestMs = Math.max(oldestMs, ageOf(keeper));
+    const openPeriod = numberOf((keeper.nowByItsClock ?? now) - lateMs);
+    keep(keeper, rule, zone.toUtc(begin(period + limit)), period < openPeriod);
   };
   for (const one of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.
-    if (kept.size >= most && ageOf(one) > oldestMs + longestMs) continue;
-    const its = numberOf(one.takenAt);
-    if (best === null || its !== period || eraOf(one) !== eraOf(best)) {
-      close();
-      [period, best] = [its, one];
-    } else if (best.state === "stale" && one.state === "verified") best = one;
+    if (kept.size >= limit && ageOf(one) > oldestMs + longestMs) continue;
+    const itsPeriod = numberOf(one.takenAt);
+    if (keeper === null || itsPeriod !== period || setBacksOf(one) !== setBacksOf(keeper)) {
+      closePeriod();
+      [period, keeper] = [itsPeriod, one];
+    } else if (keeper.state === "stale" && one.state === "verified") keeper = one;
   }
-  close();
+  closePeriod();
 }

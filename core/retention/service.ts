@@ -21,7 +21,7 @@ import type {
   WhyKept,
 } from "./contract.ts";
 import { graceMs } from "./names.ts";
-import { ownNowOf, withOwnClocks } from "./own-clocks.ts";
+import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
 import { plan, type Reason, type Rules } from "./plan.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 import type { RetentionRecord, RetentionStore, RunRecord } from "./store.ts";
@@ -71,7 +71,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     return withOwnClocks(await snapshots.keptOf(place), now).map((row) => ({
       ...row,
       isFull: row.id === full.latest,
-      wasFull: full.before.has(row.id),
+      isBeforeRemoval: full.before.has(row.id),
     }));
   }
 
@@ -87,7 +87,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   function beginsAt({ seenAt, updatedAt }: RetentionRecord): Date {
     const now = nowOf(clock);
     const changedMs = updatedAt.getTime();
-    const setByMs = now.wallMs - ownNowOf(changedMs, (seenAt ?? updatedAt).getTime(), now);
+    const setByMs = now.wallMs - nowByClockOf(changedMs, (seenAt ?? updatedAt).getTime(), now);
     return new Date(changedMs + graceMs + setByMs);
   }
 

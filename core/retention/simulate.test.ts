@@ -45,7 +45,7 @@ it("runs every minute are combined, with the same result", () => {
   const candidates = all.map(({ id, time: takenAt }) => ({
     id,
     takenAt,
-    cameAt: takenAt,
+    receivedAt: takenAt,
     state: "verified" as const,
     pinned: false,
     isProven: false,

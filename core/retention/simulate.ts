@@ -26,7 +26,7 @@ export function simulate(table: Timetable, rules: Omit<Rules, "timeZone">, now: 
       id: String(takenAt),
       state: "verified",
       takenAt,
-      cameAt: takenAt,
+      receivedAt: takenAt,
       pinned: false,
       isProven: false,
     }),

@@ -13,7 +13,7 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
   let timer: NodeJS.Timeout | null = null;
   let round: Promise<unknown> = Promise.resolve();
 
-  async function look(): Promise<void> {
+  async function verifyAndArchive(): Promise<void> {
     const { broken } = await audit.verify();
     if (broken !== null) {
       log.error(
@@ -29,7 +29,7 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
 
   function next(afterMs: number): void {
     timer = setTimeout(() => {
-      round = look().catch((error: unknown) => log.warn({ err: error }, "audit log could not be verified"));
+      round = verifyAndArchive().catch((error: unknown) => log.warn({ err: error }, "audit log could not be verified"));
       next(everyMs);
     }, afterMs);
     timer.unref();

@@ -76,7 +76,7 @@ export async function openLocal({
     ...createAuditOperations({
       audit: records.audit,
       placeOf: () => Promise.reject(noSuch("snapshot")),
-      returned: { returnedIn: async () => new Map(), returnsOfSnapshot: async () => [] },
+      rollbacks: { restoredByRollbacks: async () => new Map(), rollbacksTo: async () => [] },
       issueTicket: records.access.tickets.issue,
     }),
     ...createChangeOperations({

@@ -48,7 +48,7 @@ export function createOperations(deps: OperationDeps) {
     ...createAuditOperations({
       audit: deps.audit,
       placeOf: (id) => snapshotTarget(deps.snapshots, id),
-      returned: deps.stores.restores,
+      rollbacks: deps.stores.restores,
       issueTicket: deps.tickets.issue,
     }),
     ...createPeopleOperations(deps),

@@ -24,7 +24,7 @@ export type KeptSnapshot = {
   state: "verified" | "stale" | "corrupt";
   takenAt: number;
   /** When it was added, which is later than `takenAt` for uploads. */
-  cameAt: number;
+  receivedAt: number;
   /** The same by the time that Snapkeep saw pass. */
   seenAt: number;
   /** Uploaded or found, and not taken here. */
@@ -216,7 +216,7 @@ export function createSnapshotStore(db: Database) {
         id,
         state,
         takenAt: Date.parse(takenAt),
-        cameAt: Date.parse(startedAt),
+        receivedAt: Date.parse(startedAt),
         seenAt: Date.parse(seenAt ?? startedAt),
         isFile: isFile === 1,
         isScripted: source === "api",

@@ -77,7 +77,7 @@ function measurePlan(): number {
   const now = Date.now();
   const all = Array.from({ length: snapshots }, (_, index): Candidate => {
     const takenAt = now - index * 5 * 60_000;
-    return { id: `s-${index}`, state: "verified", takenAt, cameAt: takenAt, pinned: false, isProven: false };
+    return { id: `s-${index}`, state: "verified", takenAt, receivedAt: takenAt, pinned: false, isProven: false };
   });
   const rules = { last: 24, hourly: 48, daily: 30, weekly: 12, monthly: 12, yearly: 3, leastDays: 1 };
   const times = Array.from({ length: 9 }, () => {

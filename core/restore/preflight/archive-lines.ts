@@ -1,11 +1,11 @@
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import type { Impact } from "../contract.ts";
-import { block, duration, type LookedLine, moment, pass, warning } from "./line.ts";
+import { block, duration, type CheckResult, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Sessions are restored with their full TTL. */
-export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): LookedLine {
+export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
   if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
   return warning(
     "sessions",
@@ -32,7 +32,7 @@ type Since = {
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */
-export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): LookedLine {
+export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): CheckResult {
   const { changes } = since;
   if (changes !== null && changes.reverts + changes.disappears === 0)
     return changes.comesBack === 0
@@ -64,14 +64,14 @@ function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since
 }
 
 /** @param detail the damage. */
-export function damagedLine(detail: string): LookedLine {
+export function damagedLine(detail: string): CheckResult {
   return block("archive", "The archive does not verify", {
     detail,
     todo: "Choose another snapshot. This one can't be restored.",
   });
 }
 
-export function unreadableLine(problem: string): LookedLine {
+export function unreadableLine(problem: string): CheckResult {
   return warning("impact", "Impact unknown", {
     reason: "unread",
     detail: `Could not read the live data: ${problem}`,
@@ -81,7 +81,7 @@ export function unreadableLine(problem: string): LookedLine {
 }
 
 /** The result of the latest drill or restore of the snapshot. Without any, there is no check. */
-export function drillLines({ drill, restored, consulVersion }: SnapshotDetail): LookedLine[] {
+export function drillLines({ drill, restored, consulVersion }: SnapshotDetail): CheckResult[] {
   if (restored !== null && restored.at > (drill?.at ?? ""))
     return [pass("drill", "Restore proven", `Restored successfully ${moment(restored.at)}`)];
   if (drill === null) return [];

@@ -4,7 +4,7 @@ import { type ConsulClient, listAuthMethods } from "#core/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
-import { type LookedLine, pass, warning } from "./line.ts";
+import { type CheckResult, pass, warning } from "./line.ts";
 import { records, text } from "./snapshot-facts.ts";
 
 /**
@@ -18,7 +18,7 @@ export async function authMethodLines(question: {
   index: ContentsIndex;
   snapshotVersion: string | null;
   targetVersion: string | null;
-}): Promise<LookedLine[]> {
+}): Promise<CheckResult[]> {
   const { client, index, snapshotVersion, targetVersion } = question;
   const isCut = [snapshotVersion, targetVersion].some((version) =>
     keepsOneAuthMethod(parseConsulVersion(version)),

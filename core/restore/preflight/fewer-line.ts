@@ -1,6 +1,6 @@
 import type { RecordCounts } from "#core/archive/changes/index.ts";
 import { findLost, lostWords } from "#core/changes/index.ts";
-import { type LookedLine, warning } from "./line.ts";
+import { type CheckResult, warning } from "./line.ts";
 
 /**
  * Warns if a restore would leave less than half of the datacenter's current records, by the rule for removal alerts.
@@ -10,7 +10,7 @@ export function fewerLine(
   datacenter: string,
   { snapshot, live }: { snapshot: RecordCounts; live: RecordCounts },
   percent: number,
-): LookedLine | null {
+): CheckResult | null {
   const lost = findLost(snapshot, { usual: live }, percent);
   if (lost.length === 0) return null;
   return warning("fewer", `The snapshot has far fewer records than ${datacenter} has now`, {

@@ -3,7 +3,7 @@ import { replacedNode } from "#core/new-servers/index.ts";
 import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
 
 /** A check with stored data that is never shown. */
-export const lookedLine = preflightLine.extend({
+export const checkResult = preflightLine.extend({
   /**
    * A constant name for the reason of a warning, because the numbers and names in its title can change. null: from a
    * version without reasons.
@@ -14,14 +14,14 @@ export const lookedLine = preflightLine.extend({
   /** For `node_ids`: the nodes with a new ID, which the catalog no longer has after the restore. */
   replaced: replacedNode.array().optional(),
 });
-export type LookedLine = z.output<typeof lookedLine>;
+export type CheckResult = z.output<typeof checkResult>;
 
-export const storedLines = (preflight: { linesJson: string } | null): LookedLine[] =>
-  lookedLine.array().parse(JSON.parse(preflight?.linesJson ?? "[]"));
+export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
+  checkResult.array().parse(JSON.parse(preflight?.linesJson ?? "[]"));
 
 const unasked = { todo: "", accept: "", reason: null, extent: 0 };
 
-export const pass = (name: PreflightName, title: string, detail = ""): LookedLine => ({
+export const pass = (name: PreflightName, title: string, detail = ""): CheckResult => ({
   ...unasked,
   name,
   result: "pass",
@@ -34,19 +34,19 @@ export const warning = (
   name: PreflightName,
   title: string,
   words: { reason: string; extent?: number; detail: string; todo: string; accept: string },
-): LookedLine => ({ extent: 0, name, result: "warning", title, ...words });
+): CheckResult => ({ extent: 0, name, result: "warning", title, ...words });
 
 export const block = (
   name: PreflightName,
   title: string,
   words: { detail: string; todo: string },
-): LookedLine => ({ ...unasked, name, result: "block", title, ...words });
+): CheckResult => ({ ...unasked, name, result: "block", title, ...words });
 
 /**
  * Whether a current warning was already accepted: with the same name and reason, and at least the same extent. Titles
  * aren't compared, because their numbers can change without a new risk.
  */
-export function isTicked(now: LookedLine, before: readonly LookedLine[]): boolean {
+export function wasAccepted(now: CheckResult, before: readonly CheckResult[]): boolean {
   return before.some(
     ({ name, result, title, reason, extent }) =>
       result === "warning" &&
@@ -60,7 +60,7 @@ export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title
   `"${name}" (${title})`;
 
 /** The warnings of a preflight that aren't among these names. */
-export const warningsBut = (lines: readonly LookedLine[], accepted: readonly PreflightName[]): LookedLine[] =>
+export const warningsBut = (lines: readonly CheckResult[], accepted: readonly PreflightName[]): CheckResult[] =>
   lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
 
 const weight = { block: 0, warning: 1, pass: 2 } as const;

@@ -1,7 +1,7 @@
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import type { Inspection, LoadFault } from "#core/archive/contract.ts";
 import { describeLoadFaults, judgeLoad } from "#core/archive/loadable/index.ts";
-import { block, type LookedLine, pass, warning } from "./line.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
 
 /** The problems that were found when the archive's index was created. */
 export function loadFaultsIn(index: ContentsIndex): readonly LoadFault[] {
@@ -12,7 +12,7 @@ const again =
   "The leader crashes when it reads them, and every server crashes again each time it starts with this data.";
 
 /** Whether the target can load each record of the archive. Unknown types and kinds have their own check. */
-export function loadLine(faults: readonly LoadFault[], targetVersion: string | null): LookedLine {
+export function loadLine(faults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(faults, targetVersion);
   if (stops.length > 0) {
     const { detail, mend } = describeLoadFaults(stops);
@@ -38,7 +38,7 @@ export function loadLine(faults: readonly LoadFault[], targetVersion: string | n
  * Whether the target could load its own state again, which the safety snapshot will contain. Never blocks, because the
  * restore may be the way to fix the target.
  */
-export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): LookedLine {
+export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
   const found = [...stops, ...mayStop];
   if (found.length === 0) return pass("way_back", "The target can load its own data again");

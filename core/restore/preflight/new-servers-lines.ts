@@ -9,14 +9,14 @@ import {
   type Where,
 } from "#core/new-servers/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
-import { type LookedLine, warning } from "./line.ts";
+import { type CheckResult, warning } from "./line.ts";
 import { records } from "./snapshot-facts.ts";
 
 /** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
 const withoutMembers = "replaced in the catalog";
 
 /** How the nodes with new IDs were found. null if there are none. */
-export function nodeSourceOf(lines: readonly LookedLine[]): NodeRepairPlan["source"] | null {
+export function nodeSourceOf(lines: readonly CheckResult[]): NodeRepairPlan["source"] | null {
   const line = lines.find(({ name }) => name === "node_ids");
   if (line === undefined) return null;
   return line.reason === withoutMembers ? "preflight" : "members";
@@ -37,14 +37,14 @@ export async function newServersLines(
   where: Where,
   index: ContentsIndex,
   from: string | null,
-): Promise<LookedLine[]> {
+): Promise<CheckResult[]> {
   const archived = await readArchived(index);
   // If the nodes can't be read, the check `nodes` says so.
   const found = await findReplaced(where, archived).catch(() => null);
   const replaced = found?.replaced ?? [];
   const ids = replacedWarning(replaced);
   const name = otherNameWarning(archived.bound, { from, to: where.datacenter });
-  const lines: LookedLine[] = [];
+  const lines: CheckResult[] = [];
   if (ids !== null) {
     const line = warning("node_ids", ids.title, {
       reason: found?.knowsMembers ? "replaced" : withoutMembers,

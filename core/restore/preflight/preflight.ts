@@ -17,7 +17,7 @@ import { ageLine, damagedLine, drillLines, sessionsLine, unreadableLine } from "
 import { authMethodLines } from "./auth-methods-line.ts";
 import { fewerLine } from "./fewer-line.ts";
 import { readImpact } from "./impact.ts";
-import { inOrder, type LookedLine, pass } from "./line.ts";
+import { inOrder, type CheckResult, pass } from "./line.ts";
 import { loadFaultsIn, loadLine, wayBackLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
 import { primaryLine } from "./primary-line.ts";
@@ -44,17 +44,17 @@ export type PreflightDeps = {
 };
 
 export type Place = { snapshotId: string; clusterId: string; datacenter: string };
-export type Looking = {
+export type PreflightContext = {
   token: string | undefined;
   signal: AbortSignal;
   /** Lines so far. */
-  onLines: (lines: readonly LookedLine[]) => void;
+  onLines: (lines: readonly CheckResult[]) => void;
   onPhase: (phase: "target" | "taking" | "comparing") => void;
   /** Gets the comparison, for the progress. */
   onComparison: (id: string) => void;
 };
 export type Found = {
-  lines: LookedLine[];
+  lines: CheckResult[];
   impact: Impact | null;
   liveIndex: number | null;
   comparisonId: string | null;
@@ -80,12 +80,12 @@ export function createPreflightChecks(deps: PreflightDeps) {
     { known, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = place;
-    const now = await health.check(clusterId, datacenter);
-    const lines = healthLines(now);
-    const primary = now.state === "ok" ? await primaryOf(place) : null;
-    if (now.state === "ok") {
+    const current = await health.check(clusterId, datacenter);
+    const lines = healthLines(current);
+    const primary = current.state === "ok" ? await primaryOf(place) : null;
+    if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));
-      lines.push(...(await tokenFacts(place, token, { ...facts, ...now, primary })));
+      lines.push(...(await tokenFacts(place, token, { ...facts, ...current, primary })));
     }
     const { restores, recoveries } = await deps.running(clusterId, datacenter);
     lines.push(
@@ -95,7 +95,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
         takes: await snapshots.runningIn(clusterId, datacenter),
       }),
     );
-    return { now, lines, primary };
+    return { current, lines, primary };
   }
 
   /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
@@ -105,14 +105,14 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   /**
    * @param liveBytes the size of the target's state if it was just read; null: use its last stored snapshot.
-   * @param isAsked whether an unknown size matters. Otherwise, the size of the selected archive is assumed.
+   * @param mustBeKnown whether an unknown size matters. Otherwise, the size of the selected archive is assumed.
    */
-  async function room(place: Place, liveBytes: number | null, isAsked: boolean): Promise<LookedLine> {
+  async function room(place: Place, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(place.snapshotId);
     const last = await snapshots.lastOf(place.clusterId, place.datacenter);
     return roomLine({
       freeBytes: await snapshots.freeBytes(),
-      liveBytes: liveBytes ?? last.bytes ?? (isAsked ? null : chosenBytes),
+      liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),
       chosenBytes,
     });
   }
@@ -127,7 +127,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const inUse = await readTokenInUse(client, datacenter, token);
     const targetVersion = facts.consulVersion;
     const primary = facts.primary?.isReplicating === true ? facts.primary : null;
-    const lines = tokenLines(inUse, await survivorOf(inUse, snapshotId), {
+    const lines = tokenLines(inUse, await accessorInSnapshot(inUse, snapshotId), {
       ...facts,
       hasToken: token !== undefined || (await clusters.get(clusterId)).hasToken,
       targetVersion,
@@ -141,7 +141,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   /** The accessor of the token in the snapshot, or null if the snapshot doesn't contain it. */
-  async function survivorOf({ accessorId, secretId }: TokenInUse, snapshotId: string) {
+  async function accessorInSnapshot({ accessorId, secretId }: TokenInUse, snapshotId: string) {
     const index = await contents.indexOf(await snapshots.stored(snapshotId));
     if (secretId !== null) return findTokenBySecret(index, fingerprintOf(secretId));
     return accessorId !== null && (await hasToken(index, accessorId)) ? accessorId : null;
@@ -149,8 +149,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   async function snapshotLines(
     place: Place,
-    { snapshot, facts, now }: { snapshot: SnapshotDetail; facts: SnapshotFacts; now: DatacenterHealth },
-    { token, signal }: Looking,
+    { snapshot, facts, current }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth },
+    { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = place;
     const client = await clusters.client(clusterId);
@@ -159,16 +159,16 @@ export function createPreflightChecks(deps: PreflightDeps) {
       facts,
       index,
       snapshotVersion: versionOf(snapshot, facts),
-      targetVersion: now.consulVersion,
+      targetVersion: current.consulVersion,
     });
-    lines.push(loadLine(loadFaultsIn(index), now.consulVersion));
+    lines.push(loadLine(loadFaultsIn(index), current.consulVersion));
     const vault = await findVault(index, { budgetMs: vaultSearchMs, signal });
     const isLocked =
-      now.state === "ok" && vault.path !== null
+      current.state === "ok" && vault.path !== null
         ? await isVaultActive(client, datacenter, vault.path, token)
         : null;
     lines.push(...vaultLines(vault, (await index.kv.stats("")).keys, isLocked), sessionsLine(facts));
-    if (now.state === "ok") {
+    if (current.state === "ok") {
       const { name: clusterName } = await clusters.get(clusterId);
       const isSameCluster =
         snapshot.clusterId === clusterId || (snapshot.clusterId === null && snapshot.source === "upload");
@@ -183,11 +183,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
     return lines;
   }
 
-  async function compareWithLive(place: Place, looking: Looking): Promise<Comparison> {
+  async function compareWithLive(place: Place, context: PreflightContext): Promise<Comparison> {
     const { clusterId, datacenter, snapshotId } = place;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
-    const { id, start } = await comparisons.prepare(input, "preflight", looking.token);
-    looking.onComparison(id);
+    const { id, start } = await comparisons.prepare(input, "preflight", context.token);
+    context.onComparison(id);
     await start(null);
     return comparisons.get(id);
   }
@@ -207,8 +207,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
   async function archiveAndImpact(
     place: Place,
     snapshot: SnapshotDetail,
-    now: DatacenterHealth,
-    looking: Looking,
+    current: DatacenterHealth,
+    context: PreflightContext,
   ): Promise<Found & { liveBytes: number | null }> {
     const none = { impact: null, liveIndex: null, comparisonId: null };
     const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
@@ -219,14 +219,14 @@ export function createPreflightChecks(deps: PreflightDeps) {
     );
     let problem: string | null = null;
     let liveBytes: number | null = null;
-    if (now.state === "ok") {
-      looking.onPhase("comparing");
-      const ready = await compareWithLive(place, looking);
+    if (current.state === "ok") {
+      context.onPhase("comparing");
+      const ready = await compareWithLive(place, context);
       liveBytes = ready.a.archiveBytes;
       if (ready.state === "ready") {
         const impact = await readImpact(comparisons, ready);
         const [live] = comparisons.archives(ready.id);
-        const wayBack = wayBackLine(loadFaultsIn(await contents.indexOf(live)), now.consulVersion);
+        const wayBack = wayBackLine(loadFaultsIn(await contents.indexOf(live)), current.consulVersion);
         const fewer = await fewerThan(place, live);
         const compared = pass("impact", "Compared with the live data");
         const lines = [verified, compared, wayBack, ...(fewer === null ? [] : [fewer])];
@@ -234,7 +234,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       }
       problem = ready.failureText;
     }
-    const report = await verifyStored(await snapshots.stored(place.snapshotId), looking.signal);
+    const report = await verifyStored(await snapshots.stored(place.snapshotId), context.signal);
     if (!report.ok) await snapshots.recheckArchive(place.snapshotId);
     const lines = report.ok
       ? [verified, ...(problem === null ? [] : [unreadableLine(problem)])]
@@ -242,9 +242,9 @@ export function createPreflightChecks(deps: PreflightDeps) {
     return { lines, ...none, liveBytes };
   }
 
-  async function everything(place: Place, looking: Looking): Promise<Found> {
+  async function runAll(place: Place, context: PreflightContext): Promise<Found> {
     const snapshot = await snapshots.get(place.snapshotId);
-    looking.onPhase("target");
+    context.onPhase("target");
     const facts = await factsOf(place.snapshotId).catch(async (error: unknown) => {
       const failure = toAppError(error);
       // Only errors about the archive are findings. Other errors are ours.
@@ -254,19 +254,19 @@ export function createPreflightChecks(deps: PreflightDeps) {
     });
     if (typeof facts === "string")
       return { lines: [damagedLine(facts)], impact: null, liveIndex: null, comparisonId: null };
-    const { now, lines, primary } = await targetLines(place, looking.token, { known: facts });
-    lines.push(...(await snapshotLines(place, { snapshot, facts, now }, looking)));
-    looking.onLines(inOrder(lines));
-    looking.signal.throwIfAborted();
-    const { liveBytes, ...found } = await archiveAndImpact(place, snapshot, now, looking);
+    const { current, lines, primary } = await targetLines(place, context.token, { known: facts });
+    lines.push(...(await snapshotLines(place, { snapshot, facts, current }, context)));
+    context.onLines(inOrder(lines));
+    context.signal.throwIfAborted();
+    const { liveBytes, ...found } = await archiveAndImpact(place, snapshot, current, context);
     // Checked last, because the copy of the live state is on the disk now.
-    lines.push(await room(place, liveBytes, now.state === "ok"));
+    lines.push(await room(place, liveBytes, current.state === "ok"));
     const { impact, liveIndex } = found;
     if (primary !== null)
       lines.push(primaryLine(place.datacenter, primary, impact === null ? null : impact.replicated));
     const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
-    const index = liveIndex ?? now.raftIndex;
+    const index = liveIndex ?? current.raftIndex;
     const isSameHistory = lines.some(({ name, result }) => name === "same_cluster" && result === "pass");
     const age = ageLine({
       ageMs,
@@ -279,14 +279,14 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   return {
-    everything,
+    runAll,
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
-    async again(place: Place, token: string | undefined): Promise<LookedLine[]> {
-      const { now, lines } = await targetLines(place, token, { ownRestores: 1 });
+    async repeatQuickChecks(place: Place, token: string | undefined): Promise<CheckResult[]> {
+      const { current, lines } = await targetLines(place, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
       const index = await contents.indexOf(await snapshots.stored(place.snapshotId));
-      lines.push(loadLine(loadFaultsIn(index), now.consulVersion));
+      lines.push(loadLine(loadFaultsIn(index), current.consulVersion));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await room(place, null, false)];
     },

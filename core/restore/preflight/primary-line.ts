@@ -1,6 +1,6 @@
 import type { Primary } from "#core/consul/index.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { type LookedLine, pass, warning } from "./line.ts";
+import { type CheckResult, pass, warning } from "./line.ts";
 
 /**
  * Warns about records that belong to another datacenter. A restore replaces them by the snapshot's version, until
@@ -8,7 +8,7 @@ import { type LookedLine, pass, warning } from "./line.ts";
  * newer records. A different record that isn't written again therefore stays until another process leads.
  * @param differing how many of these records differ between the live state and the snapshot; null: unknown.
  */
-export function primaryLine(target: string, primary: Primary, differing: number | null): LookedLine {
+export function primaryLine(target: string, primary: Primary, differing: number | null): CheckResult {
   const { datacenter, acls, isReplicating } = primary;
   const what = acls === "none" ? "Config entries" : "ACLs and config entries";
   if (differing === 0)

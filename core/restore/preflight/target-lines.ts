@@ -1,11 +1,11 @@
 import { type DatacenterHealth, troubleOf } from "#core/clusters/contract.ts";
 import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/consul/index.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
-import { block, type LookedLine, pass, warning } from "./line.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Reached, led, healthy. */
-export function healthLines(now: DatacenterHealth): LookedLine[] {
+export function healthLines(now: DatacenterHealth): CheckResult[] {
   const { datacenter, state, leader, problem, serversHealthy, serversTotal } = now;
   const found = troubleOf(now) ?? state;
   switch (found) {
@@ -36,7 +36,7 @@ export function healthLines(now: DatacenterHealth): LookedLine[] {
   }
 }
 
-function serversLine(healthy: number | null, total: number | null): LookedLine {
+function serversLine(healthy: number | null, total: number | null): CheckResult {
   if (healthy === null || total === null)
     return warning("servers", "Server health unknown", {
       reason: "unknown",
@@ -70,7 +70,7 @@ export async function sameClusterLine(about: {
   snapshot: { clusterName: string };
   /** The datacenter of the snapshot. */
   from: string | null;
-}): Promise<LookedLine> {
+}): Promise<CheckResult> {
   const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
   const liveId = await readClusterId(client, datacenter).catch(() => null);
   const { clusterId } = facts.inspection;
@@ -101,7 +101,7 @@ export async function nodesLine(
   datacenter: string,
   facts: Pick<SnapshotFacts, "agentNodes">,
   token: string | undefined,
-): Promise<LookedLine> {
+): Promise<CheckResult> {
   const checks = await readChecks(client, datacenter, token).catch(() => null);
   if (checks === null) return unseenLine("Could not read the catalog.");
   const agents = checks.filter(({ checkId }) => checkId === "serfHealth");
@@ -145,7 +145,7 @@ const unseenLine = (detail: string) =>
   });
 
 /** Other operations in the same datacenter. */
-export function othersLine(running: { restores: number; takes: number; recoveries: number }): LookedLine {
+export function othersLine(running: { restores: number; takes: number; recoveries: number }): CheckResult {
   if (running.restores > 0)
     return block("others", "Another restore is running", {
       detail: "With two restores at once, the result would be undefined.",

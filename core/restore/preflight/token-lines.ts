@@ -4,7 +4,7 @@ import { type ConsulClient, type Primary, readRights } from "#core/consul/index.
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { block, type LookedLine, pass, warning } from "./line.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** The token according to the target. `accessorId` null: ACLs are disabled or Consul can't tell. */
@@ -71,7 +71,7 @@ type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
  * token.
  * @param survivor the accessor of the token with the same secret in the snapshot; null: there is none.
  */
-export function tokenLines(token: TokenInUse, survivor: string | null, facts: Tokens): LookedLine[] {
+export function tokenLines(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
   if (!token.acl) {
     const brings = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
     return [pass("token", "ACLs are disabled in the target", brings)];
@@ -97,7 +97,7 @@ function tokenLine(
   { accessorId, mayRestore, problem, isLocal }: TokenInUse,
   survivor: string | null,
   primary: Primary | null,
-): LookedLine {
+): CheckResult {
   if (accessorId === null || mayRestore === null)
     return warning("token", "Token permissions unknown", {
       reason: "unknown",
@@ -135,7 +135,7 @@ function tokenLine(
   });
 }
 
-function administratorsLine({ administrators, tokens, targetVersion, primary }: Tokens): LookedLine {
+function administratorsLine({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
   const target = parseConsulVersion(targetVersion);
   const countsType = target === null || isOlder(target, tokenRulesGone);
   const able = administrators.filter(({ isByType }) => countsType || !isByType);

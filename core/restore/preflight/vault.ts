@@ -2,7 +2,7 @@ import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import { vaultMarks, vaultStorageOf } from "#core/archive/index.ts";
 import { vaultWarning } from "#core/consul/index.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import { type LookedLine, warning } from "./line.ts";
+import { type CheckResult, warning } from "./line.ts";
 
 /** Matches both marks and few other keys, so that one search is enough. */
 const markPattern = "*core/?e*";
@@ -55,13 +55,13 @@ export function vaultLines(
   { path, isWhole }: VaultSearch,
   keys: number,
   isLocked: boolean | null,
-): LookedLine[] {
+): CheckResult[] {
   if (path === null) return isWhole ? [] : [notLookedThrough(keys)];
   const { title, ...words } = vaultWarning(path, isLocked);
   return [warning("vault", title, { reason: "found", ...words })];
 }
 
-function notLookedThrough(keys: number): LookedLine {
+function notLookedThrough(keys: number): CheckResult {
   return warning("vault", "Vault storage not ruled out", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,

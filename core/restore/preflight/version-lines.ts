@@ -15,7 +15,7 @@ import {
 } from "#core/kernel/consul-version.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { droppedBy, tokensByRules } from "./fields.ts";
-import { block, type LookedLine, pass, warning } from "./line.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {
@@ -27,11 +27,11 @@ export type VersionQuestion = {
 };
 
 /** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
-export async function versionLines(question: VersionQuestion): Promise<LookedLine[]> {
+export async function versionLines(question: VersionQuestion): Promise<CheckResult[]> {
   return [editionLine(question), await versionLine(question)];
 }
 
-export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "index">): LookedLine {
+export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "index">): CheckResult {
   const types = facts.types.filter(({ type }) => isEnterpriseType(type));
   const kinds = facts.configKinds.filter(isEnterpriseKind);
   if (facts.inspection.edition !== "enterprise" && kinds.length === 0)
@@ -61,7 +61,7 @@ export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "ind
   });
 }
 
-async function versionLine(question: VersionQuestion): Promise<LookedLine> {
+async function versionLine(question: VersionQuestion): Promise<CheckResult> {
   const { snapshotVersion, targetVersion } = question;
   const target = parseConsulVersion(targetVersion);
   if (target === null)
@@ -97,7 +97,7 @@ async function compareVersions(
   { facts, index, snapshotVersion, targetVersion }: VersionQuestion,
   target: ConsulVersion,
   source: ConsulVersion | null,
-): Promise<LookedLine> {
+): Promise<CheckResult> {
   const known = `${formatCount(facts.types.length)} of ${formatCount(facts.types.length)}`;
   const every = `Consul ${targetVersion} supports all record types`;
   if (source === null) return pass("version", every, `${known}; the snapshot's Consul version is unknown`);

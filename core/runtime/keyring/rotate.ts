@@ -22,7 +22,7 @@ import {
   readKeyring,
   replaceKeyring,
 } from "./keyring.ts";
-import { whileStopped } from "./open-stopped.ts";
+import { whileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };
 export type Rotation = Consequences & {
