@@ -42,9 +42,9 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog.getByText(/^Copy the .* existing snapshots?\?$/)).toBeVisible();
     await dialog.getByRole("button", { name: "Cancel" }).click();
-    const places = page.getByRole("table", { name: "Destinations" });
-    await expect(places).toContainText("not encrypted");
-    await expect(places).toContainText("on the same disk");
+    const locations = page.getByRole("table", { name: "Destinations" });
+    await expect(locations).toContainText("not encrypted");
+    await expect(locations).toContainText("on the same disk");
     const choose = async (item: string) => {
       await page.getByRole("button", { name: "Actions for second disk" }).click();
       await page.getByRole("menuitem", { name: item }).click();
@@ -64,7 +64,7 @@ test("a second place is added, tried out, filled and encrypted", async ({ page }
     expect(readFileSync(await saved.path(), "utf8")).toBe(kit);
     await dialog.getByLabel("Key from the recovery kit").fill(/AGE-SECRET-KEY-1\w+/.exec(kit)?.[0] ?? "");
     await dialog.getByRole("button", { name: "Encrypt", exact: true }).click();
-    await expect(places).toContainText("encrypted");
+    await expect(locations).toContainText("encrypted");
 
     const id = await take(page, { datacenter: "dc1" });
     await expect
@@ -198,7 +198,7 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
     await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
-    const places = page.getByRole("table", { name: "Destinations" });
+    const locations = page.getByRole("table", { name: "Destinations" });
     const id = await take(page, { datacenter: "dc1" });
     const copyOf = async (snapshotId = id) =>
       (await stored<CopyPage>(page, `/api/v1/copies?snapshotId=${snapshotId}`)).rows[0]?.state;
@@ -218,14 +218,14 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     renameSync(folder, aside);
     mkdirSync(folder);
     await page.goto("/destinations");
-    await expect(places).toContainText("The folder is empty. Is the disk mounted?");
-    await expect(places).toContainText("On hold");
+    await expect(locations).toContainText("The folder is empty. Is the disk mounted?");
+    await expect(locations).toContainText("On hold");
     expect(await copyOf()).toBe("waiting");
     expect(readdirSync(folder)).toEqual([]);
-    await places.getByRole("button", { name: "Confirm location…" }).click();
+    await locations.getByRole("button", { name: "Confirm location…" }).click();
     await expect(dialog).toContainText("Confirm it only if the disk or bucket is the right one");
     await dialog.getByRole("button", { name: "Use this location" }).click();
-    await expect(places).not.toContainText("On hold");
+    await expect(locations).not.toContainText("On hold");
     await expect.poll(() => copyOf()).toBe("good");
     expect(readdirSync(folder)).toContain("snapkeep-destination.json");
     await page.getByRole("button", { name: "Actions for backup disk" }).click();
@@ -254,11 +254,11 @@ test("snapshots that another instance may need wait for an administrator's decis
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
     await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
-    const places = page.getByRole("table", { name: "Destinations" });
-    await expect(places).toContainText("1 unknown snapshot found here.");
-    await places.getByRole("button", { name: "Accept…" }).click();
+    const locations = page.getByRole("table", { name: "Destinations" });
+    await expect(locations).toContainText("1 unknown snapshot found here.");
+    await locations.getByRole("button", { name: "Accept…" }).click();
     await dialog.getByRole("button", { name: "Accept 1 snapshot" }).click();
-    await expect(places).not.toContainText("unknown snapshot");
+    await expect(locations).not.toContainText("unknown snapshot");
 
     // The marker of a rehearsal that has run for a while.
     const marker = path.join(folder, "snapkeep-destination.json");

@@ -227,8 +227,8 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   await writeKey(dc1, key, "before");
   const snapshotId = await take(page, { datacenter: "dc1", note: "read without scripts" });
   await writeKey(dc1, key, "after");
-  const { places } = await stored<ScheduleList>(page, "/api/v1/schedules");
-  const clusterId = places[0]?.clusterId ?? "";
+  const { places: datacenters } = await stored<ScheduleList>(page, "/api/v1/schedules");
+  const clusterId = datacenters[0]?.clusterId ?? "";
   const into = { snapshotId, clusterId, datacenter: "dc1" };
 
   await send(page, "put", "/schedules", { clusterId, cron: "0 3 * * *" });

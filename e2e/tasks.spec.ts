@@ -34,9 +34,9 @@ const test = base.extend<{ page: Page; consul: FaultProxy }>({
 test("a question about backups is answered within three clicks of the overview", async ({ page, consul }) => {
   await page.goto("/");
   const set = (path: string, data: object) => send(page, "put", path, data);
-  const places = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).places;
-  await expect.poll(async () => (await places()).map(({ datacenter }) => datacenter)).toEqual(["dc1", "dc2"]);
-  const [first] = await places();
+  const datacenters = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).places;
+  await expect.poll(async () => (await datacenters()).map(({ datacenter }) => datacenter)).toEqual(["dc1", "dc2"]);
+  const [first] = await datacenters();
   const clusterId = first?.clusterId ?? "";
   const askSchedules = async () => {
     await page.goto("/");
@@ -70,7 +70,7 @@ test("a question about backups is answered within three clicks of the overview",
 
   await test.step("are all backups good?", async () => {
     await set("/schedules", { clusterId, cron: "* * * * *" });
-    const states = async () => (await places()).map(({ lastRun }) => lastRun?.state);
+    const states = async () => (await datacenters()).map(({ lastRun }) => lastRun?.state);
     await expect.poll(states, { timeout: 150_000 }).toEqual(["verified", "verified"]);
     await askSchedules();
     await expect(summary).toContainText("Both datacenters are backed up on schedule");

@@ -81,7 +81,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** The packages are linked, so the checker reports their real paths. */
-function withoutPlace(file) {
+function withoutRoot(file) {
   return file.replace(/^.*\/(?=node_modules\/)/, "");
 }
 
@@ -93,7 +93,7 @@ function check(roots, env = {}) {
   return new Promise((resolve) => {
     execFile(process.execPath, [...args, ...roots], { cwd: folder, env: { ...process.env, ...env } }, () => {
       const { summary } = JSON.parse(readFileSync(report, "utf8"));
-      resolve(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${withoutPlace(to)}`));
+      resolve(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${withoutRoot(to)}`));
     });
   });
 }

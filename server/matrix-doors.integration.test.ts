@@ -91,11 +91,11 @@ const scopeOf = ({ operation }: Endpoint) => operationTable[operation][3];
 
 it("there are endpoints to test", () => {
   expect(byName.length).toBeGreaterThan(40);
-  expect(byName.filter(([, endpoint]) => scopeOf(endpoint) === "place").length).toBeGreaterThan(25);
+  expect(byName.filter(([, endpoint]) => scopeOf(endpoint) === "target").length).toBeGreaterThan(25);
 });
 
 describe("with a role for one cluster", () => {
-  it.each(byName.filter(([, endpoint]) => scopeOf(endpoint) === "place"))(
+  it.each(byName.filter(([, endpoint]) => scopeOf(endpoint) === "target"))(
     "%s: an object in another cluster looks missing with the permission, and is denied without it",
     async (_name, endpoint) => {
       const { may, mayNot } = sample(endpoint);
@@ -104,7 +104,7 @@ describe("with a role for one cluster", () => {
     },
   );
 
-  it.each(byName.filter(([, endpoint]) => scopeOf(endpoint) === "place"))(
+  it.each(byName.filter(([, endpoint]) => scopeOf(endpoint) === "target"))(
     "%s: in the own cluster it is refused to the other roles, and open to read",
     async (_name, endpoint) => {
       const { may, mayNot } = sample(endpoint);

@@ -29,9 +29,9 @@ beforeAll(async () => {
     name: "own",
     addresses: ["http://127.0.0.1:1"],
   });
-  const place = { clusterId, datacenter: "dc1" };
+  const dc = { clusterId, datacenter: "dc1" };
   const [a = "", b = ""] = await Promise.all(
-    [1, 2].map(() => uploadArchive(snapkeep, writeArchive({ records: recordSamples }), place)),
+    [1, 2].map(() => uploadArchive(snapkeep, writeArchive({ records: recordSamples }), dc)),
   );
   const started = await snapkeep.execute("comparisons.start", {
     a: { snapshotId: a },

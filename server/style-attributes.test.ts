@@ -24,11 +24,11 @@ describe("style attributes", () => {
     fc.assert(
       fc.property(fc.array(word), fc.array(fc.nat(60)), (words, cuts) => {
         const text = Buffer.from(words.join(""));
-        const places = [...new Set(cuts.map((cut) => Math.min(cut, text.length)))].sort((a, b) => a - b);
+        const positions = [...new Set(cuts.map((cut) => Math.min(cut, text.length)))].sort((a, b) => a - b);
         const renamer = createRenamer();
         const out: Buffer[] = [];
         let from = 0;
-        for (const to of [...places, text.length]) {
+        for (const to of [...positions, text.length]) {
           out.push(Buffer.from(renamer.chunk(Buffer.from(text.subarray(from, to)))));
           from = to;
         }

@@ -42,22 +42,22 @@ async function buildCluster(snapkeep: TestRuntime, name: string, address: string
     if (state === "failed") throw new Error(failureText ?? "The comparison failed.");
     return state === "ready" ? state : null;
   });
-  const place = { clusterId, datacenter };
-  const yearly = { ...place, cron: "0 4 1 1 *", enabled: false };
+  const dc = { clusterId, datacenter };
+  const yearly = { ...dc, cron: "0 4 1 1 *", enabled: false };
   const { id: drillScheduleId } = await snapkeep.execute("drills.saveSchedule", yearly);
   const { id: scheduleId } = await snapkeep.execute("schedules.save", yearly);
-  const { id: retentionId } = await snapkeep.execute("retention.save", { ...place, last: 9, enabled: false });
+  const { id: retentionId } = await snapkeep.execute("retention.save", { ...dc, last: 9, enabled: false });
   const tomorrow = { startsAt: new Date(Date.now() + 86_400_000).toISOString(), minutes: 1, reason: "tests" };
   const { id: silenceId } = await snapkeep.execute("silences.create", { clusterId, ...tomorrow });
   return {
-    ...place,
+    ...dc,
     silenceId,
     snapshotId,
     comparisonId,
     drillScheduleId,
     scheduleId,
     retentionId,
-    ...(await addRows(snapkeep.dataFolder, { ...place, snapshotId, clusterName: name })),
+    ...(await addRows(snapkeep.dataFolder, { ...dc, snapshotId, clusterName: name })),
   };
 }
 
@@ -67,13 +67,13 @@ const upload = (snapkeep: TestRuntime, clusterId: string, datacenter: string): P
 /** Adds rows that would take long to get from a real Consul. */
 async function addRows(
   dataFolder: string,
-  place: { snapshotId: string; clusterId: string; datacenter: string; clusterName: string },
+  target: { snapshotId: string; clusterId: string; datacenter: string; clusterName: string },
 ) {
   const byName = "ada";
   const startedAt = new Date().toISOString();
   async function add(table: string, prefix: string, row: Record<string, string | number>): Promise<string> {
-    const id = `${prefix}-${place.clusterName}`;
-    const columns = { id, ...place, ...row };
+    const id = `${prefix}-${target.clusterName}`;
+    const columns = { id, ...target, ...row };
     const names = Object.keys(columns).map((name) => `"${name}"`);
     const text = `INSERT INTO "${table}" (${names.join(", ")}) VALUES (${names.map(() => "?").join(", ")})`;
     await askRecords(dataFolder, text, ...Object.values(columns));

@@ -5,7 +5,7 @@ import { createApprovalService, createApprovalStore } from "#core/approvals/inde
 import type { Prisma } from "#core/db/generated/client.ts";
 import type { ActContext } from "#core/db/index.ts";
 import type { Caller, Person, RequestContext } from "#core/kernel/operation.ts";
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { writeArchive } from "./archive-writer.ts";
 import { makeTempFolder } from "./leftovers.ts";
@@ -17,10 +17,10 @@ const startMs = Date.UTC(2030, 0, 1);
 /** A time relative to the start of each test. */
 export const at = (offsetMs: number): Date => new Date(startMs + offsetMs);
 
-export const user = (name: string, role = "administrator", place: Place = everywhere): Person => ({
+export const user = (name: string, role = "administrator", scope: Scope = everywhere): Person => ({
   kind: "person",
   role,
-  grants: [{ role, ...place }],
+  grants: [{ role, ...scope }],
   sessionId: name,
   signedInWith: "password",
   userId: name,

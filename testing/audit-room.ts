@@ -112,7 +112,7 @@ export function actOf(over: Partial<AuditSubject> = {}): AuditSubject {
     target: {
       id: "s-7f3k2m9q1abc",
       label: "dc1, s-7f3k2m9q1abc",
-      places: [{ clusterId: "c-prod", datacenter: "dc1" }],
+      scopes: [{ clusterId: "c-prod", datacenter: "dc1" }],
     },
     reason: null,
     correlationId: "x-1",

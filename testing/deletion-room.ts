@@ -6,8 +6,8 @@ import type { Prisma } from "#core/db/generated/client.ts";
 import type { Database } from "#core/db/index.ts";
 import { createDeletion } from "#core/deletion/index.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { createFolderPlace } from "#core/storage/folder-place.ts";
-import type { RemovablePlace, RemovableStore } from "#core/storage/index.ts";
+import { createFolderDriver } from "#core/storage/folder-driver.ts";
+import type { RemovableDriver, RemovableStore } from "#core/storage/index.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
 import { makeTempFolder } from "./leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "./test-records.ts";
@@ -91,9 +91,9 @@ function createRoom(db: Database, folder: string) {
   const destination = (id: string) => prisma.destination.findUniqueOrThrow({ where: { id } });
 
   /** Opens a destination with its current settings. */
-  async function open(id: string, around = (place: RemovablePlace) => place) {
-    const place = createFolderPlace(path.join(folder, "copies", id), stopping.signal);
-    return deletion.guardPlace(around(place), await destination(id));
+  async function open(id: string, around = (driver: RemovableDriver) => driver) {
+    const driver = createFolderDriver(path.join(folder, "copies", id), stopping.signal);
+    return deletion.guardDriver(around(driver), await destination(id));
   }
 
   return {

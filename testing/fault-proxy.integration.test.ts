@@ -101,9 +101,9 @@ describe("faults of the response", () => {
   it.each([0, 77_777, -1, -150_000])("turns over one bit at %i", async (atByte) => {
     await proxy.use({ kind: "flip-response-bit", atByte, bit: 3 });
     const { body } = await getBig();
-    const place = atByte < 0 ? value.length + atByte : atByte;
+    const position = atByte < 0 ? value.length + atByte : atByte;
     const expected = Buffer.from(value);
-    expected[place] = (expected[place] ?? 0) ^ 8;
+    expected[position] = (expected[position] ?? 0) ^ 8;
     expect(body.equals(expected)).toBe(true);
   });
 

@@ -28,14 +28,14 @@ export async function openKillableRoom() {
   const options = { consulAddress: proxy.address, token: null };
   let snapkeep = await startKillableServer({ ...options, env: quickRestores });
   const { id: snapshotId } = await snapkeep.take();
-  const place = { snapshotId, clusterId, datacenter: "dc1" };
+  const target = { snapshotId, clusterId, datacenter: "dc1" };
   const current = () => snapkeep;
   return {
     consul,
     proxy,
-    place,
+    target,
     snapkeep: current,
-    ...restoreWords(current, place),
+    ...restoreWords(current, target),
     mark: createMarks(consul.target()),
     /** Kills Snapkeep, runs `between`, and starts Snapkeep again. */
     async killAndStartAgain(
@@ -78,19 +78,19 @@ function createMarks(target: { httpAddress: string }) {
 
 export function restoreWords(
   snapkeep: () => Pick<Awaited<ReturnType<typeof startKillableServer>>, "execute" | "auditRows">,
-  place: { snapshotId: string; clusterId: string; datacenter: string },
+  target: { snapshotId: string; clusterId: string; datacenter: string },
 ) {
   const read = (id: string) => snapkeep().execute("restores.get", { id });
   /** Runs a preflight. @returns the input for the restore. */
   async function look() {
-    const { id: preflightId } = await snapkeep().execute("restores.startPreflight", place);
+    const { id: preflightId } = await snapkeep().execute("restores.startPreflight", target);
     await waitFor("the preflight", async () => {
       const { state, failureText } = await snapkeep().execute("restores.preflight", { id: preflightId });
       if (state === "failed") throw new Error(failureText ?? "The preflight failed.");
       return state === "ready" ? state : null;
     });
     const given = { accepted: [...preflightNames], confirmDatacenter: "dc1", reason: "a test" };
-    return { ...place, preflightId, ...given };
+    return { ...target, preflightId, ...given };
   }
   const start = async (input: Awaited<ReturnType<typeof look>>): Promise<string> =>
     (await snapkeep().execute("restores.start", input)).id;

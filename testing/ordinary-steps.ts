@@ -38,9 +38,9 @@ const addDestination = (what: NewDestination): Step =>
     const { destinations } = await world.snapkeep.execute("copies.destinations", {});
     // An empty mount point can't be distinguished from a new disk.
     if (destinations.length >= 3 || !world.isMounted(what.disk)) return;
-    const place = path.join(world.mountPoint(what.disk), what.folder);
-    mkdirSync(place, { recursive: true });
-    if (what.hasArchives) copyArchives(world, place);
+    const folder = path.join(world.mountPoint(what.disk), what.folder);
+    mkdirSync(folder, { recursive: true });
+    if (what.hasArchives) copyArchives(world, folder);
     const saved = await unlessRefused(
       world.snapkeep.execute("copies.saveDestination", {
         name: `d${world.passedHours}-${what.disk}-${what.folder}`,
@@ -48,7 +48,7 @@ const addDestination = (what: NewDestination): Step =>
         adopts: what.adopts,
         giveUpDays: what.givesUp ? 0 : null,
         rules: what.hasRules ? { last: 1 } : null,
-        config: { kind: "folder", path: place },
+        config: { kind: "folder", path: folder },
       }),
     );
     if (saved === null) return;

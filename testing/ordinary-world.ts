@@ -14,7 +14,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { restoreFromPlace } from "#core/runtime/backup/from-place.ts";
+import { restoreFromDestination } from "#core/runtime/backup/from-destination.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "./consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "./consul-http.ts";
 import { joinWan } from "./consul-wan.ts";
@@ -158,7 +158,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
       await snapkeep.runtime.copy();
       await snapkeep.stop();
       rmSync(dataFolder, { recursive: true });
-      await restoreFromPlace({
+      await restoreFromDestination({
         env: readEnv({ ...env, SNAPKEEP_DATA: dataFolder }),
         config: { kind: "folder", path: from.place },
         identities: from.isSealed ? printed : [],

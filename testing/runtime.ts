@@ -7,7 +7,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller, Person, RequestContext } from "#core/kernel/operation.ts";
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { databaseName } from "#core/runtime/backup/held.ts";
 import { buildRuntime, type Operations, type RuntimeOptions } from "#core/runtime/index.ts";
 import type { SnapshotDetail, TakeInput } from "#core/snapshots/contract.ts";
@@ -34,8 +34,8 @@ export const administrator: Person = {
 };
 
 /** A user with this role. Default: for all clusters. */
-export function personWith(role: string, place: Place = everywhere): Person {
-  return { ...administrator, role, grants: [{ role, ...place }] };
+export function personWith(role: string, scope: Scope = everywhere): Person {
+  return { ...administrator, role, grants: [{ role, ...scope }] };
 }
 export const systemCaller: Caller = { kind: "system", name: "test" };
 

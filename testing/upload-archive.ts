@@ -1,10 +1,10 @@
 import { Readable } from "node:stream";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import { administrator, type TestRuntime, testRequest } from "./runtime.ts";
 
 /** Uploads an archive like a user's browser. @returns the snapshot's ID. */
-export async function uploadArchive(snapkeep: TestRuntime, archive: Buffer, place: Place): Promise<string> {
-  const about = { fileName: "a.snap", bytes: archive.length, ...place };
+export async function uploadArchive(snapkeep: TestRuntime, archive: Buffer, scope: Scope): Promise<string> {
+  const about = { fileName: "a.snap", bytes: archive.length, ...scope };
   const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", about);
   const ticket = url.split("/").at(-1) ?? "";
   const { streams } = snapkeep.runtime;

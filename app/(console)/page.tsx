@@ -21,6 +21,6 @@ export default async function OverviewPage(props: Search) {
 
 async function queriesOf(url: DatacenterUrl) {
   const list = await prefetched(verdictsQuery);
-  const place = list === undefined ? null : onlyDatacenter(list);
-  return place === null ? [] : datacenterQueries(place, url);
+  const dc = list === undefined ? null : onlyDatacenter(list);
+  return dc === null ? [] : datacenterQueries(dc, url);
 }

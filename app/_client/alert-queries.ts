@@ -1,6 +1,6 @@
 import type { AlarmView, AlertList } from "#core/notifications/contract.ts";
 import { apiQuery } from "./api-query.ts";
-import { placeName } from "./place-name.ts";
+import { datacenterLabel } from "./datacenter-label.ts";
 
 /** Current and recent alerts. */
 export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_000 });
@@ -9,4 +9,4 @@ export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_
 export const shortTitle = ({ title, clusterId, clusterName, datacenter }: AlarmView): string =>
   clusterId === null || datacenter === null
     ? title
-    : title.replace(`${datacenter} in ${clusterName}`, placeName({ clusterId, clusterName, datacenter }));
+    : title.replace(`${datacenter} in ${clusterName}`, datacenterLabel({ clusterId, clusterName, datacenter }));

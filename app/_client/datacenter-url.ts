@@ -11,8 +11,8 @@ export type Period = (typeof periods)[number];
 export const datacenterParams = { since: oneOf(periods), key: fieldParam, snapshot: textParam };
 export type DatacenterUrl = { since: Period | null; key: string; snapshot: string | null };
 
-export const timelineHref = (place: Datacenter, url: Partial<DatacenterUrl>): string =>
-  withQuery(datacenterHref(place), url);
+export const timelineHref = (dc: Datacenter, url: Partial<DatacenterUrl>): string =>
+  withQuery(datacenterHref(dc), url);
 
 /** The parameters of `/comparisons` and `/keys`, whose contents have moved to the datacenter's page. */
 export const formerParams = {

@@ -1,10 +1,10 @@
 "use client";
 import type { Verdict } from "#core/access/contract.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import { type Permission, useCan, useCanIn } from "./viewer.tsx";
 
 /** `useCan` for several places, which all have to allow it. Without any, one allowed place is enough. */
-export function useCanAll(permission: Permission, places: readonly Place[] | undefined): Verdict {
+export function useCanAll(permission: Permission, scopes: readonly Scope[] | undefined): Verdict {
   const can = useCanIn(permission);
-  return useCan(permission, places?.find((place) => !can(place)) ?? places?.[0]);
+  return useCan(permission, scopes?.find((scope) => !can(scope)) ?? scopes?.[0]);
 }

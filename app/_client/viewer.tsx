@@ -1,11 +1,11 @@
 "use client";
 import { createContext, type ReactNode, useContext } from "react";
 import type { evaluate, Verdict, Viewer } from "#core/access/contract.ts";
-import { covers, type Place } from "#core/kernel/permission.ts";
+import { covers, type Scope } from "#core/kernel/permission.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other places. */
-export type Right = { reach: readonly Place[] | null; reason: string };
+export type Right = { reach: readonly Scope[] | null; reason: string };
 export type RightsByPermission = Partial<Record<Permission, Right>>;
 
 type Value = { viewer: Viewer; rights: RightsByPermission };
@@ -25,39 +25,39 @@ export function useViewer(): Viewer {
 
 /**
  * Whether the viewer has the permission, or else the reason for the disabled control.
- * @param place if unset, one allowed place is enough
+ * @param scope if unset, one allowed place is enough
  */
-export function useCan(permission: Permission, place?: Place): Verdict {
+export function useCan(permission: Permission, scope?: Scope): Verdict {
   const right = useValue().rights[permission];
   if (right === undefined) return { allowed: false, reason: "Not allowed" };
-  if (mayIn(right, place)) return { allowed: true };
-  return { allowed: false, reason: `${right.reason}${whereWords(right, place)}` };
+  if (mayIn(right, scope)) return { allowed: true };
+  return { allowed: false, reason: `${right.reason}${whereWords(right, scope)}` };
 }
 
 /** The same as a function, for many places. */
-export function useCanIn(permission: Permission): (place: Place) => boolean {
+export function useCanIn(permission: Permission): (scope: Scope) => boolean {
   const right = useValue().rights[permission];
-  return (place) => right !== undefined && mayIn(right, place);
+  return (scope) => right !== undefined && mayIn(right, scope);
 }
 
 /** The same for any permission. */
-export function useMay(): (permission: Permission, place: Place) => boolean {
+export function useMay(): (permission: Permission, scope: Scope) => boolean {
   const { rights } = useValue();
-  return (permission, place) => {
+  return (permission, scope) => {
     const right = rights[permission];
-    return right !== undefined && mayIn(right, place);
+    return right !== undefined && mayIn(right, scope);
   };
 }
 
 /** Explains that the role exists but doesn't include this place. */
-function whereWords({ reach }: Right, place: Place | undefined): string {
-  if (reach === null || reach.length === 0 || place === undefined) return "";
-  return place.clusterId === null ? " for all clusters" : " here";
+function whereWords({ reach }: Right, scope: Scope | undefined): string {
+  if (reach === null || reach.length === 0 || scope === undefined) return "";
+  return scope.clusterId === null ? " for all clusters" : " here";
 }
 
-function mayIn({ reach }: Right, place: Place | undefined): boolean {
+function mayIn({ reach }: Right, scope: Scope | undefined): boolean {
   if (reach === null) return true;
-  return place === undefined ? reach.length > 0 : reach.some((grant) => covers(grant, place));
+  return scope === undefined ? reach.length > 0 : reach.some((grant) => covers(grant, scope));
 }
 
 function useValue(): Value {

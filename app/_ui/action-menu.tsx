@@ -4,7 +4,7 @@ import { type Icon, IconDots } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef } from "react";
 import { Link } from "./link.tsx";
 import css from "./popup.module.css";
-import { Popup, type PopupPlace } from "./popup.tsx";
+import { Popup, type Placement } from "./popup.tsx";
 
 export type MenuAction = {
   label: string;
@@ -27,7 +27,7 @@ type Props = {
   icon?: ReactNode;
   size?: "xs" | "sm";
   variant?: "ghost" | "default";
-  place?: PopupPlace;
+  placement?: Placement;
 };
 
 /**
@@ -39,7 +39,7 @@ export function ActionMenu({
   icon,
   size = "xs",
   variant = "ghost",
-  place = "bottom-end",
+  placement = "bottom-end",
 }: Props) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
@@ -57,7 +57,7 @@ export function ActionMenu({
       >
         {icon ?? <IconDots aria-hidden />}
       </ActionIcon>
-      <Popup id={id} anchor={anchor} place={place} role="menu" label={label} width={220}>
+      <Popup id={id} anchor={anchor} placement={placement} role="menu" label={label} width={220}>
         {(close) => (
           <>
             {actions.map((action) => (

@@ -49,9 +49,9 @@ export function CliTabs({ label = "Run from the command line", commands }: Props
 
 /** Splits at flags, but not at a dash inside a word. */
 function coloured(command: string) {
-  return command.split(/((?<=^|\s)--?[A-Za-z][\w-]*)/).map((part, place) => {
-    const key = `${place}-${part}`;
-    return place % 2 === 1 ? (
+  return command.split(/((?<=^|\s)--?[A-Za-z][\w-]*)/).map((part, index) => {
+    const key = `${index}-${part}`;
+    return index % 2 === 1 ? (
       <span key={key} className="c-run">
         {part}
       </span>

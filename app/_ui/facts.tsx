@@ -13,8 +13,8 @@ export function Facts({ facts, align = "right", columns = 1, className }: Props)
       data-align={align}
       data-columns={columns}
     >
-      {facts.map((fact, place) => (
-        <Fragment key={fact.key ?? (typeof fact.label === "string" ? fact.label : place)}>
+      {facts.map((fact, index) => (
+        <Fragment key={fact.key ?? (typeof fact.label === "string" ? fact.label : index)}>
           <dt>{fact.label}</dt>
           <dd>{fact.value}</dd>
         </Fragment>

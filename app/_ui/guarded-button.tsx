@@ -4,14 +4,14 @@ import { Button, type ButtonProps } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import type { Permission } from "#app/_client/use-viewer.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import { Link } from "./link.tsx";
 import { Tip } from "./tip.tsx";
 
 type Props = ButtonProps & {
   permission: Permission;
   /** All of these have to allow the action. A row with a cluster and a datacenter can be passed. */
-  places?: readonly Place[];
+  scopes?: readonly Scope[];
   /** The reason if nobody can do it now; null otherwise. */
   reason?: string | null;
   children: ReactNode;
@@ -23,14 +23,14 @@ type Props = ButtonProps & {
  */
 export function GuardedButton({
   permission,
-  places,
+  scopes,
   reason = null,
   children,
   onClick,
   href,
   ...rest
 }: Props) {
-  const verdict = useCanAll(permission, places);
+  const verdict = useCanAll(permission, scopes);
   const why = verdict.allowed ? reason : verdict.reason;
   if (why !== null) {
     return (

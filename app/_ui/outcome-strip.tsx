@@ -33,9 +33,9 @@ export function OutcomeStrip({ cells, label }: Props) {
   const elements = useRef<(HTMLSpanElement | null)[]>([]);
   const tipId = useId();
   const cell = shown === null ? undefined : cells[shown];
-  const move = (event: KeyboardEvent, place: number) => {
+  const move = (event: KeyboardEvent, index: number) => {
     if (event.key === "Escape") setShown(null);
-    const target = nextPlace(event.key, place, cells.length);
+    const target = nextIndex(event.key, index, cells.length);
     if (target === null) return;
     event.preventDefault();
     setStop(target);
@@ -44,26 +44,26 @@ export function OutcomeStrip({ cells, label }: Props) {
   return (
     <div className={css.wrap}>
       <ol className={css.days} aria-label={label}>
-        {cells.map((each, place) => (
+        {cells.map((each, index) => (
           <li key={each.key} className={css.slot}>
             <span
               ref={(element) => {
-                elements.current[place] = element;
+                elements.current[index] = element;
               }}
               role="img"
-              tabIndex={place === Math.min(stop, cells.length - 1) ? 0 : -1}
+              tabIndex={index === Math.min(stop, cells.length - 1) ? 0 : -1}
               aria-label={`${each.title}: ${each.spoken}`}
-              aria-describedby={shown === place ? tipId : undefined}
+              aria-describedby={shown === index ? tipId : undefined}
               className={css.cell}
               data-outcome={each.outcome}
-              onMouseEnter={() => setShown(place)}
+              onMouseEnter={() => setShown(index)}
               onMouseLeave={() => setShown(null)}
               onFocus={() => {
-                setShown(place);
-                setStop(place);
+                setShown(index);
+                setStop(index);
               }}
               onBlur={() => setShown(null)}
-              onKeyDown={(event) => move(event, place)}
+              onKeyDown={(event) => move(event, index)}
             >
               {each.outcome === "failed" && <Cross />}
             </span>
@@ -71,7 +71,7 @@ export function OutcomeStrip({ cells, label }: Props) {
         ))}
       </ol>
       {cell !== undefined && shown !== null && (
-        <div id={tipId} role="tooltip" className={css.tip} style={tipPlace(shown, cells.length)}>
+        <div id={tipId} role="tooltip" className={css.tip} style={tipPosition(shown, cells.length)}>
           <b className="med">{cell.title}</b> {cell.text}
         </div>
       )}
@@ -88,16 +88,16 @@ function Cross() {
 }
 
 /** Over its cell, but never past the ends of the strip. */
-function tipPlace(place: number, count: number) {
-  const share = (place + 0.5) / count;
+function tipPosition(index: number, count: number) {
+  const share = (index + 0.5) / count;
   if (share < 0.25) return { left: 0 };
   if (share > 0.75) return { right: 0 };
   return { left: `${share * 100}%`, transform: "translateX(-50%)" };
 }
 
-function nextPlace(key: string, place: number, count: number): number | null {
-  if (key === "ArrowRight") return Math.min(count - 1, place + 1);
-  if (key === "ArrowLeft") return Math.max(0, place - 1);
+function nextIndex(key: string, index: number, count: number): number | null {
+  if (key === "ArrowRight") return Math.min(count - 1, index + 1);
+  if (key === "ArrowLeft") return Math.max(0, index - 1);
   if (key === "Home") return 0;
   if (key === "End") return count - 1;
   return null;

@@ -13,13 +13,13 @@ import {
 import { flushSync } from "react-dom";
 import css from "./popup.module.css";
 
-export type PopupPlace = "bottom-start" | "bottom-end" | "top-start";
+export type Placement = "bottom-start" | "bottom-end" | "top-start";
 
 type Props = {
   id: string;
   /** The button with `popoverTarget={id}`. The popup opens beside it and returns the focus to it. */
   anchor: RefObject<HTMLElement | null>;
-  place?: PopupPlace;
+  placement?: Placement;
   role: "menu" | "dialog" | "listbox";
   label: string;
   width?: number;
@@ -39,7 +39,7 @@ const minWidthPx = 160;
 export function Popup({
   id,
   anchor,
-  place = "bottom-start",
+  placement = "bottom-start",
   role,
   label,
   width,
@@ -52,7 +52,7 @@ export function Popup({
   const opening = useEffectEvent(() => {
     setOpened(true);
     onOpenChange?.(true);
-    requestAnimationFrame(() => settle(popup.current, anchor.current, place));
+    requestAnimationFrame(() => settle(popup.current, anchor.current, placement));
   });
   // The browser can open the popup before this code is loaded. The content is added then.
   useEffect(() => {
@@ -63,7 +63,7 @@ export function Popup({
     // Render the content before measuring the popup.
     flushSync(() => setOpened(true));
     onOpenChange?.(true);
-    requestAnimationFrame(() => settle(popup.current, anchor.current, place));
+    requestAnimationFrame(() => settle(popup.current, anchor.current, placement));
   };
   const onToggle = (event: ToggleEvent<HTMLDivElement>) => {
     if (event.target !== event.currentTarget || event.newState !== "closed") return;
@@ -93,17 +93,17 @@ export function Popup({
 }
 
 /** Places the popup below the button, or above it if there is no room, and inside the window. */
-function settle(popup: HTMLElement | null, anchor: HTMLElement | null, place: PopupPlace): void {
+function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement: Placement): void {
   if (popup === null || anchor === null) return;
   const at = anchor.getBoundingClientRect();
   // At least as wide as the button, which can be a wide field.
   popup.style.minWidth = `${Math.max(minWidthPx, at.width)}px`;
   const { width, height } = popup.getBoundingClientRect();
-  const left = place === "bottom-end" ? at.right - width : at.left;
+  const left = placement === "bottom-end" ? at.right - width : at.left;
   const below = at.bottom + gapPx;
   const above = at.top - gapPx - height;
   const up =
-    place === "top-start" ? above >= edgePx : below + height > window.innerHeight - edgePx && above >= edgePx;
+    placement === "top-start" ? above >= edgePx : below + height > window.innerHeight - edgePx && above >= edgePx;
   popup.style.left = `${Math.max(edgePx, Math.min(left, window.innerWidth - width - edgePx))}px`;
   popup.style.top = `${up ? above : below}px`;
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();
@@ -121,10 +121,10 @@ function onMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void): voi
   }
   const list = items(event.currentTarget);
   const active = document.activeElement;
-  const place = active instanceof HTMLElement ? list.indexOf(active) : -1;
+  const index = active instanceof HTMLElement ? list.indexOf(active) : -1;
   // Home and End belong to the text while a search field has the focus.
   const typing = active instanceof HTMLInputElement && active.type !== "radio";
-  const target = nextItem(event.key, place, list, typing);
+  const target = nextItem(event.key, index, list, typing);
   if (target === undefined) return;
   event.preventDefault();
   event.stopPropagation();
@@ -133,14 +133,14 @@ function onMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void): voi
 
 function nextItem(
   key: string,
-  place: number,
+  index: number,
   list: readonly HTMLElement[],
   typing: boolean,
 ): HTMLElement | undefined {
   const count = list.length;
   if (count === 0) return undefined;
-  if (key === "ArrowDown") return list[(place + 1) % count];
-  if (key === "ArrowUp") return list[(place <= 0 ? count : place) - 1];
+  if (key === "ArrowDown") return list[(index + 1) % count];
+  if (key === "ArrowUp") return list[(index <= 0 ? count : index) - 1];
   if (key === "Home" && !typing) return list[0];
   if (key === "End" && !typing) return list[count - 1];
   return undefined;

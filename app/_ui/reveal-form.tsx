@@ -4,7 +4,7 @@ import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { reasonCharsMax, reasonCharsMin } from "#core/contents/names.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import { ErrorNote } from "./error-panel.tsx";
 import css from "./reveal-form.module.css";
 import { Tip } from "./tip.tsx";
@@ -15,7 +15,7 @@ type Props = {
   /** The object in "Revealing shows … for 60 s": "the value", "both values". */
   what: string;
   /** All of these have to allow it. */
-  places?: readonly Place[];
+  scopes?: readonly Scope[];
   pending: boolean;
   error: unknown;
   onReveal: (reason: string) => void;
@@ -25,8 +25,8 @@ type Props = {
  * Explains why a value is hidden. Revealing it needs a role and a reason, lasts a minute, and is recorded in the audit
  * log.
  */
-export function RevealForm({ title, what, places, pending, error, onReveal }: Props) {
-  const verdict = useCanAll("secret.reveal", places);
+export function RevealForm({ title, what, scopes, pending, error, onReveal }: Props) {
+  const verdict = useCanAll("secret.reveal", scopes);
   const [reason, setReason] = useState("");
   const ready = reason.trim().length >= reasonCharsMin;
   return (

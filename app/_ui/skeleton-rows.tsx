@@ -10,10 +10,10 @@ export function SkeletonList({ rows = 6, height = 34 }: { rows?: number; height?
       {Array.from({ length: rows }, (_, row) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: placeholders have no identity
         <div key={row} className={css.line} style={{ height }}>
-          <Bar place={row} />
-          <Bar place={row + 2} />
+          <Bar index={row} />
+          <Bar index={row + 2} />
           <span className="grow" />
-          <Bar place={row + 4} />
+          <Bar index={row + 4} />
         </div>
       ))}
     </div>
@@ -29,11 +29,11 @@ export function SkeletonPanels({ shape }: { shape: readonly (readonly [rows: num
   ));
 }
 
-function Bar({ place }: { place: number }) {
+function Bar({ index }: { index: number }) {
   return (
     <span
       className={css.bar}
-      style={{ width: Math.min(widths[place % widths.length] ?? 80, 120), maxWidth: "100%" }}
+      style={{ width: Math.min(widths[index % widths.length] ?? 80, 120), maxWidth: "100%" }}
     />
   );
 }

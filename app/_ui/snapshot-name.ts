@@ -1,4 +1,4 @@
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { SnapshotRow } from "#core/snapshots/contract.ts";
 import type { SnapshotSource } from "#core/snapshots/names.ts";
 import { utcShort, utcTime } from "./format-time.ts";
@@ -7,7 +7,7 @@ type Named = Pick<SnapshotRow, "clusterName" | "datacenter" | "takenAt">;
 
 /** The datacenter, or a text for an upload of unknown origin. */
 export function datacenterOf({ clusterName, datacenter }: Pick<Named, "clusterName" | "datacenter">): string {
-  return datacenter === null ? "unknown datacenter" : placeName({ clusterName, datacenter });
+  return datacenter === null ? "unknown datacenter" : datacenterLabel({ clusterName, datacenter });
 }
 
 /** `dc1 00:02`, or `dc1 22 Jul 00:02` on another day, for lists. */

@@ -12,8 +12,8 @@ type Props = {
 export function Stepper({ steps, active, label = "Steps" }: Props) {
   return (
     <ol className={css.stepper} aria-label={label}>
-      {steps.map((name, place) => {
-        const state = place < active ? "done" : place === active ? "on" : "wait";
+      {steps.map((name, index) => {
+        const state = index < active ? "done" : index === active ? "on" : "wait";
         return (
           <li
             key={name}
@@ -22,7 +22,7 @@ export function Stepper({ steps, active, label = "Steps" }: Props) {
             aria-current={state === "on" ? "step" : undefined}
           >
             <span className={css.number}>
-              {state === "done" ? <IconCheck aria-label="Done:" /> : place + 1}
+              {state === "done" ? <IconCheck aria-label="Done:" /> : index + 1}
             </span>
             <span className={css.name}>{name}</span>
           </li>

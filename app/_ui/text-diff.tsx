@@ -31,10 +31,10 @@ export function TextDiff({ hunks, view, label }: Props) {
   const shown = all ? hunks : firstLines(hunks, linesMax);
   return (
     <section className={css.diff} data-view={view} aria-label={`Diff of ${label}`}>
-      {shown.map((hunk, place) => (
+      {shown.map((hunk, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name and never move
-        <div key={place} className={css.hunk}>
-          <Gap lines={linesBefore(hunk, shown[place - 1])} />
+        <div key={index} className={css.hunk}>
+          <Gap lines={linesBefore(hunk, shown[index - 1])} />
           {view === "unified" ? <Unified lines={hunk.lines} /> : <Split lines={hunk.lines} />}
         </div>
       ))}
@@ -103,11 +103,11 @@ function Words({ line }: { line: TextDiffLine }) {
   const { parts, more } = cutLine(line.parts, lineCharsMax);
   return (
     <>
-      {parts.map((part, place) => {
+      {parts.map((part, index) => {
         const text = showUnseenInLine(part.text);
         if (!part.marked) return text;
         // biome-ignore lint/suspicious/noArrayIndexKey: the words of a line never move
-        return <mark key={place}>{text}</mark>;
+        return <mark key={index}>{text}</mark>;
       })}
       {more > 0 && <em>… {formatCount(more, "more character")}</em>}
     </>

@@ -51,7 +51,7 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
   clusterId,
   datacenter,
 });
-const place = (clusterId: string | null, datacenter: string | null = null) => ({ clusterId, datacenter });
+const scope = (clusterId: string | null, datacenter: string | null = null) => ({ clusterId, datacenter });
 
 describe("permissions of roles", () => {
   it("is pinned for every permission there is", () => {
@@ -98,10 +98,10 @@ describe("where a role reaches", () => {
   const inA = { grants: [grant("operator", "c-a"), grant("viewer", "c-b", "dc2")] };
 
   it.each([
-    ["its cluster", place("c-a"), true],
-    ["a datacenter of it", place("c-a", "dc1"), true],
-    ["another cluster", place("c-b"), false],
-    ["the datacenter of the other that it may only look at", place("c-b", "dc2"), false],
+    ["its cluster", scope("c-a"), true],
+    ["a datacenter of it", scope("c-a", "dc1"), true],
+    ["another cluster", scope("c-b"), false],
+    ["the datacenter of the other that it may only look at", scope("c-b", "dc2"), false],
     ["what belongs to no cluster", everywhere, false],
   ])("taking a snapshot of %s is %j: %s", (_words, where, allowed) => {
     expect(evaluate(inA, "snapshot.take", [where]).allowed).toBe(allowed);
@@ -109,14 +109,14 @@ describe("where a role reaches", () => {
 
   it("for one datacenter is not for its cluster, but its cluster's name is seen", () => {
     const grants = [grant("administrator", "c-b", "dc2")];
-    expect(evaluate({ grants }, "cluster.manage", [place("c-b", "dc2")]).allowed).toBe(true);
-    expect(evaluate({ grants }, "cluster.manage", [place("c-b")])).toEqual({
+    expect(evaluate({ grants }, "cluster.manage", [scope("c-b", "dc2")]).allowed).toBe(true);
+    expect(evaluate({ grants }, "cluster.manage", [scope("c-b")])).toEqual({
       allowed: false,
       reason: "Requires the administrator role for the whole cluster",
     });
     const reach = reachOf({ grants }, "cluster.read");
     expect(
-      [place("c-b"), place("c-b", "dc2"), place("c-b", "dc1"), place("c-a")].map((one) =>
+      [scope("c-b"), scope("c-b", "dc2"), scope("c-b", "dc1"), scope("c-a")].map((one) =>
         touches(reach, one),
       ),
     ).toEqual([true, true, false, false]);
@@ -124,21 +124,21 @@ describe("where a role reaches", () => {
 
   it("has to cover each place that an act touches", () => {
     const grants = [grant("restorer", "c-a")];
-    expect(evaluate({ grants }, "restore.run", [place("c-a", "dc1"), place("c-b", "dc1")]).allowed).toBe(
+    expect(evaluate({ grants }, "restore.run", [scope("c-a", "dc1"), scope("c-b", "dc1")]).allowed).toBe(
       false,
     );
     expect(
       evaluate({ grants: [...grants, grant("restorer", "c-b")] }, "restore.run", [
-        place("c-a", "dc1"),
-        place("c-b", "dc1"),
+        scope("c-a", "dc1"),
+        scope("c-b", "dc1"),
       ]).allowed,
     ).toBe(true);
   });
 
   it("for lists is everywhere, or the places of the grants with the permission", () => {
     expect(reachOf({ grants: [grant("viewer")] }, "snapshot.read")).toBeNull();
-    expect(reachOf(inA, "snapshot.read")).toEqual([place("c-a"), place("c-b", "dc2")]);
-    expect(reachOf(inA, "snapshot.take")).toEqual([place("c-a")]);
+    expect(reachOf(inA, "snapshot.read")).toEqual([scope("c-a"), scope("c-b", "dc2")]);
+    expect(reachOf(inA, "snapshot.take")).toEqual([scope("c-a")]);
     expect(reachOf({ grants: [] }, "snapshot.read")).toEqual([]);
   });
 });
@@ -149,10 +149,10 @@ describe("a token's rights", () => {
       grants: [grant("operator")],
       within: [grant("administrator", "c-a"), grant("viewer", "c-b")],
     };
-    expect(reachOf(rights, "snapshot.take")).toEqual([place("c-a")]);
-    expect(evaluate(rights, "snapshot.take", [place("c-a", "dc1")]).allowed).toBe(true);
-    expect(evaluate(rights, "snapshot.take", [place("c-b", "dc1")]).allowed).toBe(false);
-    expect(evaluate(rights, "restore.run", [place("c-a", "dc1")]).allowed).toBe(false);
+    expect(reachOf(rights, "snapshot.take")).toEqual([scope("c-a")]);
+    expect(evaluate(rights, "snapshot.take", [scope("c-a", "dc1")]).allowed).toBe(true);
+    expect(evaluate(rights, "snapshot.take", [scope("c-b", "dc1")]).allowed).toBe(false);
+    expect(evaluate(rights, "restore.run", [scope("c-a", "dc1")]).allowed).toBe(false);
   });
 
   it("are empty if the creator has no roles", () => {

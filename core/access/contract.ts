@@ -4,7 +4,7 @@ import {
   everywhere,
   type Grant,
   type Permission,
-  type Place,
+  type Scope,
   permissions,
 } from "#core/kernel/permission.ts";
 import { anyOf } from "#core/kernel/words.ts";
@@ -65,12 +65,12 @@ export const neededRoles = (permission: Permission): string =>
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.
- * @param places all of them must allow it; null: any place is enough.
+ * @param scopes all of them must allow it; null: any place is enough.
  */
 export function evaluate(
   rights: Rights,
   permission: Permission | null,
-  places: readonly Place[] | null = null,
+  scopes: readonly Scope[] | null = null,
 ): Verdict {
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
@@ -83,9 +83,9 @@ export function evaluate(
       reason: own ? `The token's creator no longer has the ${needed} role` : `Requires the ${needed} role`,
     };
   }
-  if (places === null) return { allowed: true };
-  const missing = places.find(
-    (place) => !able.every((grants) => grants.some((grant) => covers(grant, place))),
+  if (scopes === null) return { allowed: true };
+  const missing = scopes.find(
+    (scope) => !able.every((grants) => grants.some((grant) => covers(grant, scope))),
   );
   if (missing === undefined) return { allowed: true };
   const where =
@@ -105,7 +105,7 @@ export const readsForeignWords = (caller: Caller): boolean =>
   caller.kind === "system" || evaluate(caller, "destination.manage", [everywhere]).allowed;
 
 /** The places where a caller has a permission; null: everywhere. Lists only show objects in these places. */
-export type Reach = readonly Place[] | null;
+export type Reach = readonly Scope[] | null;
 
 export function reachOf(rights: Rights, permission: Permission): Reach {
   const able = (grants: readonly Grant[]) => grants.filter((grant) => holds(grant, permission));
@@ -137,12 +137,12 @@ export function withinReach(reach: Reach) {
 }
 
 /** Whether a place or a part of it is within reach: users with access to one datacenter can see its cluster's name. */
-export function touches(reach: Reach, place: Place): boolean {
+export function touches(reach: Reach, scope: Scope): boolean {
   if (reach === null) return true;
   return reach.some(
     (grant) =>
-      covers(grant, place) ||
-      (place.datacenter === null && place.clusterId !== null && grant.clusterId === place.clusterId),
+      covers(grant, scope) ||
+      (scope.datacenter === null && scope.clusterId !== null && grant.clusterId === scope.clusterId),
   );
 }
 
@@ -155,9 +155,9 @@ export function strongestRole(grants: readonly Grant[]): string {
 export function isWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
   return inner.every((grant) => {
     const known = roles.find((role) => role === grant.role);
-    const place = { clusterId: grant.clusterId, datacenter: grant.datacenter };
+    const scope = { clusterId: grant.clusterId, datacenter: grant.datacenter };
     return (known === undefined ? [] : permissionsOfRole[known]).every(
-      (permission) => evaluate({ grants: outer }, permission, [place]).allowed,
+      (permission) => evaluate({ grants: outer }, permission, [scope]).allowed,
     );
   });
 }

@@ -73,10 +73,10 @@ function checkedIssuer(text: string): string {
 function parseGroupRole(text: string): GroupRole {
   const at = text.lastIndexOf("=");
   const group = text.slice(0, Math.max(0, at)).trim();
-  const [role = "", place] = splitOnce(text.slice(at + 1).trim(), "@");
-  if (group === "" || place === "")
+  const [role = "", scope] = splitOnce(text.slice(at + 1).trim(), "@");
+  if (group === "" || scope === "")
     throw wrong("SNAPKEEP_OIDC_ROLES", `must have the form group=role: ${text}`);
-  const [cluster = null, datacenter = null] = place === undefined ? [] : splitOnce(place, "/");
+  const [cluster = null, datacenter = null] = scope === undefined ? [] : splitOnce(scope, "/");
   return { group, role: knownRole(role, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
 }
 

@@ -12,7 +12,7 @@ import {
 import { createPolicyOperations } from "./policy-operations.ts";
 import type { AccessService } from "./service.ts";
 
-const places = [everywhere];
+const scopes = [everywhere];
 /** Where roles were assigned, for the users page. */
 const from = ({ request }: ActContext) => (request.door === "cli" ? "command line" : "console");
 /** The common settings of all changes to users, who belong to no cluster. */
@@ -29,7 +29,7 @@ export function createPeopleOperations(deps: { access: AccessService }) {
     kind: "person",
     id: input.id,
     label: await people.nameOf(input.id),
-    places,
+    scopes,
   });
   /**
    * A user who manages access to one cluster must not learn which users exist, so known and unknown IDs get the same
@@ -44,7 +44,7 @@ export function createPeopleOperations(deps: { access: AccessService }) {
       permission: "access.manage",
       audit: "none",
       auditAction: "person.list",
-      target: () => ({ kind: "person", id: null, label: "people", places }),
+      target: () => ({ kind: "person", id: null, label: "people", scopes }),
       run: async ({ caller }) => {
         const list = await people.list(caller.kind === "person" ? caller.userId : null);
         return { people: list, provider: offer.provider, localSignIn: offer.localSignIn };
@@ -55,7 +55,7 @@ export function createPeopleOperations(deps: { access: AccessService }) {
       output: oneTimePassword,
       ...change,
       auditAction: "person.add",
-      target: (_, input) => ({ kind: "person", id: null, label: input.name, places }),
+      target: (_, input) => ({ kind: "person", id: null, label: input.name, scopes }),
       run: async (context, input) => {
         const made = await people.create({ ...input, from: from(context), password: null }, context.tx);
         context.subject.target = { ...context.subject.target, id: made.id };

@@ -6,7 +6,7 @@ import { signInPolicy } from "./contract.ts";
 import { needsTwoFactor } from "./policy.ts";
 import type { AccessService } from "./service.ts";
 
-const target = () => ({ kind: "policy", id: null, label: "sign-in policy", places: [everywhere] });
+const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scopes: [everywhere] });
 
 export function createPolicyOperations({ access }: { access: AccessService }) {
   const { policy, own, offer } = access;

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { PersonView, Reach, Role } from "#core/access/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import {
   type ApprovalRoom,
   at,
@@ -30,9 +30,9 @@ const asked: ChangeRequest = {
 };
 const copies = { operation: "copies.save" };
 type Account = Pick<PersonView, "id" | "grants" | "disabledAt" | "mustChangePassword">;
-const account = (id = "bob", role: Role = "administrator", place: Place = everywhere): Account => ({
+const account = (id = "bob", role: Role = "administrator", scope: Scope = everywhere): Account => ({
   id,
-  grants: [{ role, ...place }],
+  grants: [{ role, ...scope }],
   disabledAt: null,
   mustChangePassword: false,
 });

@@ -1,4 +1,4 @@
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
 
 /** Destinations and channels belong to no cluster, whichever ones they serve. */
 const ofAllClusters: Partial<Record<string, string>> = {
@@ -8,7 +8,7 @@ const ofAllClusters: Partial<Record<string, string>> = {
 const generalText = (operation: string): string | undefined => ofAllClusters[operation.split(".")[0] ?? ""];
 
 /** Where a user needs the permission for a request. */
-export const placesOf = ({ operation, clusterId, datacenter }: Place & { operation: string }): Place[] =>
+export const scopesOf = ({ operation, clusterId, datacenter }: Scope & { operation: string }): Scope[] =>
   generalText(operation) === undefined ? [{ clusterId, datacenter }] : [everywhere];
 
 /** The text for users who can't approve a request, and for alerts: without a name, location or recipient. */

@@ -12,7 +12,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     seenWith: "snapshot.read",
     target: async (_: ActContext, { id }: { id: string }) => {
       const { text, clusterId, datacenter } = await approvals.find(id);
-      return { kind: "request", id, label: text, places: [{ clusterId, datacenter }] };
+      return { kind: "request", id, label: text, scopes: [{ clusterId, datacenter }] };
     },
   } as const;
   return {

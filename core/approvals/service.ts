@@ -8,7 +8,7 @@ import { newApprovalId } from "#core/kernel/ids.ts";
 import { type Caller, personOf, type RequestContext } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { placesOf, textForAll } from "./audience.ts";
+import { scopesOf, textForAll } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
@@ -63,26 +63,26 @@ export function createApprovalService(deps: {
 
   const requirementOf = (change: RequestTarget) => ({
     permission: deps.permissionOf(change.operation),
-    places: placesOf(change),
+    places: scopesOf(change),
   });
 
   /** @returns why the caller can't make the requested change; null: they can. */
   function refusalOf(caller: Caller, change: RequestTarget): string | null {
-    const { permission, places } = requirementOf(change);
-    const verdict = caller.kind === "system" ? null : evaluate(caller, permission, places);
+    const { permission, places: scopes } = requirementOf(change);
+    const verdict = caller.kind === "system" ? null : evaluate(caller, permission, scopes);
     return verdict?.allowed === false ? verdict.reason : null;
   }
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
   async function mustWait(change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">, caller: Caller): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
-    const { permission, places } = requirementOf(change);
+    const { permission, places: scopes } = requirementOf(change);
     return (await deps.people()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
         id !== personOf(caller) &&
         disabledAt === null &&
         !mustChangePassword &&
-        evaluate({ grants }, permission, places).allowed,
+        evaluate({ grants }, permission, scopes).allowed,
     );
   }
 

@@ -1,6 +1,6 @@
 import type { ArchiveFindingCode } from "./contract.ts";
 
-type ArchiveFormatPlace = { readonly offset?: number; readonly member?: string };
+type ArchiveLocation = { readonly offset?: number; readonly member?: string };
 
 /**
  * The bytes don't have the expected format. The parsers of this folder throw it and stop. A verification catches it and
@@ -12,10 +12,10 @@ export class ArchiveFormatError extends Error {
   readonly offset: number | undefined;
   readonly member: string | undefined;
 
-  constructor(code: ArchiveFindingCode, message: string, place: ArchiveFormatPlace = {}) {
+  constructor(code: ArchiveFindingCode, message: string, location: ArchiveLocation = {}) {
     super(message);
     this.code = code;
-    this.offset = place.offset;
-    this.member = place.member;
+    this.offset = location.offset;
+    this.member = location.member;
   }
 }

@@ -54,13 +54,13 @@ export const toFields = (row: Columns): CanonicalFields => [
 /** This text is hashed in UTF-8. */
 export const canonicalOf = (fields: CanonicalFields): string => JSON.stringify(fields);
 
-const placeOf = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
+const positionOf = Object.fromEntries(hashedColumns.map((column, at) => [column, at + 1])) as Record<
   Column,
   number
 >;
 /** A column of a row as stored. */
 export const columnOf = (fields: CanonicalFields, column: Column): string | number | null =>
-  fields[placeOf[column]] ?? null;
+  fields[positionOf[column]] ?? null;
 export const entryOf = ([fields]: StoredRow): number => Number(columnOf(fields, "entry"));
 
 /**

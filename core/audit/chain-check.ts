@@ -84,7 +84,7 @@ export async function diagnose(
       words:
         "The head of the chain was missing or forged when this entry was written. Earlier entries may have been deleted.",
     };
-  return sealed ? ofContent(row, expected, rowsOf) : ofPlace(row, expected, rowsOf, seals);
+  return sealed ? ofContent(row, expected, rowsOf) : explainPosition(row, expected, rowsOf, seals);
 }
 
 const missing = (first: number, last: number): BrokenEntry => ({
@@ -111,7 +111,7 @@ async function ofContent(
   return { entry, kind: "changed", words: "This entry was changed." };
 }
 
-async function ofPlace(
+async function explainPosition(
   [, hash, seal]: StoredRow,
   { entry, lastEntry }: { entry: number; lastEntry: number },
   rowsOf: RowsOf,

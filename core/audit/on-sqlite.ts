@@ -8,7 +8,7 @@ const appended = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
 /** A view whose trigger adds the row and moves the head. It is defined in the migration. */
 const appendSql = `INSERT INTO "AuditAppend" (${appended.map((name) => `"${name}"`).join(", ")})
   VALUES (${appended.map(() => "?").join(", ")})`;
-const placeIsGone = ["the head of the audit log has moved", "UNIQUE constraint failed: AuditEntry.entry"];
+const positionIsTaken = ["the head of the audit log has moved", "UNIQUE constraint failed: AuditEntry.entry"];
 
 /** Uses FTS5 for the search table, which triggers update. */
 export const onSqlite: OnDatabase = {
@@ -17,7 +17,7 @@ export const onSqlite: OnDatabase = {
       await tx.$executeRawUnsafe(appendSql, ...fields.slice(1), hash, seal, previousHash, headSeal);
       return true;
     } catch (error) {
-      if (error instanceof Error && placeIsGone.some((words) => error.message.includes(words))) return false;
+      if (error instanceof Error && positionIsTaken.some((words) => error.message.includes(words))) return false;
       throw error;
     }
   },

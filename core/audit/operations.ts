@@ -31,7 +31,7 @@ export type AuditExportContext = z.output<typeof exportInput>;
 export type AuditOperationDeps = {
   audit: AuditService;
   /** The snapshot as a target, with its datacenters. Throws `not_found`. */
-  placeOf: (snapshotId: string) => Promise<OperationTarget>;
+  scopeOf: (snapshotId: string) => Promise<OperationTarget>;
   rollbacks: Rollbacks;
   issueTicket: (
     ticket: {
@@ -46,7 +46,7 @@ export type AuditOperationDeps = {
 };
 
 // Readers of the log see all of it, because its entries can't be separated by cluster.
-const wholeLog = { kind: "audit", id: null, label: "audit log", places: [everywhere] };
+const wholeLog = { kind: "audit", id: null, label: "audit log", scopes: [everywhere] };
 const log = () => wholeLog;
 const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
 
@@ -60,7 +60,7 @@ export function createAuditOperations(deps: AuditOperationDeps) {
   return { ...readingOperations(deps), ...keepingOperations(deps) };
 }
 
-function readingOperations({ audit, placeOf, rollbacks }: AuditOperationDeps) {
+function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
   return {
     "audit.list": operation({
       api: ["GET /audit", "List audit log entries, newest first"],
@@ -114,7 +114,7 @@ function readingOperations({ audit, placeOf, rollbacks }: AuditOperationDeps) {
       audit: "none",
       auditAction: "audit.custody",
       seenWith: "snapshot.read",
-      target: (_, input) => placeOf(input.id),
+      target: (_, input) => scopeOf(input.id),
       run: async ({ reach }, { id }) => {
         const found = await custodyOf(audit, rollbacks, id);
         return reach === null

@@ -214,7 +214,7 @@ describe("open acts", () => {
     expect(open[0]).toMatchObject({
       action: "snapshot.pin",
       caller: { kind: "system", name: "restart" },
-      target: { id: "s-7f3k2m9q1abc", places: [{ clusterId: "c-prod", datacenter: "dc1" }] },
+      target: { id: "s-7f3k2m9q1abc", scopes: [{ clusterId: "c-prod", datacenter: "dc1" }] },
       reason: "why",
     });
   });

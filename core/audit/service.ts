@@ -192,7 +192,7 @@ function toOpenAct(row: AuditEntry): AuditSubject {
     id: row.targetId,
     label: row.target,
     snapshotId: row.snapshotId,
-    ...(clusterId === null ? {} : { places: [{ clusterId, datacenter }] }),
+    ...(clusterId === null ? {} : { scopes: [{ clusterId, datacenter }] }),
   };
   return systemSubject({ action, by: "restart", target, reason, correlationId });
 }
@@ -235,7 +235,7 @@ function shortened<Text extends string | null>(text: Text): Text | string {
 
 function common({ action, request, target, reason, correlationId, changes }: AuditSubject) {
   const { requestId, address, userAgent, door } = request;
-  const place = target.places?.[0];
+  const scope = target.scopes?.[0];
   return {
     address,
     userAgent,
@@ -244,8 +244,8 @@ function common({ action, request, target, reason, correlationId, changes }: Aud
     target: shortened(target.label),
     targetId: shortened(target.id),
     snapshotId: target.snapshotId ?? null,
-    clusterId: place?.clusterId ?? null,
-    datacenter: place?.datacenter ?? null,
+    clusterId: scope?.clusterId ?? null,
+    datacenter: scope?.datacenter ?? null,
     reason: shortened(reason),
     changesJson: changes === undefined || changes === null ? null : JSON.stringify(changes),
     requestId,

@@ -120,11 +120,11 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
       const entry = await appendAt(tx, given, { entry: last + 1, previousHash });
       if (entry !== null) return entry;
     }
-    const place = await nextPlace(tx);
-    const appended = place.isHead ? await appendAt(tx, given, place) : null;
+    const position = await nextPosition(tx);
+    const appended = position.isHead ? await appendAt(tx, given, position) : null;
     if (appended !== null) return appended;
-    const { fields, hash, seal, headSeal } = linked(given, place);
-    const { entry } = place;
+    const { fields, hash, seal, headSeal } = linked(given, position);
+    const { entry } = position;
     await tx.$executeRawUnsafe(insertSql, ...fields.slice(1), hash, seal);
     await tx.$executeRawUnsafe(putHeadSql, entry, hash, headSeal);
     await on.fillSearch(tx);
@@ -132,17 +132,17 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
     return entry;
   }
 
-  type Place = { entry: number; previousHash: string };
+  type ChainPosition = { entry: number; previousHash: string };
 
   /** @returns null if the row doesn't belong there. Nothing is written then. */
-  async function appendAt(tx: Tx, given: NewAuditEntry, place: Place): Promise<number | null> {
-    const row = linked(given, place);
+  async function appendAt(tx: Tx, given: NewAuditEntry, position: ChainPosition): Promise<number | null> {
+    const row = linked(given, position);
     if (!(await on.append(tx, row))) return null;
-    knownHead = { entry: place.entry, hash: row.hash };
-    return place.entry;
+    knownHead = { entry: position.entry, hash: row.hash };
+    return position.entry;
   }
 
-  function linked(given: NewAuditEntry, { entry, previousHash }: Place): NewRow {
+  function linked(given: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
     const fields = toFields({ ...storableRow(given), entry });
     const hash = chainHash(previousHash, canonicalOf(fields));
     return { fields, hash, seal: seals.row(entry, hash), previousHash, headSeal: seals.head(entry, hash) };
@@ -152,7 +152,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
    * The place of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
    * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
    */
-  async function nextPlace(tx: Tx): Promise<Place & { isHead: boolean }> {
+  async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {
     const [locked] = await texts(endsSql.lockHead, tx);
     if (locked !== undefined) {
       const [head, last] = JSON.parse(locked) as [Head, number | null];

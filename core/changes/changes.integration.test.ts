@@ -51,8 +51,8 @@ it("lists the changes since the previous snapshot, with their folders", async ()
 it("says which keys are still missing, where they were last, and how keys changed over the time", async () => {
   const { missing, bars } = await snapkeep.execute("changes.list", { clusterId, datacenter: "dc1" });
   expect(missing).toMatchObject({ keys: 30, isWhole: true, from: { snapshotId: ids[1] } });
-  const place = { text: "checkout/locks/", isFolder: true, keys: 30, of: 30, last: { snapshotId: ids[0] } };
-  expect(missing?.places).toMatchObject([place]);
+  const keyPath = { text: "checkout/locks/", isFolder: true, keys: 30, of: 30, last: { snapshotId: ids[0] } };
+  expect(missing?.places).toMatchObject([keyPath]);
   expect(bars).toMatchObject([{ snapshots: 1, added: 1, changed: 1, removed: 30 }]);
   // Names of keys are visible only to users who may read the datacenter's snapshots.
   const elsewhere = personWith("viewer", { clusterId, datacenter: "dc2" });

@@ -11,8 +11,8 @@ const counts = { added: z.number(), changed: z.number(), removed: z.number() };
 const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 
 /** A key, or a folder with its "/". The folder with an empty name contains all keys. */
-export const changePlace = keyName.extend({ isFolder: z.boolean(), ...counts });
-export type ChangePlace = z.infer<typeof changePlace>;
+export const pathChange = keyName.extend({ isFolder: z.boolean(), ...counts });
+export type PathChange = z.infer<typeof pathChange>;
 
 const kindChange = z.object({
   kind: z.enum(recordKinds),
@@ -34,9 +34,9 @@ export const snapshotChange = heldBy.extend({
   ...counts,
   kinds: z.array(kindChange),
   /** The folders or keys with the most changes: at most three. */
-  mostlyIn: z.array(changePlace),
+  mostlyIn: z.array(pathChange),
   /** The folders or keys with removals: at most 20, which cover all of them. */
-  removedFrom: z.array(changePlace),
+  removedFrom: z.array(pathChange),
   /** The removal that this snapshot shows. null if there is none or after it was confirmed. */
   removalId: z.string().nullable(),
   /** Whether both snapshots still exist, so that they can be compared in full. */
@@ -45,7 +45,7 @@ export const snapshotChange = heldBy.extend({
 export type SnapshotChange = z.infer<typeof snapshotChange>;
 
 /** Keys that were removed and that the latest good snapshot lacks. */
-export const missingPlace = keyName.extend({
+export const missingPath = keyName.extend({
   isFolder: z.boolean(),
   keys: z.number(),
   /** How many keys the folder had in `last`. */
@@ -57,10 +57,10 @@ export const missingPlace = keyName.extend({
    */
   modifyIndex: z.number(),
 });
-export type MissingPlace = z.infer<typeof missingPlace>;
+export type MissingPath = z.infer<typeof missingPath>;
 export const missingKeys = z.object({
   /** Most keys first, at most 100. */
-  places: z.array(missingPlace),
+  places: z.array(missingPath),
   keys: z.number(),
   /** The latest good snapshot, in which they are missing. */
   from: heldBy,
@@ -83,7 +83,7 @@ export const foundKey = keyName.extend({
   datacenter: z.string(),
   isFolder: z.boolean(),
   /** Keys that were removed within 30 days and are still missing; null: none. */
-  missing: missingPlace.pick({ keys: true, of: true, last: true }).nullable(),
+  missing: missingPath.pick({ keys: true, of: true, last: true }).nullable(),
 });
 export type FoundKey = z.infer<typeof foundKey>;
 export const foundKeys = z.object({

@@ -1,9 +1,9 @@
-import { type Earlier, type KeyPlace, rootFolder } from "#core/archive/changes/index.ts";
+import { type Earlier, type KeyPath, rootFolder } from "#core/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import { openStored } from "#core/contents/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
-import { toPlaces } from "./rows.ts";
+import { toPaths } from "./rows.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
 /** The latest snapshots of a datacenter: five years with one per day. */
@@ -43,16 +43,16 @@ export function createEarlierSnapshots({ store, archives }: { store: ChangeStore
     const good = await store.goodOf(filter, removals.length === 0 ? 2 : snapshotsMax);
     const latest = good[0];
     if (latest === undefined) return null;
-    const found = new Map<Good, KeyPlace[]>();
+    const found = new Map<Good, KeyPath[]>();
     for (const { beforeAt, removedFromJson } of removals) {
       // If the previous snapshot was deleted, an older one may have the keys, too.
       const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
-      const places = toPlaces(removedFromJson).map(({ keyId, text, isUtf8, isFolder }) => ({
+      const keyPaths = toPaths(removedFromJson).map(({ keyId, text, isUtf8, isFolder }) => ({
         ...{ keyId, text, isUtf8, isFolder },
       }));
-      if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...places]);
+      if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
     }
-    const earlier = [...found].map(([source, places]) => ({ source, places, open: open(source) }));
+    const earlier = [...found].map(([source, keyPaths]) => ({ source, places: keyPaths, open: open(source) }));
     const [, before] = good;
     const isCompared = before === undefined || (await store.find(latest.id)) !== null;
     const uncompared = isCompared ? null : { source: before, places: [rootFolder], open: open(before) };

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import type { Reach } from "#core/access/contract.ts";
-import { findMissingKeys, type KeyPlace } from "#core/archive/changes/index.ts";
+import { findMissingKeys, type KeyPath } from "#core/archive/changes/index.ts";
 import {
   type ContentsIndex,
   ContentsIndexError,
@@ -38,8 +38,8 @@ export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveSto
     latest: ContentsIndex,
     earlier: Looked["earlier"],
     search: Search,
-  ): Promise<KeyPlace[]> {
-    const hits = new Map<string, KeyPlace>();
+  ): Promise<KeyPath[]> {
+    const hits = new Map<string, KeyPath>();
     const look = async (index: ContentsIndex, prefix: Uint8Array, pattern: string) => {
       if (hits.size >= search.limit || clock.monotonicMs() > search.untilMs) return;
       const { items } = await index.kv.search({ prefix, pattern, limit: keysMax, budgetMs: searchMs });
@@ -53,43 +53,43 @@ export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveSto
     const all = new Uint8Array();
     if (!isPattern) await look(latest, Buffer.from(search.q), "");
     await look(latest, all, anywhere);
-    for (const { places, open } of earlier.slice(0, earlierMax)) {
+    for (const { places: keyPaths, open } of earlier.slice(0, earlierMax)) {
       const index = hits.size >= search.limit ? null : await open();
       if (index === null) continue;
-      for (const { keyId } of places) await look(index, Buffer.from(keyId, "base64url"), anywhere);
+      for (const { keyId } of keyPaths) await look(index, Buffer.from(keyId, "base64url"), anywhere);
     }
     return [...hits.values()];
   }
 
-  async function findIn(place: Datacenter, search: Search, reach: Reach): Promise<FoundKey[]> {
+  async function findIn(dc: Datacenter, search: Search, reach: Reach): Promise<FoundKey[]> {
     const since = new Date(clock.nowMs() - removedWithinMs);
-    const looked = await earlierOf({ ...place, reach, since });
+    const looked = await earlierOf({ ...dc, reach, since });
     const latest = await looked?.openLatest();
     if (looked === null || latest === undefined || latest === null) return [];
     const earlier = looked.uncompared === null ? looked.earlier : [looked.uncompared, ...looked.earlier];
     const hits = await hitsOf(latest, earlier, search);
     const rows: FoundKey[] = [];
-    for (const hit of hits) rows.push({ ...place, ...hit, missing: await missingOf(hit, latest, earlier) });
+    for (const hit of hits) rows.push({ ...dc, ...hit, missing: await missingOf(hit, latest, earlier) });
     return rows;
   }
 
   return async (input: z.output<typeof findKeysInput>, reach: Reach): Promise<FoundKeys> => {
     const { q, limit, clusterId, datacenter, cursor = "" } = input;
     const endMs = clock.monotonicMs() + budgetMs;
-    const places = (await store.places(reach, undefined, clusterId))
-      .filter((place) => (datacenter ?? place.datacenter) === place.datacenter && keyOf(place) > cursor)
+    const datacenters = (await store.datacenters(reach, undefined, clusterId))
+      .filter((dc) => (datacenter ?? dc.datacenter) === dc.datacenter && keyOf(dc) > cursor)
       .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
     const rows: FoundKey[] = [];
     let nextCursor: string | null = null;
-    for (const place of places) {
+    for (const dc of datacenters) {
       const search = { q, limit, untilMs: clock.monotonicMs() + budgetMs };
-      const found = await findIn(place, search, reach).catch((error: unknown) => {
+      const found = await findIn(dc, search, reach).catch((error: unknown) => {
         if (error instanceof ContentsIndexError) return [];
         throw error;
       });
       rows.push(...found);
-      if (clock.monotonicMs() <= endMs || place === places.at(-1)) continue;
-      nextCursor = keyOf(place);
+      if (clock.monotonicMs() <= endMs || dc === datacenters.at(-1)) continue;
+      nextCursor = keyOf(dc);
       break;
     }
     return { rows: rows.sort(bestKeysFirst(q)).slice(0, limit), hasMore: rows.length > limit, nextCursor };
@@ -97,7 +97,7 @@ export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveSto
 }
 
 /** The folder whose name contains the search text, otherwise the key. */
-function toHit({ keyId, text, isUtf8 }: KvEntry, q: string): KeyPlace {
+function toHit({ keyId, text, isUtf8 }: KvEntry, q: string): KeyPath {
   const at = text.indexOf(q);
   const end = at < 0 ? -1 : text.indexOf("/", at + q.length - 1);
   if (end < 0 || !isUtf8) return { ...toKeyName(parseKeyId(keyId).key), isFolder: false };
@@ -106,14 +106,14 @@ function toHit({ keyId, text, isUtf8 }: KvEntry, q: string): KeyPlace {
 
 /** The part of a result that was removed and is still missing. */
 async function missingOf(
-  hit: KeyPlace,
+  hit: KeyPath,
   latest: ContentsIndex,
   earlier: Looked["earlier"],
 ): Promise<FoundKey["missing"]> {
-  const touches = ({ text, isFolder }: KeyPlace) =>
+  const touches = ({ text, isFolder }: KeyPath) =>
     (isFolder && hit.text.startsWith(text)) || (hit.isFolder ? text.startsWith(hit.text) : text === hit.text);
   const looks = earlier
-    .filter(({ places }) => places.some(touches))
+    .filter(({ places: keyPaths }) => keyPaths.some(touches))
     .slice(0, earlierMax)
     .map((one) => ({ ...one, places: [hit] }));
   const [loss] = (await findMissingKeys(latest, looks, comparedMax)).places;

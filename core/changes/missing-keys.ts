@@ -6,7 +6,7 @@ import type { MissingKeys } from "./contract.ts";
 import { createEarlierSnapshots, type Good, type Looked, toHeldBy } from "./earlier-snapshots.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
-const placesMax = 100;
+const pathsMax = 100;
 /** How many results are cached, because pages repeat requests. The data behind them never changes. */
 const answersMax = 20;
 
@@ -29,7 +29,7 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
 
   function findOnce(looked: Looked): Promise<Found | null> {
     const { latest, earlier } = looked;
-    const key = JSON.stringify([latest.id, ...earlier.map(({ source, places }) => [source.id, places])]);
+    const key = JSON.stringify([latest.id, ...earlier.map(({ source, places: keyPaths }) => [source.id, keyPaths])]);
     const found = answers.get(key) ?? find(looked);
     answers.delete(key);
     answers.set(key, found);
@@ -48,8 +48,8 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
     const found = await findOnce(looked);
     if (found === null) return null;
     return {
-      places: found.places.slice(0, placesMax).map(({ source, lastIndex, ...place }) => ({
-        ...place,
+      places: found.places.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
+        ...keyPath,
         last: { ...toHeldBy(source), raftIndex: lastIndex },
       })),
       keys: found.places.reduce((sum, { keys }) => sum + keys, 0),

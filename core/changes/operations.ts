@@ -17,7 +17,7 @@ const reading = { permission: "snapshot.read", audit: "none", auditAction: "snap
 
 export function createChangeOperations(deps: {
   summaries: ChangeService;
-  snapshots: Pick<SnapshotService, "placeOf">;
+  snapshots: Pick<SnapshotService, "scopeOf">;
 }) {
   const { summaries, snapshots } = deps;
   return {

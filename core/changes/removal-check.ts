@@ -15,11 +15,11 @@ const checkEveryMs = 15_000;
 export function createRemovalChecks(deps: {
   store: Pick<RemovalStore, "raise" | "standing">;
   snapshots: Pick<SnapshotService, "newestAttempt" | "runningIn">;
-  take: (place: Datacenter) => Promise<unknown>;
+  take: (dc: Datacenter) => Promise<unknown>;
   /** Datacenters that Snapkeep is writing to, by `keyOf`. */
-  restoringPlaces: () => Promise<ReadonlySet<string>>;
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
-  writtenAt: (place: Datacenter, since: Date) => Promise<Date | null>;
+  writtenAt: (dc: Datacenter, since: Date) => Promise<Date | null>;
   /** Whether the live check has seen that the records are back. */
   isBack: (row: RemovalRecord) => Promise<boolean>;
   removalCheckMs: number;
@@ -35,7 +35,7 @@ export function createRemovalChecks(deps: {
   async function runRound(): Promise<void> {
     const all = await store.standing();
     if (all.length === 0) return;
-    const restoring = await deps.restoringPlaces();
+    const restoring = await deps.restoringDatacenters();
     for (const row of all) {
       if (restoring.has(keyOf(row))) continue;
       await look(row).catch((error: unknown) =>

@@ -105,5 +105,5 @@ const targetOf = (
   kind,
   id,
   label: `${datacenter} in ${clusterName}`,
-  places: [{ clusterId, datacenter }],
+  scopes: [{ clusterId, datacenter }],
 });

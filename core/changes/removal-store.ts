@@ -63,7 +63,7 @@ export function createRemovalStore({ prisma, words }: Database) {
      * @param restoreId the latest restore. Snapshots that it explains are included.
      */
     history: (
-      place: Datacenter,
+      dc: Datacenter,
       { since, until, restoreId }: { since: Date; until: Date; restoreId: string },
     ) =>
       counted(
@@ -71,13 +71,13 @@ export function createRemovalStore({ prisma, words }: Database) {
           words,
           `change."takenAt" >= ? AND change."takenAt" < ? AND (change."removalId" IS NULL OR change."removalId" = ?)`,
         ),
-        [place.clusterId, place.datacenter, since, until, restoreId],
+        [dc.clusterId, dc.datacenter, since, until, restoreId],
       ),
     /** The latest of these snapshots up to a time. */
-    latestUntil: (place: Datacenter, until: Date) =>
+    latestUntil: (dc: Datacenter, until: Date) =>
       counted(`${countedSql(words, `change."takenAt" <= ? AND change."removalId" IS NULL`)} LIMIT 1`, [
-        place.clusterId,
-        place.datacenter,
+        dc.clusterId,
+        dc.datacenter,
         until,
       ]),
     /** The snapshots with a good archive, newest first. */

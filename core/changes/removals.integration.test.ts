@@ -10,7 +10,7 @@ import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import { clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const begin = Date.parse("2027-03-01T12:00:00Z");
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 let consul: SingleServer;
 let proxy: FaultProxy;
@@ -32,7 +32,7 @@ async function take(afterMs: number): Promise<string> {
   await snapkeep.runtime.summarize();
   return id;
 }
-const removal = async () => (await snapkeep.execute("changes.list", place)).removal;
+const removal = async () => (await snapkeep.execute("changes.list", dc)).removal;
 const states = async () => (await snapkeep.execute("removals.list", {})).rows.map(({ state }) => state);
 const alerts = async () => {
   await snapkeep.runtime.watch();
@@ -79,7 +79,7 @@ it("is found from the stored counts if the earlier archive and its index aren't 
   const wiped = await take(minuteMs);
   expect(await removal()).toMatchObject({ state: "suspected" });
   // What changed is unknown, so no page says that nothing did.
-  const { rows, waiting } = await snapkeep.execute("changes.list", place);
+  const { rows, waiting } = await snapkeep.execute("changes.list", dc);
   expect({ isListed: rows.some(({ snapshotId }) => snapshotId === wiped), waiting }).toEqual({
     isListed: false,
     waiting: 1,

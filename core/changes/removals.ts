@@ -33,7 +33,7 @@ export type RemovalDeps = {
   store: RemovalStore;
   clusters: Pick<ClusterService, "get" | "list">;
   contents: Pick<ContentsService, "openWhole">;
-  ownWrites: (place: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
+  ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
   /** How long to wait before a second snapshot can confirm a removal. */
   removalCheckMs: number;
   clock: SeenClock;
@@ -82,14 +82,14 @@ export function createRemovals(deps: RemovalDeps) {
   }
 
   /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
-  async function usualBefore(place: Datacenter, at: Date, counts: RecordCounts | null = null) {
+  async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
     const since = new Date(at.getTime() - historyMs);
-    const { restored, undone } = await deps.ownWrites(place, since, at);
+    const { restored, undone } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
-    const recent = await store.history(place, span);
-    const older = await store.latestUntil(place, since);
+    const recent = await store.history(dc, span);
+    const older = await store.latestUntil(dc, since);
     const history = [...recent, ...older];
-    const confirmed = await store.confirmedSince(place, since);
+    const confirmed = await store.confirmedSince(dc, since);
     const reasons: Reason[] = [
       ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
       ...confirmed.map((row) => ({
@@ -112,8 +112,8 @@ export function createRemovals(deps: RemovalDeps) {
    * The latest good snapshot with the usual records.
    * @param lost see `hasUsual`
    */
-  async function findFull(place: Datacenter, usual: RecordCounts, lost?: readonly Lost[]) {
-    for await (const one of store.kept(place)) if (hasUsual(one.counts, usual, lost)) return one;
+  async function findFull(dc: Datacenter, usual: RecordCounts, lost?: readonly Lost[]) {
+    for await (const one of store.kept(dc)) if (hasUsual(one.counts, usual, lost)) return one;
     return null;
   }
 
@@ -203,21 +203,21 @@ export function createRemovals(deps: RemovalDeps) {
     },
 
     /** The types for which a snapshot would raise a removal now, if it lacked these numbers of records. */
-    async wouldRaise(place: Datacenter, fewer: RecordCounts): Promise<string[]> {
+    async wouldRaise(dc: Datacenter, fewer: RecordCounts): Promise<string[]> {
       const nowMs = clock.nowMs();
-      const { history, explained } = await usualBefore(place, new Date(nowMs + 1));
+      const { history, explained } = await usualBefore(dc, new Date(nowMs + 1));
       const references = referencesAt(nowMs, history, explained);
       const left = Object.entries(fewer).map(([name, count]) => [
         name,
         Math.max(0, (references.last?.[name] ?? 0) - count),
       ]);
-      const { removalPercent } = await clusters.get(place.clusterId);
+      const { removalPercent } = await clusters.get(dc.clusterId);
       return findLost(Object.fromEntries(left), references, removalPercent).map(({ name }) => name);
     },
 
     async page(input: z.output<typeof removalsInput>, reach: Reach): Promise<RemovalsPage> {
-      const { cursor, limit, ...place } = input;
-      const found = await store.page({ ...place, reach }, readTimeCursor(cursor), limit);
+      const { cursor, limit, ...scope } = input;
+      const found = await store.page({ ...scope, reach }, readTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(found, limit, ({ startedAt }) => startedAt);
       return { rows: await Promise.all(rows.map((row) => viewOf(row, store))), nextCursor };
     },
@@ -273,15 +273,15 @@ export function createRemovals(deps: RemovalDeps) {
      * The latest snapshot of a datacenter with the usual records, and the snapshots with records that were removed
      * since.
      */
-    async full(place: Datacenter): Promise<{ latest: string | null; before: ReadonlySet<string> }> {
+    async full(dc: Datacenter): Promise<{ latest: string | null; before: ReadonlySet<string> }> {
       const now = new Date(clock.nowMs());
-      const { history, explained } = await usualBefore(place, now);
+      const { history, explained } = await usualBefore(dc, now);
       const { usual } = referencesAt(now.getTime(), history, explained);
-      const latest = (await findFull(place, usual, []))?.id ?? null;
+      const latest = (await findFull(dc, usual, []))?.id ?? null;
       // Small losses raise no alert, but users may still need the snapshot.
-      const before = new Set([(await findFull(place, usual))?.id ?? ""]);
-      for (const row of await store.standing({ ...place, reach: null })) before.add(row.fullSnapshotId ?? "");
-      for (const row of await store.confirmedSince(place, new Date(0)))
+      const before = new Set([(await findFull(dc, usual))?.id ?? ""]);
+      for (const row of await store.standing({ ...dc, reach: null })) before.add(row.fullSnapshotId ?? "");
+      for (const row of await store.confirmedSince(dc, new Date(0)))
         if ((row.confirmedSeen ?? row.startedAt) > longAgo(clock, keptAfterMs))
           before.add(row.fullSnapshotId ?? "");
       return { latest, before: new Set([...before].filter((id) => id !== latest)) };

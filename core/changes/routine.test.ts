@@ -7,8 +7,8 @@ function summary(hoursAgo: number, text: string, count: number, change = "remove
   const takenAt = new Date(1e12 - hoursAgo * hourMs).toISOString();
   if (text === "acl-role")
     return { takenAt, kinds: [{ kind: text, ...counts }], mostlyIn: [], removedFrom: [] };
-  const places = [{ keyId: text, text, isUtf8: true, isFolder: text.endsWith("/"), ...counts }];
-  return { takenAt, kinds: [], mostlyIn: places, removedFrom: change === "removed" ? places : [] };
+  const keyPaths = [{ keyId: text, text, isUtf8: true, isFolder: text.endsWith("/"), ...counts }];
+  return { takenAt, kinds: [], mostlyIn: keyPaths, removedFrom: change === "removed" ? keyPaths : [] };
 }
 const thrice = (text: string, count: number, change?: string) =>
   [1, 2, 3].map((hours) => summary(hours, text, count, change));

@@ -1,18 +1,18 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import type { ChangePlace, SnapshotChange } from "./contract.ts";
+import type { PathChange, SnapshotChange } from "./contract.ts";
 import { type LossKind, lossKinds } from "./names.ts";
 
 /** What the rule reads of a summary. */
 export type Summary = Pick<SnapshotChange, "takenAt"> & {
   kinds: readonly Pick<SnapshotChange["kinds"][number], "kind" | "added" | "changed" | "removed">[];
-  mostlyIn: readonly ChangePlace[];
-  removedFrom: readonly ChangePlace[];
+  mostlyIn: readonly PathChange[];
+  removedFrom: readonly PathChange[];
 };
 
 /** The part of a summary's removals, or of its additions and changes, that isn't routine. */
 export type Unusual = {
-  places: ChangePlace[];
+  places: PathChange[];
   /** By record type, with the keys of `places` as `kv`. */
   kinds: { kind: LossKind; count: number }[];
   count: number;
@@ -51,7 +51,7 @@ export function createRoutine(history: readonly Summary[]) {
   };
 }
 
-type Counts = Pick<ChangePlace, "added" | "changed" | "removed">;
+type Counts = Pick<PathChange, "added" | "changed" | "removed">;
 /** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
 type Amount = { name: string; group: string; count: number };
 type Seen = Amount & { atMs: number };
@@ -63,9 +63,9 @@ function createJudge(
 ): (summary: Summary) => Unusual {
   const foldersIn = (summary: Summary): Amount[] => {
     const counts = new Map<string, number>();
-    for (const place of summary[list]) {
-      const name = folderOf(place.text);
-      counts.set(name, (counts.get(name) ?? 0) + countOf(place));
+    for (const keyPath of summary[list]) {
+      const name = folderOf(keyPath.text);
+      counts.set(name, (counts.get(name) ?? 0) + countOf(keyPath));
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
@@ -96,11 +96,11 @@ function createJudge(
       ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
       ...others.map(({ kind, count }) => ({ kind, count })),
     ];
-    const places = summary[list].filter(
-      (place) => countOf(place) > 0 && folders.some(({ name }) => name === folderOf(place.text)),
+    const keyPaths = summary[list].filter(
+      (keyPath) => countOf(keyPath) > 0 && folders.some(({ name }) => name === folderOf(keyPath.text)),
     );
     return {
-      places,
+      places: keyPaths,
       kinds,
       count: kinds.reduce((sum, { count }) => sum + count, 0),
       leads: isLeading(kinds),

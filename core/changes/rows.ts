@@ -1,14 +1,14 @@
 import { z } from "zod";
-import { type ChangeBar, type ChangePlace, changePlace, type SnapshotChange } from "./contract.ts";
+import { type ChangeBar, type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
 import { isRemovalId } from "./removal-view.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { parseKinds } from "./stored-kinds.ts";
 import { totalsOf } from "./summaries.ts";
 
-const placeList = z.array(changePlace);
+const pathList = z.array(pathChange);
 const barsMax = 100;
 
-export const toPlaces = (json: string): ChangePlace[] => placeList.parse(JSON.parse(json));
+export const toPaths = (json: string): PathChange[] => pathList.parse(JSON.parse(json));
 
 /** @param kept the snapshots that still exist */
 export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): SnapshotChange {
@@ -24,8 +24,8 @@ export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): Snapshot
         : { snapshotId: row.beforeId, takenAt: row.beforeAt.toISOString() },
     ...totalsOf(kinds),
     kinds,
-    mostlyIn: toPlaces(row.mostlyInJson),
-    removedFrom: toPlaces(row.removedFromJson),
+    mostlyIn: toPaths(row.mostlyInJson),
+    removedFrom: toPaths(row.removedFromJson),
     removalId: isRemovalId(row.removalId) ? row.removalId : null,
     isComparable: row.beforeId !== null && kept.has(row.beforeId) && kept.has(row.id),
   };

@@ -52,9 +52,9 @@ export function createChangeService(deps: {
       const nothing = { missing: null, bars: [] };
       if (clusterId === undefined || datacenter === undefined || cursor !== undefined)
         return { ...page, ...nothing };
-      const place = { ...filter, clusterId, datacenter };
-      if (!touches(reach, place)) return { ...page, ...nothing };
-      return { ...page, missing: await findMissing(place), bars: toBars(await store.counts(place)) };
+      const dc = { ...filter, clusterId, datacenter };
+      if (!touches(reach, dc)) return { ...page, ...nothing };
+      return { ...page, missing: await findMissing(dc), bars: toBars(await store.counts(dc)) };
     },
   };
 }

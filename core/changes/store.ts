@@ -43,7 +43,7 @@ const uncountedSql = (words: SqlWords): string => `
   LIMIT 500`;
 
 export function createChangeStore({ prisma, words }: Database) {
-  const placeOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
+  const scopeOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
     ...(clusterId === undefined ? {} : { clusterId }),
     ...(datacenter === undefined ? {} : { datacenter }),
     takenAt: { gte: since },
@@ -124,12 +124,12 @@ export function createChangeStore({ prisma, words }: Database) {
 
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { AND: [placeOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
+        where: { AND: [scopeOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),
     /** The datacenters that have good snapshots, by name. */
-    async places(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
+    async datacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
       const found = await prisma.snapshot.groupBy({
         by: ["datacenter", "clusterId"],
         where: {
@@ -162,7 +162,7 @@ export function createChangeStore({ prisma, words }: Database) {
     /** Removed keys of a datacenter with their times and folders, newest first. */
     removals: (filter: ChangeFilter & Datacenter, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...placeOf(filter), removedFromJson: { not: "[]" } },
+        where: { ...scopeOf(filter), removedFromJson: { not: "[]" } },
         orderBy: newestFirst,
         take: limit,
         select: { beforeAt: true, removedFromJson: true },
@@ -170,7 +170,7 @@ export function createChangeStore({ prisma, words }: Database) {
     /** The counts of a datacenter, oldest first. */
     counts: (filter: ChangeFilter & Datacenter) =>
       prisma.snapshotChange.findMany({
-        where: { ...placeOf(filter), beforeAt: { not: null } },
+        where: { ...scopeOf(filter), beforeAt: { not: null } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
         select: { beforeAt: true, takenAt: true, kindsJson: true },
       }),
@@ -187,7 +187,7 @@ export function createChangeStore({ prisma, words }: Database) {
       return found && { atMs: found.takenAt.getTime(), bytes: Number(found.archiveBytes) };
     },
     waiting: (filter: ChangeFilter) =>
-      prisma.snapshot.count({ where: { AND: [placeOf(filter), withinReach(filter.reach), uncompared] } }),
+      prisma.snapshot.count({ where: { AND: [scopeOf(filter), withinReach(filter.reach), uncompared] } }),
 
     /** Deletes the changes of snapshots that no longer exist. */
     removeBefore: (at: Date) =>

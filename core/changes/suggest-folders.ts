@@ -6,7 +6,7 @@ import type { ArchiveStore } from "#core/storage/index.ts";
 import type { SuggestedFolders } from "./contract.ts";
 import { openIndexOf } from "./earlier-snapshots.ts";
 import { foldersBelow } from "./folders.ts";
-import { toPlaces } from "./rows.ts";
+import { toPaths } from "./rows.ts";
 import { fewerLeast } from "./rule.ts";
 import type { ChangeStore } from "./store.ts";
 
@@ -27,12 +27,12 @@ export function createFolderSuggestions(deps: { store: ChangeStore; archives: Ar
   return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
     const since = new Date(clock.nowMs() - 7 * dayMs);
     const found = new Map<string, Suggestion>();
-    for (const datacenter of await store.places(reach, datacentersMax, clusterId)) {
+    for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
       const [latest] = await store.goodOf(datacenter, 1);
       const index = latest === undefined ? null : await openIndexOf(archives, latest);
       if (index === null) continue;
-      const removals = (await store.removals(filter, 200)).map((row) => toPlaces(row.removedFromJson));
+      const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
       const turnsOver = ({ folder }: Suggestion): boolean =>
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
         turnoversLeast;

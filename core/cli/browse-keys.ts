@@ -1,7 +1,7 @@
 import type { ContentsIndex, KvChild, KvChildrenPage, KvEntry } from "#core/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/archive/contents-index/index.ts";
 import { credentialRule } from "#core/archive/redaction/index.ts";
-import { isElsewhere, isOneOfSeveral, keyPlaceWords } from "#core/contents/names.ts";
+import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/contents/names.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";
@@ -36,7 +36,7 @@ export async function listChildren(
     }
     const table = createTable(io.out.write, [{ right: "KEYS" }, { right: "SIZE" }, "NAME"]);
     await forEach(pages, ({ keys, valueBytes, name, entry }) => {
-      const shown = `${name === "" ? "(the prefix itself)" : visible(name)}${placeText(entry)}`;
+      const shown = `${name === "" ? "(the prefix itself)" : visible(name)}${namespaceText(entry)}`;
       return table.add([{ right: formatCount(keys) }, { right: formatBytes(valueBytes) }, shown]);
     });
     await table.end();
@@ -77,7 +77,7 @@ export async function listMatches(
     await forEach(pages, (entry) => {
       count += 1;
       const { valueBytes, modifyIndex, text } = entry;
-      const name = `${visible(text)}${placeText(entry)}`;
+      const name = `${visible(text)}${namespaceText(entry)}`;
       return table.add([{ right: formatBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
     await table.end();
@@ -86,9 +86,9 @@ export async function listMatches(
 }
 
 /** The partition and namespace of a key in Enterprise, unless they are the default. */
-function placeText(entry: KvEntry | undefined): string {
+function namespaceText(entry: KvEntry | undefined): string {
   if (entry === undefined || !(isElsewhere(entry) || isOneOfSeveral(entry.keyId))) return "";
-  return `  (${visible(keyPlaceWords(entry))})`;
+  return `  (${visible(namespaceWords(entry))})`;
 }
 
 async function* matchesOf(index: ContentsIndex, pattern: string): AsyncGenerator<readonly KvEntry[]> {

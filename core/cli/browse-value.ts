@@ -1,6 +1,6 @@
-import { isSamePlace, keyIdIn, type WantedKey } from "#core/archive/contents-index/index.ts";
+import { isSameNamespace, keyIdIn, type WantedKey } from "#core/archive/contents-index/index.ts";
 import { verifyArchive } from "#core/archive/index.ts";
-import { keyPlaceWords } from "#core/contents/names.ts";
+import { namespaceWords } from "#core/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
@@ -21,15 +21,15 @@ type Found = {
  * @throws UsageError if several Enterprise namespaces have the key and none is selected
  */
 export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: CommandIo): Promise<ExitCode> {
-  const places = new Map<string, Found>();
+  const namespaces = new Map<string, Found>();
   const report = await verifyArchive(archive.open(), {
     values: true,
     visitor: {
       kv: ({ key, value, valueBytes, partition, namespace }) => {
         if (!wanted.key.equals(key)) return;
         const found = { partition, namespace, value: value && Buffer.from(value), valueBytes };
-        if (wanted.place === null || isSamePlace(wanted.place, found))
-          places.set(keyPlaceWords(found), found);
+        if (wanted.ns === null || isSameNamespace(wanted.ns, found))
+          namespaces.set(namespaceWords(found), found);
       },
     },
   });
@@ -38,7 +38,7 @@ export async function writeValue(archive: ArchiveFile, wanted: WantedKey, io: Co
     await complainOfFindings(io, archive.name, report);
     return exitCodes.found;
   }
-  const { value, valueBytes } = theOnly([...places.values()], wanted.key);
+  const { value, valueBytes } = theOnly([...namespaces.values()], wanted.key);
   if (value === null && valueBytes > 0) {
     throw new UsageError(`The value is too large to decode (${formatBytes(valueBytes)}).`);
   }
@@ -52,7 +52,7 @@ function theOnly([found, ...others]: readonly Found[], key: Buffer): Found {
   if (others.length === 0) return found;
   const id = key.toString("base64url");
   const ways = [found, ...others].map(
-    (one) => `  --get-id ${keyIdIn(id, one)}  ${visible(keyPlaceWords(one))}`,
+    (one) => `  --get-id ${keyIdIn(id, one)}  ${visible(namespaceWords(one))}`,
   );
   throw new UsageError(`Key ${name} exists ${ways.length} times. Choose one:\n${ways.join("\n")}`);
 }

@@ -46,7 +46,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 /** Accepts the key's text or the `keyId` from the JSON output. */
 function toKey(text: string | undefined, id: string | undefined): WantedKey | undefined {
-  if (text !== undefined) return { key: Buffer.from(text), place: null };
+  if (text !== undefined) return { key: Buffer.from(text), ns: null };
   if (id === undefined) return undefined;
   try {
     return parseKeyId(id);

@@ -163,11 +163,11 @@ describe("snapkeep verify", slow, () => {
     await room.write("data/archives/s-7f3k2m9qa0b1.snap", good);
     await room.write(".snapkeep/archives/s-000000000000.snap", good);
     const id = "s-7f3k2m9qa0b1";
-    const places: Record<string, string>[] = [
+    const environments: Record<string, string>[] = [
       { SNAPKEEP_DATA: "data" },
       { SNAPKEEP_ARCHIVES: `${room.folder}/data/archives` },
     ];
-    for (const env of places) {
+    for (const env of environments) {
       expect(await room.run(["verify", id], { env })).toMatchObject({ code: 0, errors: "" });
     }
     expect(await room.run(["verify", "s-000000000000"])).toMatchObject({ code: 0 });

@@ -24,11 +24,11 @@ export function toTextDifference({ difference, values }: FullDifference): string
 function toName(difference: Difference): string {
   if (difference.kind !== "kv") return visible(difference.identity);
   const { partition, namespace } = difference;
-  const place = [partition && `partition=${partition}`, namespace && `namespace=${namespace}`]
+  const ns = [partition && `partition=${partition}`, namespace && `namespace=${namespace}`]
     .filter((part) => part !== "")
     .join(" ");
   const key = visible(Buffer.from(difference.key).toString("utf8"));
-  return place === "" ? key : `[${visible(place)}] ${key}`;
+  return ns === "" ? key : `[${visible(ns)}] ${key}`;
 }
 
 function toNote(difference: Difference): string {

@@ -24,11 +24,11 @@ export async function complainOfFindings(io: CommandIo, name: string, report: Re
 }
 
 function toRow(finding: ArchiveFinding): Row {
-  return [`  ${finding.code}`, toPlace(finding), visible(finding.text)];
+  return [`  ${finding.code}`, locationText(finding), visible(finding.text)];
 }
 
 /** Offsets count in the layer that the code belongs to, see `ArchiveFinding`. */
-function toPlace({ code, offset, member }: ArchiveFinding): string {
+function locationText({ code, offset, member }: ArchiveFinding): string {
   if (offset === undefined) return member === undefined ? "-" : visible(member).slice(0, 40);
   return `byte ${formatCount(offset)} of ${layerOf(code, member)}`;
 }

@@ -97,7 +97,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       readNeeded(deps.reliance, seen),
     ]);
     const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
-    for (const one of [...needed.places, ...before]) byKey.set(keyOf(one), one);
+    for (const one of [...needed.datacenters, ...before]) byKey.set(keyOf(one), one);
     for (const [key, { clusterId, datacenter, state, since, consulVersion, raftIndex }] of byKey) {
       const cluster = all.find(({ id }) => id === clusterId);
       if (cluster === undefined) continue;
@@ -136,7 +136,7 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   /** Datacenters that Consul doesn't list stay as long as backups depend on them. */
   function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
-    const before = [...known.values(), ...needed.places].filter(({ clusterId }) => clusterId === cluster.id);
+    const before = [...known.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
     for (const one of before) {
       if (names.includes(one.datacenter)) continue;
       if (needed.has(one))
@@ -247,16 +247,16 @@ export function createHealthMonitor(deps: HealthDeps) {
     },
 
     /** Removes a datacenter from the list and keeps its snapshots. @throws AppError `conflict`. */
-    async remove(place: Datacenter, tx: Tx): Promise<void> {
-      const found = known.get(keyOf(place));
+    async remove(dc: Datacenter, tx: Tx): Promise<void> {
+      const found = known.get(keyOf(dc));
       if (found === undefined) throw noSuch("datacenter");
       if (found.isListed)
         throw conflict(
-          `Consul still lists ${place.datacenter}. Remove it from Consul first, or remove the cluster.`,
+          `Consul still lists ${dc.datacenter}. Remove it from Consul first, or remove the cluster.`,
         );
-      if ((await readNeeded(deps.reliance, seen)).hasOwnSchedule(place))
-        throw conflict(`${place.datacenter} has its own schedule. Remove the schedule first.`);
-      await seen.setRemoved(keyOf(place), true, tx);
+      if ((await readNeeded(deps.reliance, seen)).hasOwnSchedule(dc))
+        throw conflict(`${dc.datacenter} has its own schedule. Remove the schedule first.`);
+      await seen.setRemoved(keyOf(dc), true, tx);
     },
 
     /** The name of the cluster that has one of these servers, or null. */
@@ -269,7 +269,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       [...known.values()].filter((entry) => entry.clusterId === clusterId).map((entry) => entry.datacenter),
 
     /** All known datacenters with their last state, without asking. */
-    places: () =>
+    lastKnown: () =>
       [...known.values()].map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     refresh,

@@ -18,7 +18,7 @@ export const datacenterHref = ({ clusterId, datacenter }: Datacenter): string =>
   `/datacenters/${encodeURIComponent(clusterId)}/${encodeURIComponent(datacenter)}`;
 
 type Named = { clusterId: string | null; clusterName: string; datacenter: string };
-export type NameOf = (place: Named) => string;
+export type NameOf = (dc: Named) => string;
 
 /** Names a datacenter `dc1`, or `staging/dc1` if another cluster among `all` also has a `dc1`. */
 export function namesAmong(all: readonly { clusterId: string | null; datacenter: string | null }[]): NameOf {

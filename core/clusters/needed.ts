@@ -16,7 +16,7 @@ export type Needed = Awaited<ReturnType<typeof readNeeded>>;
  * that is down, but users must learn about the outage.
  */
 export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatacenters) {
-  const [places, schedules, removed] = await Promise.all([taken(), scheduled(), seen.removed()]);
+  const [datacenters, schedules, removed] = await Promise.all([taken(), scheduled(), seen.removed()]);
   const planned = schedules.flatMap(({ clusterId, datacenter }) =>
     datacenter === null ? [] : [{ clusterId, datacenter }],
   );
@@ -24,16 +24,16 @@ export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatac
     schedules.filter(({ datacenter }) => datacenter === null).map(({ clusterId }) => clusterId),
   );
   const byKey = new Map(
-    [...places.filter((place) => !removed.has(keyOf(place))), ...planned].map((place) => [
-      keyOf(place),
-      place,
+    [...datacenters.filter((dc) => !removed.has(keyOf(dc))), ...planned].map((dc) => [
+      keyOf(dc),
+      dc,
     ]),
   );
   return {
     removed,
-    places: [...byKey.values()],
-    hasOwnSchedule: (place: Datacenter): boolean => planned.some((one) => keyOf(one) === keyOf(place)),
-    has: (place: Datacenter): boolean =>
-      byKey.has(keyOf(place)) || (wholeClusters.has(place.clusterId) && !removed.has(keyOf(place))),
+    datacenters: [...byKey.values()],
+    hasOwnSchedule: (dc: Datacenter): boolean => planned.some((one) => keyOf(one) === keyOf(dc)),
+    has: (dc: Datacenter): boolean =>
+      byKey.has(keyOf(dc)) || (wholeClusters.has(dc.clusterId) && !removed.has(keyOf(dc))),
   };
 }

@@ -34,7 +34,7 @@ export function createClusterOperations(deps: {
   const { clusters, health, clock } = deps;
   const targetOf = async (id: string) => {
     const cluster = await clusters.get(id);
-    return { kind: "cluster", id, label: cluster.name, places: [{ clusterId: id, datacenter: null }] };
+    return { kind: "cluster", id, label: cluster.name, scopes: [{ clusterId: id, datacenter: null }] };
   };
   const seenWith = "cluster.read" as const;
   /** A changed cluster shows at once, without waiting for the next round. */
@@ -69,7 +69,7 @@ export function createClusterOperations(deps: {
       seenWith,
       target: async (_, input) => ({
         ...(await targetOf(input.clusterId)),
-        places: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
+        scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) =>
         askServers(await clusters.client(input.clusterId), input.datacenter, clock.nowMs()),
@@ -85,7 +85,7 @@ export function createClusterOperations(deps: {
       seenWith,
       target: async (_, input) => ({
         ...(await targetOf(input.clusterId)),
-        places: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
+        scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
     }),
@@ -102,7 +102,7 @@ export function createClusterOperations(deps: {
         kind: "cluster",
         id: null,
         label: input.name,
-        places: [everywhere],
+        scopes: [everywhere],
       }),
       run: async (context, input) => {
         const created = await clusters.create(input, context.tx);
@@ -167,7 +167,7 @@ export function createClusterOperations(deps: {
       target: async (_, { clusterId, datacenter }) => ({
         ...(await targetOf(clusterId)),
         label: `${datacenter} in ${(await clusters.get(clusterId)).name}`,
-        places: [{ clusterId, datacenter }],
+        scopes: [{ clusterId, datacenter }],
       }),
       run: async (context, input) => {
         await health.remove(input, context.tx);
@@ -188,7 +188,7 @@ export function createClusterOperations(deps: {
         kind: "cluster",
         id: input.id ?? null,
         label: input.addresses.join(", "),
-        places: [{ clusterId: input.id ?? null, datacenter: null }],
+        scopes: [{ clusterId: input.id ?? null, datacenter: null }],
       }),
       judge: ({ ok, checks }) => {
         const bad =

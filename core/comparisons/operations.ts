@@ -4,7 +4,7 @@ import { judgeValues, keyLabel } from "#core/contents/index.ts";
 import { operation } from "#core/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type Caller, ticketOwnerId } from "#core/kernel/operation.ts";
-import type { Datacenter, Place } from "#core/kernel/permission.ts";
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
 import { snapshotLabel } from "#core/snapshots/index.ts";
 import {
@@ -32,10 +32,10 @@ export function createComparisonOperations(deps: {
     const { a, b } = comparisons.get(id);
     const label = `${nameOf(a)} and ${nameOf(b)}`;
     const [first, second = null] = [a.snapshotId, b.snapshotId].filter((one) => one !== null);
-    return { kind: "comparison", id: first ?? null, label, snapshotId: second, places: [a, b].map(toPlace) };
+    return { kind: "comparison", id: first ?? null, label, snapshotId: second, scopes: [a, b].map(toScope) };
   };
-  const placeOf = (side: Side) =>
-    "snapshotId" in side ? snapshots.placeOf(side.snapshotId) : Promise.resolve(toPlace(side));
+  const scopeOf = (side: Side) =>
+    "snapshotId" in side ? snapshots.scopeOf(side.snapshotId) : Promise.resolve(toScope(side));
   const seenWith = "snapshot.read" as const;
   const reading = {
     seenWith,
@@ -59,12 +59,12 @@ export function createComparisonOperations(deps: {
           "snapshotId" in side ? [side.snapshotId] : [],
         );
         const label = `${wordsOf(input.a)} and ${wordsOf(input.b)}`;
-        const places = [await placeOf(input.a), await placeOf(input.b)];
-        return { kind: "snapshot", id: first ?? null, label, snapshotId: second, places };
+        const scopes = [await scopeOf(input.a), await scopeOf(input.b)];
+        return { kind: "snapshot", id: first ?? null, label, snapshotId: second, scopes };
       },
       run: async (context, input) => {
         for (const side of [input.a, input.b])
-          if (!("snapshotId" in side)) mayTake(context.caller, toPlace(side));
+          if (!("snapshotId" in side)) mayTake(context.caller, toScope(side));
         const { id, start } = await comparisons.prepare(input, context.caller.name);
         context.afterCommit(() => start(context.subject));
         return { id };
@@ -153,9 +153,9 @@ export function createComparisonOperations(deps: {
 type Side = { snapshotId: string } | Datacenter;
 
 /** A live side takes a snapshot, which needs more than the permission to read. */
-function mayTake(caller: Caller, place: Place): void {
+function mayTake(caller: Caller, scope: Scope): void {
   if (caller.kind === "system") return;
-  const verdict = evaluate(caller, "snapshot.take", [place]);
+  const verdict = evaluate(caller, "snapshot.take", [scope]);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }
 
@@ -165,7 +165,7 @@ function nameOf(side: { snapshotId: string | null; datacenter: string | null }):
     : snapshotLabel(side.datacenter, side.snapshotId);
 }
 
-const toPlace = ({ clusterId, datacenter }: Place): Place => ({ clusterId, datacenter });
+const toScope = ({ clusterId, datacenter }: Scope): Scope => ({ clusterId, datacenter });
 
 function wordsOf(side: Side): string {
   return "snapshotId" in side ? side.snapshotId : `${side.datacenter} (live)`;

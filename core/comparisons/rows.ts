@@ -3,18 +3,18 @@ import { toShortName } from "#core/archive/contents-index/index.ts";
 import { toPlainJson } from "#core/archive/index.ts";
 import { credentialRule } from "#core/archive/redaction/index.ts";
 import type { DifferenceLine, LineSide } from "#core/archive/thread/index.ts";
-import { isElsewhere, keyPlaceWords } from "#core/contents/contract.ts";
+import { isElsewhere, namespaceWords } from "#core/contents/contract.ts";
 import type { DifferenceRow, DiffLine, FieldDifference } from "./contract.ts";
 
 export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
   const name = line.kind === "kv" ? toShortName(line.id) : null;
-  const [partition, namespace] = line.place.split("/");
-  const place = isElsewhere({ partition, namespace }) ? ` (${keyPlaceWords({ partition, namespace })})` : "";
+  const [partition, namespace] = line.ns.split("/");
+  const ns = isElsewhere({ partition, namespace }) ? ` (${namespaceWords({ partition, namespace })})` : "";
   return {
-    key: `${line.kind}:${name?.keyId ?? line.id}${place}`,
+    key: `${line.kind}:${name?.keyId ?? line.id}${ns}`,
     kind: line.kind,
     typeName: line.typeName,
-    label: `${name?.text ?? line.id}${place}`,
+    label: `${name?.text ?? line.id}${ns}`,
     name,
     change: line.change,
     churn: line.churn,

@@ -8,8 +8,8 @@ export async function snapshotSide(snapshots: SnapshotService, snapshotId: strin
   await snapshots.stored(snapshotId);
   const { clusterId, clusterName, datacenter, takenAt, raftIndex, ...row } = await snapshots.get(snapshotId);
   const { archiveBytes, state, byName, note, source } = row;
-  const place = { clusterId, clusterName, datacenter };
-  return { snapshotId, ...place, takenAt, raftIndex, archiveBytes, state, byName, note, source };
+  const scope = { clusterId, clusterName, datacenter };
+  return { snapshotId, ...scope, takenAt, raftIndex, archiveBytes, state, byName, note, source };
 }
 
 /** A live cluster before its snapshot is taken. @throws AppError `not_found`. */

@@ -1,6 +1,6 @@
 import { diffFields, diffTexts } from "#core/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/archive/index.ts";
-import { keyPlaceWords } from "#core/contents/contract.ts";
+import { namespaceWords } from "#core/contents/contract.ts";
 import { type ContentsService, findRecord } from "#core/contents/index.ts";
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
@@ -20,9 +20,9 @@ export function createValues(contents: ContentsService) {
       const after = await contents.valueIn(b, keyId, isRevealed);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
-      const places = [before, after].flatMap((side) => (side === null ? [] : [keyPlaceWords(side.entry)]));
-      if (new Set(places).size > 1)
-        throw conflict(`A has this key in ${places.join(", B in ")}. Its values can't be compared.`);
+      const namespaces = [before, after].flatMap((side) => (side === null ? [] : [namespaceWords(side.entry)]));
+      if (new Set(namespaces).size > 1)
+        throw conflict(`A has this key in ${namespaces.join(", B in ")}. Its values can't be compared.`);
       return { before, after, ...textOf(before, after) };
     },
 

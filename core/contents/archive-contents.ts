@@ -106,22 +106,22 @@ export async function readValue(archive: StoredArchive, entry: KvEntry): Promise
 /** Reads any record except keys from the archive, without redaction. */
 export async function readOther(
   archive: StoredArchive,
-  place: { readonly offset: number; readonly bytes: number },
+  range: { readonly offset: number; readonly bytes: number },
 ): Promise<OtherRecord> {
-  const record = await readRecord(archive, place);
+  const record = await readRecord(archive, range);
   if (isKvRecord(record)) throw damaged("the index names a key at this place");
   return record;
 }
 
 async function readRecord(
   archive: StoredArchive,
-  place: { readonly offset: number; readonly bytes: number },
+  range: { readonly offset: number; readonly bytes: number },
 ) {
-  if (place.bytes > readBytesMax) {
+  if (range.bytes > readBytesMax) {
     throw new AppError({ code: "too_large", userMessage: "This record is too large to display." });
   }
   try {
-    return decodeRecord(await readStateRange(await archive.store.open(archive.id), place));
+    return decodeRecord(await readStateRange(await archive.store.open(archive.id), range));
   } catch (error) {
     throw error instanceof ArchiveFormatError ? damaged(error.message) : error;
   }

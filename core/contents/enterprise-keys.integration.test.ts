@@ -32,9 +32,9 @@ let later: string;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
-  const place = { clusterId, datacenter: "dc1" };
-  id = await uploadArchive(snapkeep, writeArchive({ records: records("of team a") }), place);
-  later = await uploadArchive(snapkeep, writeArchive({ records: records("changed") }), place);
+  const dc = { clusterId, datacenter: "dc1" };
+  id = await uploadArchive(snapkeep, writeArchive({ records: records("of team a") }), dc);
+  later = await uploadArchive(snapkeep, writeArchive({ records: records("changed") }), dc);
 });
 afterAll(async () => {
   await snapkeep?.remove();

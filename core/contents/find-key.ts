@@ -1,14 +1,14 @@
 import {
   type ContentsIndex,
-  isSamePlace,
+  isSameNamespace,
   type KvEntry,
   parseKeyId,
   shortKey,
 } from "#core/archive/contents-index/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
-import { keyPlaceWords } from "./names.ts";
+import { namespaceWords } from "./names.ts";
 
-const placesMax = 5;
+const namespacesMax = 5;
 
 /**
  * Finds the key with this ID, or returns null.
@@ -21,12 +21,12 @@ export async function findKey(
   keyId: string,
   whatToDo: string,
 ): Promise<KvEntry | null> {
-  const { key, place } = parseKeyId(keyId);
+  const { key, ns } = parseKeyId(keyId);
   const found = await index.kv.findAll(shortKey(key));
-  if (place !== null) return found.find((entry) => isSamePlace(entry, place)) ?? null;
+  if (ns !== null) return found.find((entry) => isSameNamespace(entry, ns)) ?? null;
   const [only = null, ...others] = found;
   if (others.length === 0) return only;
-  const names = found.slice(0, placesMax).map(keyPlaceWords);
-  const more = found.length > placesMax ? ` and ${found.length - placesMax} more` : "";
+  const names = found.slice(0, namespacesMax).map(namespaceWords);
+  const more = found.length > namespacesMax ? ` and ${found.length - namespacesMax} more` : "";
   throw conflict(`This key exists ${found.length} times: ${names.join("; ")}${more}. ${whatToDo}`);
 }

@@ -10,7 +10,7 @@ import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 const deep = `${"d/".repeat(60_000)}k`;
 const long = Array.from({ length: 25 }, (_, at) => `long/${"A".repeat(400_000)}${at}/password`);
 const note = /…\[shortened: \d+ bytes, \w{24}\]$/;
@@ -73,7 +73,7 @@ it("a key with 60,000 folder levels is only missing once it is deleted, and come
   expect(await losses()).toMatchObject([{ count: 1 }]);
   await snapkeep.take();
   await snapkeep.runtime.summarize();
-  const { missing } = await snapkeep.execute("changes.list", place);
+  const { missing } = await snapkeep.execute("changes.list", dc);
   expect(missing?.places).toMatchObject([{ keys: 1, text: expect.stringMatching(note) }]);
   const selections = [{ keyId: missing?.places[0]?.keyId ?? "" }, { prefix: "long/" }];
   const { plan, items, apply } = recoveryWords(() => snapkeep, id);
@@ -85,7 +85,7 @@ it("a key with 60,000 folder levels is only missing once it is deleted, and come
 
 it("a name of 5 MB can be browsed and compared", async () => {
   const records = [{ type: 2, value: kvsEntry("x".repeat(5_000_000), Buffer.from("x"), 9) }];
-  const snapshotId = await uploadArchive(snapkeep, writeArchive({ records }), place);
+  const snapshotId = await uploadArchive(snapkeep, writeArchive({ records }), dc);
   const { rows } = await snapkeep.execute("contents.children", { id: snapshotId });
   expect(rows).toMatchObject([{ name: expect.stringMatching(note) }]);
   const comparison = await snapkeep.execute("comparisons.start", {

@@ -7,14 +7,14 @@ export const reasonCharsMax = 300;
 /** How long a page shows a revealed value, in seconds. */
 export const revealSeconds = 60;
 
-type KeyPlace = { partition?: string | undefined; namespace?: string | undefined };
+type Namespace = { partition?: string | undefined; namespace?: string | undefined };
 
 /** The location of a key in Consul Enterprise: `partition default, namespace team-a`. */
-export const keyPlaceWords = ({ partition, namespace }: KeyPlace): string =>
+export const namespaceWords = ({ partition, namespace }: Namespace): string =>
   `partition ${partition || "default"}, namespace ${namespace || "default"}`;
 
 /** Whether the key is outside of the default partition and namespace. */
-export const isElsewhere = ({ partition, namespace }: KeyPlace): boolean =>
+export const isElsewhere = ({ partition, namespace }: Namespace): boolean =>
   [partition, namespace].some((name) => name !== undefined && name !== "" && name !== "default");
 
 /** Whether several partitions or namespaces have the key, so that its ID contains one of them. */

@@ -82,7 +82,7 @@ export function createContentsOperations(deps: { contents: ContentsService; snap
         kind: "datacenter",
         id: null,
         label: datacenter,
-        places: [{ clusterId, datacenter }],
+        scopes: [{ clusterId, datacenter }],
       }),
       run: (_, input) => contents.history(input),
     }),

@@ -11,7 +11,7 @@ import {
   type KeyChild,
   type KeyEntry,
   type KeyValue,
-  keyPlaceWords,
+  namespaceWords,
   type RecordRow,
   type RevealedValue,
   shownValueBytesMax,
@@ -106,11 +106,11 @@ export function keyIdOf({ key, keyId }: { key?: string | undefined; keyId?: stri
 
 /** For the audit log. The operation itself rejects invalid IDs. */
 export function keyLabel(keyId: string): string {
-  const [id = "", place] = keyId.split(".").map((part) => Buffer.from(part, "base64url").toString("utf8"));
+  const [id = "", ns] = keyId.split(".").map((part) => Buffer.from(part, "base64url").toString("utf8"));
   const text = id.length > 200 ? `${id.slice(0, 200)}…` : id;
-  if (place === undefined) return text;
-  const [partition, namespace] = place.split("/");
-  return `${text} (${keyPlaceWords({ partition, namespace })})`;
+  if (ns === undefined) return text;
+  const [partition, namespace] = ns.split("/");
+  return `${text} (${namespaceWords({ partition, namespace })})`;
 }
 
 function holdsSecret(value: unknown): boolean {

@@ -164,8 +164,8 @@ export function createContentsService(deps: { snapshots: SnapshotService; finger
 
     async revealRecord(id: string, kind: RecordKind, identity: string): Promise<RevealedRecord> {
       const { archive, index } = await open(id);
-      const place = await findRecord(index, kind, identity);
-      const record = await readOther(archive, place);
+      const entry = await findRecord(index, kind, identity);
+      const record = await readOther(archive, entry);
       return { fields: toPlainFields(record.fields) };
     },
 

@@ -1,5 +1,5 @@
-import { placeSecrets, placeWords, shownPlace } from "#core/storage/contract.ts";
-import type { Places } from "./places.ts";
+import { configSecrets, locationWords, shownConfig } from "#core/storage/contract.ts";
+import type { Drivers } from "./drivers.ts";
 import type { DestinationRecord } from "./store.ts";
 
 /** The fields of a destination that the audit log shows. */
@@ -19,13 +19,13 @@ export const auditFields = [
 ];
 
 /** A destination for the audit log, with its location unless the key of its settings is lost. */
-export function toAudited(places: Places, record: DestinationRecord) {
-  const config = places.knownConfigOf(record);
+export function toAudited(drivers: Drivers, record: DestinationRecord) {
+  const config = drivers.knownConfigOf(record);
   if (config === null) return record;
   return {
     ...record,
-    location: placeWords(config),
-    config: shownPlace(config),
-    secrets: placeSecrets(config),
+    location: locationWords(config),
+    config: shownConfig(config),
+    secrets: configSecrets(config),
   };
 }

@@ -17,7 +17,7 @@ async function openRoom() {
   const checks = createChecks({ ...room, store: room.copies, locks: { read: async () => ({}) } });
   const hooks = { whileReading: (): unknown => null };
   async function check(): Promise<void> {
-    const place = await room.open("a", (whole) => ({
+    const driver = await room.open("a", (whole) => ({
       ...whole,
       async open(name) {
         const source = await whole.open(name);
@@ -28,7 +28,7 @@ async function openRoom() {
         return source;
       },
     }));
-    await checks.check(await room.destination("a"), place, await room.copy("s@a"));
+    await checks.check(await room.destination("a"), driver, await room.copy("s@a"));
   }
   return { ...room, hooks, check };
 }

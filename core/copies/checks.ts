@@ -4,7 +4,7 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import type { Locks } from "./locks.ts";
 import { readStart } from "./read-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
@@ -72,14 +72,14 @@ export function createChecks(deps: {
   }
 
   /** Reads a whole copy and saves the result. @returns whether it is good. */
-  async function check(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord): Promise<boolean> {
+  async function check(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
     let found: Found;
     let lock = {};
     try {
-      found = await deletion.readCopy(place, copy);
-      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(place, copy);
+      found = await deletion.readCopy(driver, copy);
+      if (found === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
     } catch (error) {
-      if (!place.signal.aborted) await noteUnread(destination, copy, toAppError(error));
+      if (!driver.signal.aborted) await noteUnread(destination, copy, toAppError(error));
       return false;
     }
     const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
@@ -94,12 +94,12 @@ export function createChecks(deps: {
     noteBad,
     check,
     /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
-    async vouch(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord): Promise<boolean> {
+    async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
       const { id, objectName, version } = copy;
       const start = deletion.isFresh(id)
-        ? await readStart(place, objectName, 1, version).catch(() => null)
+        ? await readStart(driver, objectName, 1, version).catch(() => null)
         : null;
-      return start?.length === 1 || check(destination, place, copy);
+      return start?.length === 1 || check(destination, driver, copy);
     },
   };
 }

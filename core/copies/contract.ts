@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/retention/contract.ts";
-import { placeConfig, placeKinds } from "#core/storage/contract.ts";
+import { driverConfig, destinationKinds } from "#core/storage/contract.ts";
 import {
   coverageStates,
   databaseUses,
@@ -36,7 +36,7 @@ export const saveDestinationInput = z.object({
   rules: keepRules.nullable().optional(),
   enabled: z.boolean().default(true),
   /** Write-only. If unset, a saved destination keeps its settings. */
-  config: placeConfig.optional(),
+  config: driverConfig.optional(),
   /** The changed fields of a saved destination, instead of `config`. All others stay, including secrets. */
   placeChanges: z
     .record(z.string().max(40), z.string().trim().max(2_000))
@@ -58,7 +58,7 @@ export const chooseDatabaseInput = destinationRef.extend({
 export const destination = z.object({
   id: z.string(),
   name: z.string(),
-  kind: z.enum(placeKinds),
+  kind: z.enum(destinationKinds),
   /** The location without secrets. */
   place: z.string(),
   /** The same as separate fields, as entered. */

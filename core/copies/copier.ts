@@ -6,7 +6,7 @@ import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type CopyPlace, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, sealedSuffix } from "#core/storage/index.ts";
 import { createChecks } from "./checks.ts";
 import { createCopyRetention } from "./copy-retention.ts";
 import { copyRow } from "./copy-row.ts";
@@ -15,7 +15,7 @@ import { createListing, type ListingDeps } from "./listing.ts";
 import { createLocks } from "./locks.ts";
 import { objectNameOf } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 import { createRepair } from "./repair.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
@@ -26,7 +26,7 @@ const checkEveryMs = 15_000;
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
     store: CopyStore;
-    places: Places;
+    drivers: Drivers;
     ownership: Ownership;
     deletion: Deletion;
     snapshots: SnapshotService;
@@ -37,7 +37,7 @@ export type CopierDeps = ListingDeps &
 
 /** Keeps all destinations complete. Each one has one operation at a time, in the order of `work`. */
 export function createCopier(deps: CopierDeps) {
-  const { store, places, ownership, listingTimes, snapshots, clock, log } = deps;
+  const { store, drivers, ownership, listingTimes, snapshots, clock, log } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createChecks({ ...deps, locks });
@@ -58,35 +58,35 @@ export function createCopier(deps: CopierDeps) {
 
   async function work(destination: DestinationRecord): Promise<void> {
     await plan(destination);
-    const place = await places.open(destination, stopping.signal).catch(async (error: unknown) => {
+    const driver = await drivers.open(destination, stopping.signal).catch(async (error: unknown) => {
       throw await noteUnreachable(destination, toAppError(error));
     });
     try {
-      const canWrite = await isUsable(destination, place);
-      const copy = async () => canWrite && copyWaiting(destination, place);
+      const canWrite = await isUsable(destination, driver);
+      const copy = async () => canWrite && copyWaiting(destination, driver);
       if (!ownership.isRight(destination)) return;
-      await listing.run(destination, place, () => plan(destination).then(copy));
+      await listing.run(destination, driver, () => plan(destination).then(copy));
       await copy();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, place));
+      const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, driver));
       if (stopping.signal.aborted || !ownership.isRight(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
       const unread = await store.longestUnread(destination.id, before, now());
-      if (unread !== null) await checks.check(destination, place, unread);
-      await localArchives.restoreLocalArchives(destination.id, place.signal);
+      if (unread !== null) await checks.check(destination, driver, unread);
+      await localArchives.restoreLocalArchives(destination.id, driver.signal);
       if (!isStillUsable) return;
       if (destination.failingSince !== null) await store.noteStoredAll(destination.id);
       if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
-      await localArchives.removeLocalArchives(destination, place);
-      await retention.deleteExpired(destination, place);
+      await localArchives.removeLocalArchives(destination, driver);
+      await retention.deleteExpired(destination, driver);
     } finally {
-      place.close();
+      driver.close();
     }
   }
 
   async function plan(destination: DestinationRecord): Promise<void> {
     const rows: Parameters<CopyStore["create"]>[0] = [];
-    const suffix = places.isSealed(destination) ? sealedSuffix : "";
+    const suffix = drivers.isSealed(destination) ? sealedSuffix : "";
     for (const { id } of await store.missing(destination)) {
       const found = await snapshots.get(id);
       rows.push(copyRow(destination.id, found, `${objectNameOf(found)}${suffix}`));
@@ -95,27 +95,27 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** Latest first. An unreachable destination isn't tried again for every copy. */
-  async function copyWaiting(destination: DestinationRecord, place: CopyPlace): Promise<void> {
+  async function copyWaiting(destination: DestinationRecord, driver: Driver): Promise<void> {
     await retention.planCopies(destination);
     while (!stopping.signal.aborted) {
       const next = await store.nextWaiting(destination.id, now());
-      if (next === null || !(await writer.copyOne(destination, place, next))) return;
+      if (next === null || !(await writer.copyOne(destination, driver, next))) return;
     }
   }
 
   /** If the location can't be used, the next copy shows the reason. */
-  async function isUsable(destination: DestinationRecord, place: CopyPlace): Promise<boolean> {
+  async function isUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
     const next = await store.nextWaiting(destination.id, now());
     // A disk can be unmounted at any time, and checking it is fast.
     const atOnce = destination.kind === "folder" || next !== null;
     try {
-      const text = await ownership.whyHeld(destination, place, { atOnce });
+      const text = await ownership.whyHeld(destination, driver, { atOnce });
       if (text !== null && next !== null) await store.update(next.id, { text });
       return text === null;
     } catch (error) {
       const failure = await noteUnreachable(destination, toAppError(error));
       if (next === null) warnOf(destination)(failure);
-      else await writer.noteFailure(destination, place, next, failure);
+      else await writer.noteFailure(destination, driver, next, failure);
       return false;
     }
   }
@@ -130,24 +130,24 @@ export function createCopier(deps: CopierDeps) {
     return failure;
   }
 
-  async function withPlace(destination: DestinationRecord, use: (place: CopyPlace) => Promise<unknown>) {
-    const place = await places.open(destination, stopping.signal);
-    await use(place).finally(() => place.close());
+  async function withDriver(destination: DestinationRecord, use: (driver: Driver) => Promise<unknown>) {
+    const driver = await drivers.open(destination, stopping.signal);
+    await use(driver).finally(() => driver.close());
   }
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
-  async function checkSuspect(destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) {
-    if ((await ownership.whyHeld(destination, place, { atOnce: true })) === null)
-      await checks.check(destination, place, copy);
+  async function checkSuspect(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
+    if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
+      await checks.check(destination, driver, copy);
   }
 
   /** The marker is read in any case: if two destinations have come to share a location, both rows name one file. */
   async function readOther(copy: CopyRecord): Promise<void> {
     const destination = await store.findDestination(copy.destinationId);
     if (destination === null) return;
-    await withPlace(destination, async (place) => {
-      if ((await ownership.whyHeld(destination, place, { atOnce: true })) === null)
-        await checks.vouch(destination, place, copy);
+    await withDriver(destination, async (driver) => {
+      if ((await ownership.whyHeld(destination, driver, { atOnce: true })) === null)
+        await checks.vouch(destination, driver, copy);
     });
   }
 
@@ -164,7 +164,7 @@ export function createCopier(deps: CopierDeps) {
       const warn = warnOf(destination);
       // A copy can take hours, but another instance that claims the location only waits for minutes.
       if (lanes.isBusy(destination.id) && !ownership.isFresh(destination))
-        withPlace(destination, (place) => ownership.whyHeld(destination, place, { atOnce: false })).catch(
+        withDriver(destination, (driver) => ownership.whyHeld(destination, driver, { atOnce: false })).catch(
           warn,
         );
       void lanes.begin(destination.id, () => work(destination).catch(warn));

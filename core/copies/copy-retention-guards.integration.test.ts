@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules } from "#core/retention/names.ts";
-import type { RemovablePlace } from "#core/storage/index.ts";
+import type { RemovableDriver } from "#core/storage/index.ts";
 import {
   ago,
   type CopyChange,
@@ -28,17 +28,17 @@ async function roomWith(others: Record<string, CopyChange>) {
   await room.addDestinations({ a: {}, b: {} });
   await room.addSnapshots({ new: { takenAt: daysAgo(1) } });
   await room.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
-  const places = {
+  const drivers = {
     isSealed: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
     locksByRules: ({ kind }: { kind: string }) => kind === "s3",
   };
   const store = room.copies;
-  const locks = createLocks({ ...room, store, places });
+  const locks = createLocks({ ...room, store, drivers });
   const readOther = async ({ id }: { id: string }) => void (await room.read(id));
-  const copyRetention = createCopyRetention({ ...room, store, places, locks, readOther });
+  const copyRetention = createCopyRetention({ ...room, store, drivers, locks, readOther });
   /** Tests set these to let the destination fail, or something happen at the moment of a deletion. */
-  const hooks: Pick<RemovablePlace, "readLock"> & { beforeDeletion?: (name: string) => unknown } = {};
-  const around = (whole: RemovablePlace): RemovablePlace => ({
+  const hooks: Pick<RemovableDriver, "readLock"> & { beforeDeletion?: (name: string) => unknown } = {};
+  const around = (whole: RemovableDriver): RemovableDriver => ({
     ...whole,
     ...hooks,
     lock: async (_name, _version, until) => until,

@@ -3,16 +3,16 @@ import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import { type SharedHoldDeps, sharedHolds } from "#core/retention/index.ts";
 import { graceMs } from "#core/retention/names.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import { copiesToDelete, copiesToMake } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import type { Locks } from "./locks.ts";
 import { keepingOf, ownRules } from "./own-rules.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const checkEveryMs = 600_000;
@@ -24,7 +24,7 @@ const failuresMost = 5;
 export type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
   locks: Locks;
-  places: Pick<Places, "isSealed">;
+  drivers: Pick<Drivers, "isSealed">;
   snapshots: Pick<SnapshotService, "newestAttempt">;
   deletion: Pick<Deletion, "claimCopy" | "removeCopy">;
   /** Reads a copy in another destination, to prove that it can replace a deleted one. */
@@ -35,7 +35,7 @@ export type CopyRetentionDeps = SharedHoldDeps & {
 
 /** Decides which copies to create, and deletes expired ones. */
 export function createCopyRetention(deps: CopyRetentionDeps) {
-  const { store, locks, places, snapshots, deletion, readOther, clock, log } = deps;
+  const { store, locks, drivers, snapshots, deletion, readOther, clock, log } = deps;
   const lookedMs = new Map<string, number>();
   /** The destinations that were checked since a snapshot was last deleted. */
   const upToDate = new Set<string>();
@@ -53,7 +53,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function planCopies(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isDue(destination) && places.isSealed(destination)) {
+    if (isDue(destination) && drivers.isSealed(destination)) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
       await store.sealAll(id, { now, seenAfter });
     }
@@ -67,7 +67,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** After copying: deletes expired copies and extends locks. */
-  async function deleteExpired(destination: DestinationRecord, place: CopyPlace): Promise<void> {
+  async function deleteExpired(destination: DestinationRecord, driver: Driver): Promise<void> {
     const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
     if (!isDue(destination)) return;
     const nowMs = clock.nowMs();
@@ -75,7 +75,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     upToDate.add(id);
     for (const copy of await store.halfDeleted(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
-      if (await claim(copy)) await deleteClaimed(place, copy);
+      if (await claim(copy)) await deleteClaimed(driver, copy);
       else await store.update(copy.id, { state: "waiting", nextTryAt: null });
     }
     await store.removeExpired(id);
@@ -83,14 +83,14 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const isNew = updatedAt.getTime() === createdAt.getTime();
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
-      await removeAll(place, idsOf(await store.outlived(destination, seenBefore, new Date(nowMs))));
-      await sweep(destination, place);
+      await removeAll(driver, idsOf(await store.outlived(destination, seenBefore, new Date(nowMs))));
+      await sweep(destination, driver);
     }
-    await locks.extend(destination, place);
+    await locks.extend(destination, driver);
   }
 
   /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
-  async function sweep(destination: DestinationRecord, place: CopyPlace): Promise<void> {
+  async function sweep(destination: DestinationRecord, driver: Driver): Promise<void> {
     const failed = new Set<string>();
     for await (const { copies: all, ...datacenter } of store.held(destination.id, clock)) {
       const tried = new Set<string>();
@@ -102,14 +102,14 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         const holdsOf = await holdsIn(datacenter);
         const free = going.filter((copy) => holdsOf({ ...copy, receivedAt: copy.startedAt }).length === 0);
         const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
-        if (!(await removeAll(place, next, failed))) return;
+        if (!(await removeAll(driver, next, failed))) return;
         if (free.length <= atOnce) break;
         for (const id of next) tried.add(id);
       }
     }
   }
 
-  async function holdsIn({ clusterId, datacenter }: Place) {
+  async function holdsIn({ clusterId, datacenter }: Scope) {
     const isTaken = clusterId !== null && datacenter !== null;
     const attempt = isTaken ? await snapshots.newestAttempt({ clusterId, datacenter }) : null;
     return sharedHolds({ clusterId, datacenter }, attempt, deps);
@@ -128,26 +128,26 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
 
   /** @returns whether the destination worked most of the time. */
   async function removeAll(
-    place: CopyPlace,
+    driver: Driver,
     ids: readonly string[],
     failed = new Set<string>(),
   ): Promise<boolean> {
     for (const id of ids) {
-      if (place.signal.aborted || failed.size >= failuresMost) return false;
+      if (driver.signal.aborted || failed.size >= failuresMost) return false;
       const copy = await store.find(id);
       if (copy === null || !(await claim(copy))) continue;
-      if (!(await deleteClaimed(place, copy))) failed.add(id);
+      if (!(await deleteClaimed(driver, copy))) failed.add(id);
     }
     return true;
   }
 
-  async function deleteClaimed(place: CopyPlace, copy: CopyRecord): Promise<boolean> {
+  async function deleteClaimed(driver: Driver, copy: CopyRecord): Promise<boolean> {
     const { id, leftAt } = copy;
     try {
-      await deletion.removeCopy(place, copy);
+      await deletion.removeCopy(driver, copy);
     } catch (error) {
       // After a stop, it is unknown whether the copy was deleted. The next start deletes it again.
-      if (!place.signal.aborted) await stay(place, copy, toAppError(error));
+      if (!driver.signal.aborted) await stay(driver, copy, toAppError(error));
       return false;
     }
     if (leftAt === null) await store.noteGone(id);
@@ -157,9 +157,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
-  async function stay(place: CopyPlace, copy: CopyRecord, why: AppError): Promise<void> {
+  async function stay(driver: Driver, copy: CopyRecord, why: AppError): Promise<void> {
     const { id, state } = copy;
-    const lock = await locks.read(place, copy).catch(() => null);
+    const lock = await locks.read(driver, copy).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
     const text = isLocked ? "The copy has expired, but someone extended its lock." : why.userMessage;
     const again = isLocked

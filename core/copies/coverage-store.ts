@@ -1,20 +1,20 @@
 import type { Database, SqlWords, Tx } from "#core/db/index.ts";
 import { badCopyStates, type CopyState } from "./names.ts";
 
-type Destination = Place & { id: string; since: Date; createdAt: Date };
+type Destination = Scope & { id: string; since: Date; createdAt: Date };
 /** A time as plain SQL returns it: text from SQLite, a date from PostgreSQL. Both are compared and read by `new Date()` alike. */
 export type StoredTime = string | Date;
-type Place = { clusterId: string | null; datacenter: string | null };
-export type PlaceRow = Place & {
+type Scope = { clusterId: string | null; datacenter: string | null };
+export type DatacenterRow = Scope & {
   clusterName: string;
   snapshots: bigint;
   onlyHere: bigint;
   latestAt: StoredTime | null;
 };
-export type LatestRow = Place & { destinationId: string; latestAt: StoredTime };
-export type Gap = Place & { destinationId: string; latestAt: StoredTime | null };
-export type GapRow = { place: bigint; behind: bigint; bad: bigint | null; tried: bigint | null };
-export type TroubleRow = Place & {
+export type LatestRow = Scope & { destinationId: string; latestAt: StoredTime };
+export type Gap = Scope & { destinationId: string; latestAt: StoredTime | null };
+export type GapRow = { position: bigint; behind: bigint; bad: bigint | null; tried: bigint | null };
+export type TroubleRow = Scope & {
   destinationId: string;
   clusterName: string;
   state: Extract<CopyState, "waiting" | "damaged" | "gone" | "unreadable">;
@@ -43,8 +43,8 @@ export const badCopiesSql = ({ indexedBy }: SqlWords, waiting: string): string =
 export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
   return {
     /** Good snapshots by datacenter. @param away the destinations that outlive this host. */
-    places: (away: readonly string[], now: Date) =>
-      prisma.$queryRawUnsafe<PlaceRow[]>(
+    datacenters: (away: readonly string[], now: Date) =>
+      prisma.$queryRawUnsafe<DatacenterRow[]>(
         `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
           COUNT(*) FILTER (WHERE NOT EXISTS (SELECT 1 FROM "Copy" AS "c" WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
@@ -66,7 +66,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
      */
     gaps: (gaps: readonly Gap[]) =>
       prisma.$queryRawUnsafe<GapRow[]>(
-        `SELECT CAST("g"."value" ->> 'place' AS INTEGER) AS "place", COUNT(*) AS "behind",
+        `SELECT CAST("g"."value" ->> 'position' AS INTEGER) AS "position", COUNT(*) AS "behind",
           COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone', 'unreadable')) AS "bad",
           COUNT(*) FILTER (WHERE "c"."id" IS NULL OR "c"."attempts" > 0) AS "tried"
         FROM ${words.elements("?", "g")}
@@ -74,8 +74,8 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
           AND "s"."datacenter" IS NOT DISTINCT FROM "g"."value" ->> 'datacenter'
           AND "s"."takenAt" > ${words.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
-        WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'place'`,
-        JSON.stringify(gaps.map((gap, place) => ({ ...gap, place, latestAt: gap.latestAt ?? longAgo }))),
+        WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,
+        JSON.stringify(gaps.map((gap, position) => ({ ...gap, position, latestAt: gap.latestAt ?? longAgo }))),
       ),
     /** Copies that are bad or can't be created, by datacenter and state, with the message of the latest one. */
     troubles: () =>
@@ -83,10 +83,10 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         SELECT * FROM (
           SELECT "destinationId", "c"."clusterId", "clusterName", "c"."datacenter", "state", "takenAt", "text", "said", "nextTryAt",
             COUNT(*) OVER "same" AS "copies", CAST(SUM("bytes") OVER "same" AS BIGINT) AS "bytes",
-            ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "place"
+            ROW_NUMBER() OVER (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state" ORDER BY "takenAt" DESC) AS "position"
           ${badCopiesSql(words, `("attempts" > 0 OR "d"."failingSince" IS NOT NULL)`)}
           WINDOW "same" AS (PARTITION BY "destinationId", "c"."clusterId", "c"."datacenter", "state")) AS "bad"
-        WHERE "place" = 1 ORDER BY "state", "takenAt" DESC`),
+        WHERE "position" = 1 ORDER BY "state", "takenAt" DESC`),
     /** Matching good snapshots from before the destination was added, without a copy there. */
     async older({ id, clusterId, datacenter, since, createdAt }: Destination): Promise<number> {
       const [found] = await prisma.$queryRaw<{ count: bigint }[]>`

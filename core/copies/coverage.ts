@@ -1,10 +1,10 @@
 import { type Reach, touches } from "#core/access/contract.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { AnsweredCoverage, Coverage } from "./contract.ts";
-import type { Gap, GapRow, PlaceRow, StoredTime } from "./coverage-store.ts";
+import type { Gap, GapRow, DatacenterRow, StoredTime } from "./coverage-store.ts";
 import { hostLoss } from "./host-loss.ts";
 import type { CoverageState, LostWith } from "./names.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
 
@@ -30,12 +30,12 @@ export function coverageState(latestAt: StoredTime | null, missing: GapRow | nul
 
 /** Shows what would be left after the loss of this host. */
 export function createCoverage(deps: {
-  store: Pick<CopyStore, "destinations" | "gaps" | "latest" | "places" | "troubles">;
-  places: Pick<Places, "isSealed">;
+  store: Pick<CopyStore, "destinations" | "gaps" | "latest" | "datacenters" | "troubles">;
+  drivers: Pick<Drivers, "isSealed">;
   lostWith: (destination: DestinationRecord) => Promise<LostWith | null>;
   clock: Clock;
 }) {
-  const { store, places, lostWith, clock } = deps;
+  const { store, drivers, lostWith, clock } = deps;
 
   /** @param isInFull include the destinations' own words. */
   return async (reach: Reach, isInFull: boolean): Promise<AnsweredCoverage> => {
@@ -46,11 +46,11 @@ export function createCoverage(deps: {
     );
     const away = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
     const awayIds = away.map(({ record }) => record.id);
-    const seen = (await store.places(awayIds, now)).filter((place) => touches(reach, place));
+    const seen = (await store.datacenters(awayIds, now)).filter((scope) => touches(reach, scope));
     const latest = await store.latest(now);
 
-    const latestIn = (place: Somewhere, id: string): StoredTime | null =>
-      latest.find((one) => one.destinationId === id && isAt(one, place))?.latestAt ?? null;
+    const latestIn = (scope: Somewhere, id: string): StoredTime | null =>
+      latest.find((one) => one.destinationId === id && isAt(one, scope))?.latestAt ?? null;
     const gaps: Gap[] = seen.flatMap(({ clusterId, datacenter, latestAt }) =>
       all.flatMap((record) => {
         const its = latestIn({ clusterId, datacenter }, record.id);
@@ -60,31 +60,31 @@ export function createCoverage(deps: {
     );
     const missing = await store.gaps(gaps);
 
-    const copiesOf = (place: PlaceRow): Copies[] =>
+    const copiesOf = (scope: DatacenterRow): Copies[] =>
       all.flatMap((record) => {
-        const latestAt = latestIn(place, record.id);
-        if (latestAt === null && !isFor(record, place)) return [];
-        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, place));
-        const gap = missing.find((one) => Number(one.place) === at) ?? null;
+        const latestAt = latestIn(scope, record.id);
+        if (latestAt === null && !isFor(record, scope)) return [];
+        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, scope));
+        const gap = missing.find((one) => Number(one.position) === at) ?? null;
         const state = isOnHold(record) ? "held" : coverageState(latestAt, gap);
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
       });
-    const latestAway = (place: PlaceRow): StoredTime | null =>
+    const latestAway = (scope: DatacenterRow): StoredTime | null =>
       awayIds.reduce<StoredTime | null>((last, id) => {
-        const its = latestIn(place, id);
+        const its = latestIn(scope, id);
         return its !== null && (last === null || its > last) ? its : last;
       }, null);
 
-    const datacenters = seen.map((place) => ({
-      clusterId: place.clusterId,
-      clusterName: place.clusterName,
-      datacenter: place.datacenter,
-      snapshots: Number(place.snapshots),
-      onlyHere: Number(place.onlyHere),
-      latestAt: toIso(place.latestAt),
-      latestAwayAt: toIso(latestAway(place)),
-      copies: copiesOf(place),
+    const datacenters = seen.map((scope) => ({
+      clusterId: scope.clusterId,
+      clusterName: scope.clusterName,
+      datacenter: scope.datacenter,
+      snapshots: Number(scope.snapshots),
+      onlyHere: Number(scope.onlyHere),
+      latestAt: toIso(scope.latestAt),
+      latestAwayAt: toIso(latestAway(scope)),
+      copies: copiesOf(scope),
     }));
     const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
     /** The name of another cluster's destination can reveal that cluster. */
@@ -98,7 +98,7 @@ export function createCoverage(deps: {
           id: record.id,
           name: record.name,
           lostWith,
-          isSealed: places.isSealed(record),
+          isSealed: drivers.isSealed(record),
         })),
       datacenters,
       troubles: (await store.troubles())

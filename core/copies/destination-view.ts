@@ -1,26 +1,26 @@
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { placeWords, shownPlace } from "#core/storage/contract.ts";
+import { locationWords, shownConfig } from "#core/storage/contract.ts";
 import type { Destination, HeldReason } from "./contract.ts";
 import { lostKeysText } from "./keys.ts";
 import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
 import { ownRules } from "./own-rules.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
 
-const lostPlaceText =
+const lostConfigText =
   "Its settings were encrypted with an instance key that is lost. Edit the destination and enter them again.";
 
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
   store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
-  places: Pick<Places, "isSealed" | "keysOf" | "knownConfigOf">;
+  drivers: Pick<Drivers, "isSealed" | "keysOf" | "knownConfigOf">;
   managed: Managed;
   /** For Snapkeep's database. */
   backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
   lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
 }) {
-  const { store, places, managed, backups, lostWith } = deps;
+  const { store, drivers, managed, backups, lostWith } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
     const {
       sealedConfig: _,
@@ -38,19 +38,19 @@ export function createDestinationView(deps: {
       ...rest
     } = record;
     const counts = await store.counts(record.id);
-    const config = places.knownConfigOf(record);
+    const config = drivers.knownConfigOf(record);
     const plain = await store.unencrypted(record.id);
     const isHeld = isOnHold(record);
-    const lostText = config === null ? lostPlaceText : places.keysOf(record)?.areLost ? lostKeysText : null;
+    const lostText = config === null ? lostConfigText : drivers.keysOf(record)?.areLost ? lostKeysText : null;
     const count = (...states: CopyState[]) =>
       counts.filter(({ state }) => states.includes(state)).reduce((sum, one) => sum + one._count, 0);
     const good = counts.find(({ state }) => state === "good");
     return {
       ...rest,
-      place: config === null ? "unknown" : placeWords(config),
-      placeFields: config === null ? {} : shownPlace(config),
+      place: config === null ? "unknown" : locationWords(config),
+      placeFields: config === null ? {} : shownConfig(config),
       fixed: managed.why(record.id),
-      isSealed: places.isSealed(record),
+      isSealed: drivers.isSealed(record),
       rules: ownRules(record),
       lostWith: await lostWith(record),
       counts: {

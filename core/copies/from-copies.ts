@@ -1,8 +1,8 @@
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { FromCopies } from "#core/snapshots/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
-import type { Places } from "./places.ts";
+import type { Driver } from "#core/storage/index.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 /** @param exceptId the copy that is about to be replaced. */
@@ -17,13 +17,13 @@ const rankOf = ({ state }: CopyRecord): number =>
  */
 export function createFromCopies(deps: {
   store: CopyStore;
-  places: Places;
+  drivers: Drivers;
   signal: AbortSignal;
   log: Logger;
   /** Saves the state of a copy that could not be read. */
-  check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<void>;
+  check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<void>;
 }): FromOtherCopies {
-  const { store, places, signal, log, check } = deps;
+  const { store, drivers, signal, log, check } = deps;
   return async (snapshotId, put, exceptId) => {
     const faults: string[] = [];
     const copies = (await store.of(snapshotId)).filter(
@@ -33,10 +33,10 @@ export function createFromCopies(deps: {
       const destination = await store.findDestination(copy.destinationId);
       if (destination === null) continue;
       const { name } = destination;
-      let place: CopyPlace | null = null;
+      let driver: Driver | null = null;
       try {
-        place = await places.open(destination, signal);
-        const source = await place.open(copy.objectName, copy.version);
+        driver = await drivers.open(destination, signal);
+        const source = await driver.open(copy.objectName, copy.version);
         if (source === null) faults.push(`It is missing from ${name}.`);
         else {
           await put(source, name).finally(() => source.destroy());
@@ -51,11 +51,11 @@ export function createFromCopies(deps: {
         faults.push(`${name}: ${toAppError(error).userMessage}`);
       }
       try {
-        if (place !== null && copy.state === "good") await check(destination, place, copy);
+        if (driver !== null && copy.state === "good") await check(destination, driver, copy);
       } catch (error) {
         log.warn({ err: error, snapshotId, destination: name }, "copy could not be checked");
       } finally {
-        place?.close();
+        driver?.close();
       }
     }
     const why = faults.length === 0 ? "There is no intact copy." : faults.join(" ");

@@ -71,7 +71,7 @@ const fields = ({
 });
 
 /** The datacenters with copies in a destination. */
-export const heldPlacesSql = ({
+export const heldDatacentersSql = ({
   unindexed,
 }: SqlWords): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
   WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;

@@ -4,7 +4,7 @@ import { hostLoss } from "./host-loss.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 const latestAt = "2026-07-23T02:32:00.000Z";
-const place = (datacenter: string, change: Partial<Coverage["datacenters"][number]> = {}) => ({
+const dc = (datacenter: string, change: Partial<Coverage["datacenters"][number]> = {}) => ({
   clusterId: "c-prod",
   clusterName: "prod",
   datacenter,
@@ -24,28 +24,28 @@ const inBucket = (state: "none" | "copying" | "late") => [
 ];
 
 it("is good only while the latest snapshot of each datacenter has a copy elsewhere", () => {
-  expect(answer({ datacenters: [place("dc1"), place("stg")] })).toMatchObject({
+  expect(answer({ datacenters: [dc("dc1"), dc("stg")] })).toMatchObject({
     tone: "good",
     title: "dc1 and stg can be restored without this host",
     help: null,
   });
-  expect(answer({ datacenters: [place("dc1"), place("stg", lost)] })).toMatchObject({
+  expect(answer({ datacenters: [dc("dc1"), dc("stg", lost)] })).toMatchObject({
     tone: "warn",
     title: "stg would be lost with this host",
     detail: "30 snapshots have no copy outside this host. dc1 can be restored without it.",
   });
   const late = { latestAwayAt: "2026-07-22T23:22:00.000Z", copies: inBucket("late") };
-  expect(answer({ datacenters: [place("dc1", late)] })).toMatchObject({
+  expect(answer({ datacenters: [dc("dc1", late)] })).toMatchObject({
     tone: "warn",
     title: "The latest snapshots of dc1 are only on this host",
     detail: "Without it, you could restore dc1 as of 22 Jul 23:22 UTC.",
   });
-  expect(answer({ datacenters: [place("dc1", { ...late, copies: inBucket("copying") })] }).tone).toBe("good");
+  expect(answer({ datacenters: [dc("dc1", { ...late, copies: inBucket("copying") })] }).tone).toBe("good");
 });
 
 it("names the recovery kits that would be needed", () => {
   const destinations = [{ ...bucket, isSealed: true }];
-  expect(answer({ destinations, datacenters: [place("dc1")] }).detail).toContain(
+  expect(answer({ destinations, datacenters: [dc("dc1")] }).detail).toContain(
     "Keep the recovery kit of s3-backups outside this host, too.",
   );
 });
@@ -53,11 +53,11 @@ it("names the recovery kits that would be needed", () => {
 it("offers a solution", () => {
   const helpOf = (change: Partial<Coverage>) => answer(change).help;
   const folder = { ...bucket, lostWith: "disk" as const };
-  const datacenters = [place("stg", lost)];
+  const datacenters = [dc("stg", lost)];
   expect(helpOf({ destinations: [folder], datacenters })).toBeNull();
   expect(helpOf({ datacenters })).toEqual({ act: "edit", destinationId: "e-s3" });
-  const missing = [place("stg", { ...lost, copies: inBucket("none") })];
+  const missing = [dc("stg", { ...lost, copies: inBucket("none") })];
   expect(helpOf({ datacenters: missing })).toEqual({ act: "older", destinationId: "e-s3" });
-  const coming = [place("stg", { ...lost, copies: inBucket("copying") })];
+  const coming = [dc("stg", { ...lost, copies: inBucket("copying") })];
   expect(helpOf({ datacenters: coming })).toBeNull();
 });

@@ -9,8 +9,8 @@ const namedMost = 3;
 
 function namesIn(all: readonly Datacenter[]) {
   const nameOf = namesAmong(all);
-  const datacenterName = ({ datacenter, ...place }: Datacenter): string =>
-    datacenter === null ? "Uploaded archives" : nameOf({ ...place, datacenter });
+  const datacenterName = ({ datacenter, ...dc }: Datacenter): string =>
+    datacenter === null ? "Uploaded archives" : nameOf({ ...dc, datacenter });
   const namesOf = (some: readonly Datacenter[]): string =>
     some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
   return { datacenterName, namesOf };

@@ -4,10 +4,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type AzureServer, hasAzure, startAzureServer } from "#testing/azure-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import type { Fault } from "#testing/fault-types.ts";
-import { startGuardedPlaces } from "#testing/guarded-places.ts";
+import { startGuardedDrivers } from "#testing/guarded-drivers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { markerName, readMarker, writeMarker } from "./marker.ts";
-import { copyTo, tryPlace } from "./transfer.ts";
+import { copyTo, tryDriver } from "./transfer.ts";
 
 const text = (status: number, code: string, message: string, headers: Record<string, string>): Fault => ({
   kind: "answer-at-once",
@@ -37,11 +37,11 @@ const kinds = [
 describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
   let server: AzureServer | S3Server;
   let proxy: FaultProxy;
-  let guarded: Awaited<ReturnType<typeof startGuardedPlaces>>;
+  let guarded: Awaited<ReturnType<typeof startGuardedDrivers>>;
   let config: object;
   beforeAll(async () => {
     if (!isHere) return;
-    guarded = await startGuardedPlaces();
+    guarded = await startGuardedDrivers();
     if (title.includes("container")) {
       const azure = await startAzureServer();
       server = azure;
@@ -66,20 +66,20 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
   });
 
   it.skipIf(!isHere)("passes the test, which leaves its file there", async () => {
-    const place = await guarded.open(config);
+    const driver = await guarded.open(config);
     await proxy.use(refusal, { method: "DELETE" });
-    await tryPlace(guarded.deletion, place, { isSealed: false });
+    await tryDriver(guarded.deletion, driver, { isSealed: false });
     await proxy.clear();
     const before = new Date(Date.now() + 60_000);
-    await guarded.deletion.removeLeftovers(place, { isOwn: () => false, before });
+    await guarded.deletion.removeLeftovers(driver, { isOwn: () => false, before });
     const left = [];
-    for await (const one of place.list()) left.push(one.name);
+    for await (const one of driver.list()) left.push(one.name);
     expect(left).toEqual([]);
-    place.close();
+    driver.close();
   });
 
   it.skipIf(!isHere)("counts a copy that was written before its answer was lost", async () => {
-    const place = await guarded.open(config);
+    const driver = await guarded.open(config);
     const content = Buffer.from("archive");
     const copy = {
       id: "c-1",
@@ -88,24 +88,24 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
       bytes: BigInt(content.length),
       sha256: createHash("sha256").update(content).digest("hex"),
     };
-    const write = (one: typeof copy) => copyTo(guarded.deletion, place, one, Readable.from([content]));
+    const write = (one: typeof copy) => copyTo(guarded.deletion, driver, one, Readable.from([content]));
     await write(copy);
     await proxy.use(refusal, { method: "PUT" });
     await write(copy);
     await expect(write({ ...copy, sha256: "another" })).rejects.toThrow(/Nobody can change or delete it/);
-    place.close();
+    driver.close();
   });
 
   it.skipIf(!isHere)("has a new marker beside the old one", async () => {
-    const place = await guarded.open(config);
+    const driver = await guarded.open(config);
     const marker = { installation: "i", destination: "e-1", home: "", replaces: null, isTakenOver: false };
-    await writeMarker(place, { ...marker, number: "first" });
+    await writeMarker(driver, { ...marker, number: "first" });
     await proxy.use(refusal, { method: "PUT", path: new RegExp(markerName) });
-    await writeMarker(place, { ...marker, number: "second" });
-    expect(await readMarker(place)).toMatchObject({ number: "second" });
+    await writeMarker(driver, { ...marker, number: "second" });
+    expect(await readMarker(driver)).toMatchObject({ number: "second" });
     await proxy.clear();
-    await writeMarker(place, { ...marker, number: "third" });
-    expect(await readMarker(place)).toMatchObject({ number: "third" });
-    place.close();
+    await writeMarker(driver, { ...marker, number: "third" });
+    expect(await readMarker(driver)).toMatchObject({ number: "third" });
+    driver.close();
   });
 });

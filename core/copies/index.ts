@@ -8,7 +8,7 @@ export { parseCopyName } from "./object-name.ts";
 export { createCopyOperations } from "./operations.ts";
 export { keepingOf } from "./own-rules.ts";
 export { createOwnership } from "./ownership.ts";
-export { createPlaces, type Places } from "./places.ts";
+export { createDrivers, type Drivers } from "./drivers.ts";
 export { createCopyService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
 export { isOnHold } from "./views.ts";

@@ -1,7 +1,7 @@
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { z } from "zod";
 import { AppError, conflict } from "#core/kernel/errors.ts";
-import type { PlaceKeys } from "#core/storage/index.ts";
+import type { DriverKeys } from "#core/storage/index.ts";
 
 const pair = z.object({
   /** Decrypts copies on this host. It never leaves it. */
@@ -72,7 +72,7 @@ export async function withNewIdentity({ used, begun, areLost }: DestinationKeys)
 }
 
 /** null if copies aren't encrypted. @throws AppError if the keys are lost. */
-export async function placeKeysOf({ used, areLost }: DestinationKeys): Promise<PlaceKeys | null> {
+export async function driverKeysOf({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
   if (areLost) throw conflict(lostKeysText);
   const [current] = used;
   if (current === undefined) return null;

@@ -8,24 +8,24 @@ import {
 } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
-import { startGuardedPlaces } from "#testing/guarded-places.ts";
+import type { Driver } from "#core/storage/index.ts";
+import { startGuardedDrivers } from "#testing/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isCopyName } from "./object-name.ts";
-import { tryPlace } from "./transfer.ts";
+import { tryDriver } from "./transfer.ts";
 
 describe.skipIf(!hasS3)("leftovers in a bucket", () => {
   let s3: S3Server;
   let client: S3Client;
   let nowMs = Date.now();
-  let guarded: Awaited<ReturnType<typeof startGuardedPlaces>>;
-  const removeLeftovers = (place: CopyPlace) =>
-    guarded.deletion.removeLeftovers(place, { isOwn: isCopyName, before: new Date(nowMs - 25 * hourMs) });
+  let guarded: Awaited<ReturnType<typeof startGuardedDrivers>>;
+  const removeLeftovers = (driver: Driver) =>
+    guarded.deletion.removeLeftovers(driver, { isOwn: isCopyName, before: new Date(nowMs - 25 * hourMs) });
 
   beforeAll(async () => {
     s3 = await startS3Server();
-    guarded = await startGuardedPlaces();
+    guarded = await startGuardedDrivers();
     await s3.createBucket("open");
     await s3.createBucket("locked", { isLocked: true, lockDays: 1 });
     const { endpoint, accessKeyId, secretAccessKey } = s3;
@@ -38,7 +38,7 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
     await guarded?.stop();
   });
 
-  const open = (bucket: string): Promise<CopyPlace> => {
+  const open = (bucket: string): Promise<Driver> => {
     const { endpoint, accessKeyId, secretAccessKey } = s3;
     return guarded.open({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
   };
@@ -53,13 +53,13 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
     }
     const uploads = async () =>
       (await client.send(new ListMultipartUploadsCommand({ Bucket: "open" }))).Uploads?.map(({ Key }) => Key);
-    const place = await open("open");
-    await removeLeftovers(place);
+    const driver = await open("open");
+    await removeLeftovers(driver);
     expect(await uploads()).toHaveLength(3);
     nowMs += 26 * hourMs;
-    await removeLeftovers(place);
+    await removeLeftovers(driver);
     expect(await uploads()).toEqual(others);
-    place.close();
+    driver.close();
   });
 
   it("of a folder by a killed process is removed after a day; files of others are not touched", async () => {
@@ -69,21 +69,21 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
     mkdirSync(path.join(folder, "prod", "dc1"), { recursive: true });
     for (const name of [...others, `prod/${own}.partial`, "snapkeep-test-1-2"])
       writeFileSync(path.join(folder, name), "half");
-    const place = await guarded.open({ kind: "folder", path: folder });
+    const driver = await guarded.open({ kind: "folder", path: folder });
     const before = (ms: number) => ({ isOwn: isCopyName, before: new Date(Date.now() + ms) });
-    expect(await guarded.deletion.removeLeftovers(place, before(-hourMs))).toBe(0);
-    expect(await guarded.deletion.removeLeftovers(place, before(hourMs))).toBe(1);
+    expect(await guarded.deletion.removeLeftovers(driver, before(-hourMs))).toBe(0);
+    expect(await guarded.deletion.removeLeftovers(driver, before(hourMs))).toBe(1);
     const left = [];
-    for await (const { name } of place.list()) left.push(name);
+    for await (const { name } of driver.list()) left.push(name);
     expect(left.sort()).toEqual(others.sort());
     removeTempFolder(folder);
   });
 
   it("from a test that a lock protected is hidden immediately, and deleted when the lock has ended", async () => {
-    const place = await open("locked");
-    await tryPlace(guarded.deletion, place, { isSealed: false });
+    const driver = await open("locked");
+    await tryDriver(guarded.deletion, driver, { isSealed: false });
     const listed = [];
-    for await (const one of place.list()) listed.push(one);
+    for await (const one of driver.list()) listed.push(one);
     expect(listed).toEqual([]);
     expect(await s3.versions("locked")).toHaveLength(1);
     await s3.lockAll("locked", new Date(Date.now() + 1_500));
@@ -91,12 +91,12 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
       .poll(
         async () => {
           nowMs += 26 * hourMs;
-          await removeLeftovers(place);
+          await removeLeftovers(driver);
           return s3.versions("locked");
         },
         { timeout: 10_000 },
       )
       .toEqual([]);
-    place.close();
+    driver.close();
   });
 });

@@ -1,7 +1,7 @@
 import type { Deletion } from "#core/deletion/index.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import type { ListingTimes } from "./listing-times.ts";
 import { isCopyName } from "./object-name.ts";
 import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";
@@ -32,7 +32,7 @@ export function createListing(deps: ListingDeps) {
   /** @returns the first error, or null. */
   async function readUnknown(
     destination: DestinationRecord,
-    place: CopyPlace,
+    driver: Driver,
     { unknown, removed }: Listing,
     between: () => Promise<unknown>,
   ): Promise<string | null> {
@@ -44,8 +44,8 @@ export function createListing(deps: ListingDeps) {
         await between();
         dueMs = clock.monotonicMs() + betweenEveryMs;
       }
-      await unknownFiles.read(destination, place, file).catch((error: unknown) => {
-        place.signal.throwIfAborted();
+      await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
         faults.push(`${file.name}: ${fullText(toAppError(error))}`);
       });
     }
@@ -57,13 +57,13 @@ export function createListing(deps: ListingDeps) {
     );
   }
 
-  async function removeLeftovers({ name }: DestinationRecord, place: CopyPlace): Promise<void> {
+  async function removeLeftovers({ name }: DestinationRecord, driver: Driver): Promise<void> {
     try {
       const before = new Date(clock.nowMs() - leftoverMs);
-      const count = await deletion.removeLeftovers(place, { isOwn: isCopyName, before });
+      const count = await deletion.removeLeftovers(driver, { isOwn: isCopyName, before });
       if (count > 0) log.info({ destination: name, count }, "unfinished uploads removed");
     } catch (error) {
-      place.signal.throwIfAborted();
+      driver.signal.throwIfAborted();
       log.warn(
         { destination: name, reason: toAppError(error).userMessage },
         "unfinished uploads could not be removed",
@@ -83,24 +83,24 @@ export function createListing(deps: ListingDeps) {
     /** @param between runs again and again while unknown files are read, so that new copies don't wait for a long import. */
     async run(
       destination: DestinationRecord,
-      place: CopyPlace,
+      driver: Driver,
       between: () => Promise<unknown>,
     ): Promise<void> {
       if (!listingTimes.isDue(destination)) return;
       listingTimes.begin(destination);
-      const listing = await reconcile(deps, destination, place).catch((error: unknown) => {
-        place.signal.throwIfAborted();
+      const listing = await reconcile(deps, destination, driver).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
         return toAppError(error);
       });
       if (listing === null) return listingTimes.doubt(destination.id);
       const hasFailed = listing instanceof Error;
       listingTimes.end(destination, hasFailed ? listing.userMessage : null);
       if (!hasFailed) await noteUnencrypted(destination, listing);
-      const text = hasFailed ? fullText(listing) : await readUnknown(destination, place, listing, between);
+      const text = hasFailed ? fullText(listing) : await readUnknown(destination, driver, listing, between);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");
       await found.noteSearch(destination, new Date(clock.nowMs()), text);
-      if (!hasFailed) await removeLeftovers(destination, place);
+      if (!hasFailed) await removeLeftovers(destination, driver);
     },
   };
 }

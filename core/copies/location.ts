@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readBack } from "#core/deletion/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import type { FoundMarker } from "./marker.ts";
 import type { HeldReason } from "./names.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
@@ -15,7 +15,7 @@ type Store = Pick<CopyStore, "findDestination" | "installation" | "onlyThere" | 
 export async function whyWrong(
   store: Store,
   destination: DestinationRecord,
-  place: CopyPlace,
+  driver: Driver,
   found: FoundMarker,
 ): Promise<Wrong | null> {
   if (found !== null && found !== "unreadable") {
@@ -29,7 +29,7 @@ export async function whyWrong(
   // Only a folder can hide its contents, below a missing mount. A bucket that is empty was emptied.
   if (found === null && destination.kind !== "folder") return null;
   const samples = await store.samples(destination.id);
-  for (const copy of samples) if ((await readBack(place, copy).catch(() => null)) === "good") return null;
+  for (const copy of samples) if ((await readBack(driver, copy).catch(() => null)) === "good") return null;
   if (found !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
   const isNew =
     destination.marker === null &&
@@ -37,11 +37,11 @@ export async function whyWrong(
     (destination.heldFor === null || destination.heldFor === "unreachable") &&
     samples.every(({ state }) => state !== "good") &&
     (await store.onlyThere(destination.id)).length === 0;
-  return isNew ? null : { reason: "missing", text: await missingText(place) };
+  return isNew ? null : { reason: "missing", text: await missingText(driver) };
 }
 
-async function missingText(place: CopyPlace): Promise<string> {
-  for await (const _ of place.list())
+async function missingText(driver: Driver): Promise<string> {
+  for await (const _ of driver.list())
     return "The folder has neither its marker file nor a known copy. Check that it is the right one.";
   return "The folder is empty. Is the disk mounted?";
 }

@@ -5,13 +5,13 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { placeConfig } from "#core/storage/contract.ts";
-import { createSealedPlace, openPlace } from "#core/storage/index.ts";
+import { driverConfig } from "#core/storage/contract.ts";
+import { createEncryptingDriver, openDriver } from "#core/storage/index.ts";
 import { applyRules } from "#testing/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { startGuardedPlaces } from "#testing/guarded-places.ts";
+import { startGuardedDrivers } from "#testing/guarded-drivers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { tryPlace } from "./transfer.ts";
+import { tryDriver } from "./transfer.ts";
 
 /** More than a part. */
 const severalParts = 20 * 1024 * 1024;
@@ -19,13 +19,13 @@ const severalParts = 20 * 1024 * 1024;
 describe.skipIf(!hasS3)("a bucket with object lock", () => {
   let s3: S3Server;
   let proxy: FaultProxy;
-  let guarded: Awaited<ReturnType<typeof startGuardedPlaces>>;
+  let guarded: Awaited<ReturnType<typeof startGuardedDrivers>>;
   let bucket = "";
   let count = 0;
   beforeAll(async () => {
     s3 = await startS3Server();
     proxy = await startFaultProxy({ target: s3.endpoint });
-    guarded = await startGuardedPlaces();
+    guarded = await startGuardedDrivers();
   });
   afterEach(() => proxy.clear());
   afterAll(async () => {
@@ -40,9 +40,9 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
 
   const open = (config: object = {}) => {
     const { accessKeyId, secretAccessKey } = s3;
-    const place = { kind: "s3", bucket, endpoint: proxy.address, accessKeyId, secretAccessKey };
+    const location = { kind: "s3", bucket, endpoint: proxy.address, accessKeyId, secretAccessKey };
     const signal = AbortSignal.timeout(30_000);
-    return openPlace(placeConfig.parse({ ...place, ...config }), {
+    return openDriver(driverConfig.parse({ ...location, ...config }), {
       targets: createTargetPolicy(true),
       signal,
     });
@@ -59,21 +59,21 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
     async (_words, rule, own, config) => {
       await s3.createBucket(bucket, { isLocked: true, ...own });
       await applyRules(proxy, rule);
-      const place = await open(config);
+      const driver = await open(config);
       for (const bytes of [10, severalParts]) {
         const content = randomBytes(bytes);
         const name = `dc1/of-${bytes}.snap`;
-        const { version, lockedUntil } = await place.put(name, Readable.from([content]), { bytes });
+        const { version, lockedUntil } = await driver.put(name, Readable.from([content]), { bytes });
         expect(lockedUntil?.getTime()).toBeGreaterThan(Date.now());
-        const found = await place.open(name, version);
+        const found = await driver.open(name, version);
         expect(found !== null && (await buffer(found)).equals(content)).toBe(true);
         const later = new Date(Date.now() + 30 * dayMs);
         if ("lockDays" in config)
-          expect((await place.lock(name, version, later))?.getTime()).toBeCloseTo(later.getTime(), -4);
+          expect((await driver.lock(name, version, later))?.getTime()).toBeCloseTo(later.getTime(), -4);
       }
-      await tryPlace(guarded.deletion, guarded.guard(place), { isSealed: false });
+      await tryDriver(guarded.deletion, guarded.guard(driver), { isSealed: false });
       expect(proxy.requests.filter(({ faults }) => faults.length > 0)).toEqual([]);
-      place.close();
+      driver.close();
     },
   );
 
@@ -87,20 +87,20 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
     const lock = await after.readLock?.("dc1/old.snap", version);
     expect(lock?.isFinal).toBe(false);
     expect(lock?.until.getTime()).toBeCloseTo(later.getTime(), -4);
-    for (const place of [before, after]) place.close();
+    for (const driver of [before, after]) driver.close();
   });
 
   it("passes the test of an encrypted destination only if Snapkeep can decrypt its own copy", async () => {
     await s3.createBucket(bucket, { isLocked: true });
     const [own, other] = [await generateX25519Identity(), await generateX25519Identity()];
     const recipients = [await identityToRecipient(own)];
-    const place = await open({ lockDays: 2 });
+    const driver = await open({ lockDays: 2 });
     const trial = (identity: string) => {
-      const sealed = createSealedPlace(place, { recipients, identities: [identity] });
-      return tryPlace(guarded.deletion, guarded.guard(sealed), { isSealed: true });
+      const sealed = createEncryptingDriver(driver, { recipients, identities: [identity] });
+      return tryDriver(guarded.deletion, guarded.guard(sealed), { isSealed: true });
     };
     await trial(own);
     await expect(trial(other)).rejects.toThrow();
-    place.close();
+    driver.close();
   });
 });

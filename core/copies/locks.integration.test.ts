@@ -36,7 +36,7 @@ describe.skipIf(!hasS3)("a bucket whose locks follow the rules", () => {
 
   const add = (change: Partial<SaveDestinationInput>, config: object = {}) => {
     const { accessKeyId, secretAccessKey, endpoint } = s3;
-    const place = {
+    const location = {
       kind: "s3" as const,
       bucket,
       endpoint,
@@ -46,7 +46,7 @@ describe.skipIf(!hasS3)("a bucket whose locks follow the rules", () => {
     };
     return snapkeep.execute("copies.saveDestination", {
       name: "far",
-      config: { ...place, ...config },
+      config: { ...location, ...config },
       ...change,
     });
   };

@@ -4,12 +4,12 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { certainUntil, type RetentionService } from "#core/retention/index.ts";
-import { type CopyPlace, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, sealedSuffix } from "#core/storage/index.ts";
 import { guaranteedUntil } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import { firstLock } from "./names.ts";
 import { ownRules } from "./own-rules.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const failuresMost = 5;
@@ -31,23 +31,23 @@ export type Locks = ReturnType<typeof createLocks>;
  */
 export function createLocks(deps: {
   store: CopyStore;
-  places: Pick<Places, "isSealed" | "locksByRules">;
+  drivers: Pick<Drivers, "isSealed" | "locksByRules">;
   retention: Pick<RetentionService, "judge" | "rulesAt">;
   clock: SeenClock;
   log: Logger;
 }) {
-  const { store, places, retention, clock, log } = deps;
+  const { store, drivers, retention, clock, log } = deps;
 
   /** The destination's lock, as columns of the copy's row. */
-  async function read(place: CopyPlace, { objectName, version }: Pick<CopyRecord, "objectName" | "version">) {
-    if (place.readLock === undefined) return {};
-    const lock = await place.readLock(objectName, version);
+  async function read(driver: Driver, { objectName, version }: Pick<CopyRecord, "objectName" | "version">) {
+    if (driver.readLock === undefined) return {};
+    const lock = await driver.readLock(objectName, version);
     return { lockedUntil: lock?.until ?? null, isLockFinal: lock?.isFinal ?? false };
   }
 
   /** The lock for a new copy. */
   async function first(destination: DestinationRecord, copy: CopyRecord): Promise<{ lockUntil?: Date }> {
-    if (!places.locksByRules(destination)) return {};
+    if (!drivers.locksByRules(destination)) return {};
     const now = clock.nowMs();
     const { clusterId, datacenter, takenAt } = copy;
     const own = ownRules(destination);
@@ -59,8 +59,8 @@ export function createLocks(deps: {
   }
 
   /** Extends the locks of copies that stay after their period has ended. */
-  async function extend(destination: DestinationRecord, place: CopyPlace): Promise<void> {
-    if (!places.locksByRules(destination)) return void (await store.forgetLocks(destination.id));
+  async function extend(destination: DestinationRecord, driver: Driver): Promise<void> {
+    if (!drivers.locksByRules(destination)) return void (await store.forgetLocks(destination.id));
     const now = clock.nowMs();
     const rules = ownRules(destination);
     let failures = 0;
@@ -72,12 +72,12 @@ export function createLocks(deps: {
         if (state === "good" && until === null && hasFailed)
           await store.update(id, { attempts: 0, text: null });
         if (state !== "good" || until === null || (nextTryAt ?? 0) > now) continue;
-        if (place.signal.aborted || failures >= failuresMost) return;
+        if (driver.signal.aborted || failures >= failuresMost) return;
         const copy = await store.find(id);
         // An unencrypted copy is replaced by an encrypted one as soon as it can be deleted.
-        const isLeaving = places.isSealed(destination) && !copy?.objectName.endsWith(sealedSuffix);
+        const isLeaving = drivers.isSealed(destination) && !copy?.objectName.endsWith(sealedSuffix);
         if (copy === null || isLeaving) continue;
-        if (!(await extendOne(place, copy, new Date(until)))) failures += 1;
+        if (!(await extendOne(driver, copy, new Date(until)))) failures += 1;
       }
     }
   }
@@ -94,19 +94,19 @@ export function createLocks(deps: {
     return new Map(copies.map(({ id, snapshotId }) => [id, certain.get(snapshotId) ?? 0]));
   }
 
-  async function extendOne(place: CopyPlace, copy: CopyRecord, until: Date): Promise<boolean> {
+  async function extendOne(driver: Driver, copy: CopyRecord, until: Date): Promise<boolean> {
     const { id } = copy;
     try {
-      const lockedUntil = await place.lock(copy.objectName, copy.version, until);
+      const lockedUntil = await driver.lock(copy.objectName, copy.version, until);
       if ((lockedUntil?.getTime() ?? 0) < until.getTime() - hourMs)
         throw new AppError({
           code: "storage_failed",
           userMessage: "The destination didn't extend the lock.",
         });
-      await store.update(id, { lockedUntil, ...(await read(place, copy)), attempts: 0, text: null });
+      await store.update(id, { lockedUntil, ...(await read(driver, copy)), attempts: 0, text: null });
       return true;
     } catch (error) {
-      if (place.signal.aborted) return false;
+      if (driver.signal.aborted) return false;
       const { userMessage: text, said } = toAppError(error);
       log.warn({ copy: id, text, said }, "lock of a copy could not be extended");
       const nextTryAt = new Date(clock.nowMs() + hourMs);

@@ -1,8 +1,8 @@
 import { readFile, realpath } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { PlaceConfig } from "#core/storage/contract.ts";
-import type { PlaceKind } from "#core/storage/names.ts";
+import type { DriverConfig } from "#core/storage/contract.ts";
+import type { DestinationKind } from "#core/storage/names.ts";
 import type { LostWith } from "./names.ts";
 
 /** A folder on an unavailable file server never responds. */
@@ -55,14 +55,14 @@ export function createLostWith(archivesFolder: string) {
     return Promise.race([asking, sleep(patienceMs, typed, { ref: false })]);
   }
 
-  return async (kind: PlaceKind, config: PlaceConfig | null): Promise<LostWith | null> => {
+  return async (kind: DestinationKind, config: DriverConfig | null): Promise<LostWith | null> => {
     if (kind !== "folder") return null;
     if (config?.kind !== "folder") return "host";
     const table = await readFile("/proc/self/mountinfo", "utf8").catch(() => "");
     const [its, own] = await Promise.all([real(config.path), real(archivesFolder)]);
-    const place = mountOf(its, table);
-    if (place === null) return "host";
-    if (place.device === mountOf(own, table)?.device) return "disk";
-    return onServers.has(place.type) ? null : "host";
+    const disk = mountOf(its, table);
+    if (disk === null) return "host";
+    if (disk.device === mountOf(own, table)?.device) return "disk";
+    return onServers.has(disk.type) ? null : "host";
   };
 }

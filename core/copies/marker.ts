@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { Readable } from "node:stream";
 import { z } from "zod";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import { readStart } from "./read-start.ts";
 
 const markerPrefix = "snapkeep-destination";
@@ -56,19 +56,19 @@ function hostBoot(): string {
 }
 
 /** A key without the permission to list can still use the first file. */
-async function lastFileIn(place: CopyPlace): Promise<number> {
+async function lastFileIn(driver: Driver): Promise<number> {
   let last = 1;
   try {
-    for await (const { name } of place.list(`${markerPrefix}-`))
+    for await (const { name } of driver.list(`${markerPrefix}-`))
       last = Math.max(last, Number(numbered.exec(name)?.[1] ?? 1));
   } catch {
-    place.signal.throwIfAborted();
+    driver.signal.throwIfAborted();
   }
   return last;
 }
 
-export async function readMarker(place: CopyPlace): Promise<FoundMarker> {
-  const content = await readStart(place, nameOf(await lastFileIn(place)), longest);
+export async function readMarker(driver: Driver): Promise<FoundMarker> {
+  const content = await readStart(driver, nameOf(await lastFileIn(driver)), longest);
   if (content === null) return null;
   try {
     return marker.parse(JSON.parse(content.toString("utf8")));
@@ -77,12 +77,12 @@ export async function readMarker(place: CopyPlace): Promise<FoundMarker> {
   }
 }
 
-export async function writeMarker(place: CopyPlace, found: z.input<typeof marker>): Promise<void> {
+export async function writeMarker(driver: Driver, found: z.input<typeof marker>): Promise<void> {
   const about = "Snapkeep uses this location for copies of Consul snapshots. Don't delete this file.";
   const content = Buffer.from(`${JSON.stringify({ about, ...found }, null, 2)}\n`);
   const write = (file: number) =>
-    place.put(nameOf(file), Readable.from([content]), { bytes: content.length, lock: "none" });
-  const last = await lastFileIn(place);
+    driver.put(nameOf(file), Readable.from([content]), { bytes: content.length, lock: "none" });
+  const last = await lastFileIn(driver);
   await write(last).catch((error: unknown) => {
     if (isAppError(error) && error.code === "conflict") return write(last + 1);
     throw error;

@@ -1,6 +1,6 @@
 import { conflict } from "#core/kernel/errors.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
-import type { Places } from "./places.ts";
+import type { Driver } from "#core/storage/index.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 
 /** Short, because the user waits. */
@@ -15,20 +15,20 @@ export const onlyThereText = (count: number): string =>
  * @throws AppError `conflict` if archives would be left behind.
  */
 export async function assertNothingLeftBehind(
-  { store, places }: { store: Pick<CopyStore, "onlyThere">; places: Pick<Places, "open"> },
+  { store, drivers }: { store: Pick<CopyStore, "onlyThere">; drivers: Pick<Drivers, "open"> },
   before: DestinationRecord,
   after: DestinationRecord,
 ): Promise<void> {
   const names = await store.onlyThere(before.id);
   if (names.length === 0) return;
   async function missingIn(destination: DestinationRecord): Promise<Set<string>> {
-    const place: CopyPlace = await places.open(destination, AbortSignal.timeout(listMs));
+    const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
     const missing = new Set(names);
     try {
-      for await (const { name } of place.list()) missing.delete(name);
+      for await (const { name } of driver.list()) missing.delete(name);
       return missing;
     } finally {
-      place.close();
+      driver.close();
     }
   }
   const missing = await missingIn(after);

@@ -22,7 +22,7 @@ import {
 import type { CopyService } from "./service.ts";
 
 /** A destination receives all secrets of the copied clusters. */
-const own = { kind: "destination", id: null, label: "destinations", places: [everywhere] };
+const own = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
 
 export function createCopyOperations(deps: { copies: CopyService }) {
   const { copies } = deps;
@@ -233,7 +233,7 @@ export function createCopyOperations(deps: { copies: CopyService }) {
       seenWith: "snapshot.read",
       target: async (_, { id }) => {
         const { clusterId, datacenter, snapshotId } = await copies.findCopy(id);
-        return { kind: "copy", id, label: snapshotId, places: [{ clusterId, datacenter }] };
+        return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, { id }) => ({
         snapshotId: await copies.bringBack(id, context.subject, startedBy(context)),

@@ -3,7 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { OldDatabase } from "#core/retention/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import { isOutdated, nextMove, rivalOf } from "./claims.ts";
 import { type Wrong, whyWrong } from "./location.ts";
 import { type Marker, nextNumber, readMarker, writeMarker } from "./marker.ts";
@@ -45,7 +45,7 @@ export function createOwnership(deps: {
 
   async function write(
     destination: DestinationRecord,
-    place: CopyPlace,
+    driver: Driver,
     isClaim: boolean,
     found: Marker | null,
   ) {
@@ -55,7 +55,7 @@ export function createOwnership(deps: {
     // Saved first, beside the number that is there now, so that a crash at any point doesn't look like another instance.
     const there = found !== null && found.number === nextMarker ? nextMarker : marker;
     await store.setMarker(destination, { marker: there, nextMarker: number });
-    await writeMarker(place, {
+    await writeMarker(driver, {
       ...{ installation: await store.installation(randomUUID), destination: id, number, home, isCopy },
       replaces: isClaim ? (found?.number ?? "") : null,
       atMs: clock.nowMs(),
@@ -81,14 +81,14 @@ export function createOwnership(deps: {
   }
 
   /** @returns why the destination can't be used, or null. */
-  async function look(destination: DestinationRecord, place: CopyPlace): Promise<string | null> {
+  async function look(destination: DestinationRecord, driver: Driver): Promise<string | null> {
     const { id, heldFor, sealedConfig } = destination;
-    const found = await readMarker(place).catch((error: unknown) => {
+    const found = await readMarker(driver).catch((error: unknown) => {
       lastRead.delete(id);
       throw error;
     });
     const marker = found === "unreadable" ? null : found;
-    const wrong = heldFor === "confirmed" ? null : await whyWrong(store, destination, place, found);
+    const wrong = heldFor === "confirmed" ? null : await whyWrong(store, destination, driver, found);
     if (wrong !== null) {
       written.delete(id);
       return hold(destination, wrong);
@@ -99,14 +99,14 @@ export function createOwnership(deps: {
     if (deps.isRehearsal) log.debug({ destination: destination.name }, "marker left to production");
     else if (heldFor === "confirmed") {
       if (marker?.destination === id) await oldDatabase.noteOriginal();
-      await write(destination, place, false, marker);
-    } else if ((await takeTurn(destination, place, marker)) !== null) return hold(destination, inUse);
+      await write(destination, driver, false, marker);
+    } else if ((await takeTurn(destination, driver, marker)) !== null) return hold(destination, inUse);
     if (heldFor !== null) await store.endHold(destination);
     lastRead.set(id, { ...read, isWritten: true });
     return null;
   }
 
-  async function takeTurn(destination: DestinationRecord, place: CopyPlace, marker: Marker | null) {
+  async function takeTurn(destination: DestinationRecord, driver: Driver, marker: Marker | null) {
     const { id, name, heldFor } = destination;
     const own = written.get(id);
     const hasYielded = heldFor === inUse.reason;
@@ -127,14 +127,14 @@ export function createOwnership(deps: {
     if (isOutdated(situation) || (hasYielded && move === "own")) await oldDatabase.note("used elsewhere");
     if (move === "yield")
       written.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
-    if (move === "own" || move === "claim") await write(destination, place, move === "claim", marker);
+    if (move === "own" || move === "claim") await write(destination, driver, move === "claim", marker);
     return move === "yield" || (hasYielded && move !== "own") ? inUse : null;
   }
 
-  function inTurn({ id, sealedConfig }: DestinationRecord, place: CopyPlace): Promise<string | null> {
+  function inTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
     const turn = (looking.get(id) ?? Promise.resolve()).then(async () => {
       const now = await store.findDestination(id);
-      return now?.sealedConfig === sealedConfig ? look(now, place) : "The destination has just been changed.";
+      return now?.sealedConfig === sealedConfig ? look(now, driver) : "The destination has just been changed.";
     });
     looking.set(
       id,
@@ -157,8 +157,8 @@ export function createOwnership(deps: {
   return {
     isFresh,
     /** @returns why the destination can't be used; null: copies can be written and count. */
-    async whyHeld(destination: DestinationRecord, place: CopyPlace, { atOnce }: { atOnce: boolean }) {
-      return !atOnce && isFresh(destination) ? null : inTurn(destination, place);
+    async whyHeld(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
+      return !atOnce && isFresh(destination) ? null : inTurn(destination, driver);
     },
     /** Whether the last look found the right location. It can then be listed and read, even if it can't be written. */
     isRight: ({ id, sealedConfig }: DestinationRecord): boolean =>

@@ -1,13 +1,13 @@
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 
 /** Reads at most the first bytes of an object. @returns null if it doesn't exist. */
 export async function readStart(
-  place: CopyPlace,
+  driver: Driver,
   name: string,
   most: number,
   version: string | null = null,
 ): Promise<Buffer | null> {
-  const source = await place.open(name, version);
+  const source = await driver.open(name, version);
   if (source === null) return null;
   const chunks: Buffer[] = [];
   let bytes = 0;

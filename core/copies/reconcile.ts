@@ -4,19 +4,19 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { OldDatabase } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type CopyPlace, type Listed, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, type Listed, sealedSuffix } from "#core/storage/index.ts";
 import { copyIdOf, copyRow, fileIdOf } from "./copy-row.ts";
 import type { FoundStore, KnownObject } from "./found-store.ts";
 import { parseCopyName } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { isUnencrypted } from "./unencrypted.ts";
 
 export type ReconcileDeps = {
   store: Pick<CopyStore, "create" | "updateIf">;
   found: FoundStore;
-  places: Pick<Places, "isSealed">;
+  drivers: Pick<Drivers, "isSealed">;
   ownership: Pick<Ownership, "isRight" | "whyHeld">;
   oldDatabase: Pick<OldDatabase, "noteNewer">;
   snapshots: Pick<SnapshotService, "get">;
@@ -49,12 +49,12 @@ const isOwnFile = (name: string): boolean =>
 export async function reconcile(
   deps: ReconcileDeps,
   destination: DestinationRecord,
-  place: CopyPlace,
+  driver: Driver,
 ): Promise<Listing | null> {
   const { found, ownership, log } = deps;
-  const { files, inOrder, unencrypted } = await readListing(deps, destination, place);
+  const { files, inOrder, unencrypted } = await readListing(deps, destination, driver);
   // The empty folder of a disk that was unmounted meanwhile says nothing about its files.
-  await ownership.whyHeld(destination, place, { atOnce: true }).catch(() => undefined);
+  await ownership.whyHeld(destination, driver, { atOnce: true }).catch(() => undefined);
   if (!ownership.isRight(destination)) return null;
 
   const unknown = new Map(files);
@@ -64,7 +64,7 @@ export async function reconcile(
     const file = files.get(row.objectName);
     if (row.id === copyIdOf(destination.id, row.snapshotId)) {
       unknown.delete(row.objectName);
-      if (await correct(deps, place, row, file)) doubted += 1;
+      if (await correct(deps, driver, row, file)) doubted += 1;
     } else if (file === undefined) removed.push(row.id);
     else if (isUnchanged(file, row)) {
       if (isSecond(file, row)) await found.forget([row.id]);
@@ -88,14 +88,14 @@ export async function reconcile(
  * @returns `files`: all other files, by name.
  */
 async function readListing(
-  { found, places }: ReconcileDeps,
+  { found, drivers }: ReconcileDeps,
   destination: DestinationRecord,
-  place: CopyPlace,
+  driver: Driver,
 ) {
   const files = new Map<string, Listed>();
   const inOrder = new Set<string>();
   const unencrypted: string[] = [];
-  const isSealed = places.isSealed(destination);
+  const isSealed = drivers.isSealed(destination);
   const page: Listed[] = [];
 
   async function sortPage(): Promise<void> {
@@ -111,7 +111,7 @@ async function readListing(
     }
   }
 
-  for await (const file of place.list()) {
+  for await (const file of driver.list()) {
     if (isSealed && isUnencrypted(file.name)) unencrypted.push(file.name);
     if (!isOwnFile(file.name) && page.push(file) === filesAtOnce) await sortPage();
   }
@@ -135,7 +135,7 @@ const isSecond = ({ name }: Listed, row: KnownObject): boolean =>
 /** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
 async function correct(
   { store, clock }: ReconcileDeps,
-  place: CopyPlace,
+  driver: Driver,
   row: KnownObject,
   file: Listed | undefined,
 ): Promise<boolean> {
@@ -149,7 +149,7 @@ async function correct(
   if (file !== undefined && hasSize(file, row.bytes)) return false;
   // In a bucket with versions, a copy stays readable after it was hidden or overwritten.
   const source =
-    row.version === null ? null : await place.open(row.objectName, row.version).catch(() => null);
+    row.version === null ? null : await driver.open(row.objectName, row.version).catch(() => null);
   if (source === null) await store.updateIf(row, readAgain);
   source?.destroy();
   return source === null;
@@ -170,7 +170,7 @@ async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, fil
   const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
   if (isForgotten) await deps.oldDatabase.noteNewer(own.takenAt);
   // Without keys, Snapkeep can't tell what an encrypted file contains.
-  if (name.endsWith(sealedSuffix) && !deps.places.isSealed(destination)) return false;
+  if (name.endsWith(sealedSuffix) && !deps.drivers.isSealed(destination)) return false;
   if (known !== "in the history") return known !== "has a row";
   const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
   await deps.store.create([{ ...row, copiedAt: changedAt }]);

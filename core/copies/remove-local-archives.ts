@@ -3,7 +3,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 /** Limits the retries after a failed download. */
@@ -19,7 +19,7 @@ export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "leaveTo" | "fetch">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
-  check: (destination: DestinationRecord, place: CopyPlace, copy: CopyRecord) => Promise<boolean>;
+  check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
   hasSeveralHosts?: boolean;
   clock: Clock;
@@ -39,14 +39,14 @@ export function createLocalArchiveRemoval(deps: {
         await snapshots.fetch(id);
       }
     },
-    async removeLocalArchives(destination: DestinationRecord, place: CopyPlace): Promise<void> {
+    async removeLocalArchives(destination: DestinationRecord, driver: Driver): Promise<void> {
       const { id, name, giveUpDays } = destination;
       const dayAgo = new Date(clock.nowMs() - dayMs);
       // Archives of other programs were only downloaded to open them.
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
       for (const copy of await store.givable(id, takenBefore, dayAgo)) {
-        if (place.signal.aborted) return;
-        if (!(await deps.check(destination, place, copy))) continue;
+        if (driver.signal.aborted) return;
+        if (!(await deps.check(destination, driver, copy))) continue;
         try {
           if (!(await snapshots.leaveTo(copy))) continue;
           triedMs.delete(copy.snapshotId);

@@ -11,7 +11,7 @@ import type { Managed } from "#core/kernel/managed-settings.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { OldDatabase, RetentionService } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { changedPlace, type PlaceConfig, placeWords, retypedPlace } from "#core/storage/contract.ts";
+import { changedConfig, type DriverConfig, locationWords, retypedConfig } from "#core/storage/contract.ts";
 import { toAudited } from "./audited.ts";
 import type {
   CopyPage,
@@ -28,9 +28,9 @@ import { assertNothingLeftBehind, onlyThereText } from "./move.ts";
 import { badCopyStates, isForAll } from "./names.ts";
 import { assertNoOverlap } from "./no-overlap.ts";
 import { createOwnRules } from "./own-rules.ts";
-import type { Places } from "./places.ts";
+import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
-import { tryPlace } from "./transfer.ts";
+import { tryDriver } from "./transfer.ts";
 import { toCopy } from "./views.ts";
 
 /** Short, because the user waits for the result of a test. */
@@ -45,7 +45,7 @@ export function createCopyService(deps: {
   archivesFolder: string;
   backsUpDatabase: boolean;
   store: CopyStore;
-  places: Places;
+  drivers: Drivers;
   oldDatabase: Pick<OldDatabase, "read">;
   deletion: Pick<Deletion, "readCopy" | "removeTrial">;
   /** For Snapkeep's database. */
@@ -56,10 +56,10 @@ export function createCopyService(deps: {
   managed: Managed;
   clock: SeenClock;
 }) {
-  const { store, places, clusters, snapshots, managed, clock } = deps;
+  const { store, drivers, clusters, snapshots, managed, clock } = deps;
   const own = createOwnRules(deps);
-  const lostWithPlace = createLostWith(deps.archivesFolder);
-  const lostWith = (record: DestinationRecord) => lostWithPlace(record.kind, places.knownConfigOf(record));
+  const lostWithOf = createLostWith(deps.archivesFolder);
+  const lostWith = (record: DestinationRecord) => lostWithOf(record.kind, drivers.knownConfigOf(record));
   const toView = createDestinationView({ ...deps, lostWith });
 
   async function find(id: string): Promise<DestinationRecord> {
@@ -75,24 +75,24 @@ export function createCopyService(deps: {
 
   /** The entered location, if any, and whether it differs from the saved one. */
   function locationOf({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
-    const known = before === null ? null : places.knownConfigOf(before);
+    const known = before === null ? null : drivers.knownConfigOf(before);
     const config =
       before === null || placeChanges === undefined
-        ? typed && retypedPlace(known, typed)
-        : changedPlace(places.configOf(before), placeChanges);
-    return { known, config, isMoved: known !== null && config !== undefined && !isSamePlace(known, config) };
+        ? typed && retypedConfig(known, typed)
+        : changedConfig(drivers.configOf(before), placeChanges);
+    return { known, config, isMoved: known !== null && config !== undefined && !isSameLocation(known, config) };
   }
 
   return {
     find,
     findCopy,
-    toAudited: (record: DestinationRecord) => toAudited(places, record),
+    toAudited: (record: DestinationRecord) => toAudited(drivers, record),
     list: async (): Promise<DestinationList> => ({
       destinations: await Promise.all((await store.destinations()).map(toView)),
       archivesFolder: deps.archivesFolder,
       backsUpDatabase: deps.backsUpDatabase,
     }),
-    coverage: createCoverage({ store, places, lostWith, clock }),
+    coverage: createCoverage({ store, drivers, lostWith, clock }),
 
     preview: own.preview,
 
@@ -103,7 +103,7 @@ export function createCopyService(deps: {
       if (before === null || config === undefined || !isMoved) return;
       await assertNothingLeftBehind(deps, before, {
         ...before,
-        sealedConfig: places.seal(before.id, config),
+        sealedConfig: drivers.seal(before.id, config),
       });
     },
 
@@ -115,7 +115,7 @@ export function createCopyService(deps: {
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
       const { known, config, isMoved } = locationOf(input, before);
       const id = before?.id ?? newDestinationId();
-      const sealedConfig = config === undefined ? before?.sealedConfig : places.seal(id, config);
+      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.seal(id, config);
       if (sealedConfig === undefined)
         throw new AppError({
           code: "invalid_input",
@@ -148,7 +148,7 @@ export function createCopyService(deps: {
         updatedAt: now,
         seenAt: new Date(clock.seenMs()),
       };
-      if (places.locksByRules(after)) await own.assertToLockBy(after);
+      if (drivers.locksByRules(after)) await own.assertToLockBy(after);
       await store.putDestination(after, tx);
       // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
@@ -192,17 +192,17 @@ export function createCopyService(deps: {
     /** Makes new keys. @returns the recovery kit's, which is kept nowhere. */
     async beginKeys(id: string, tx: Tx): Promise<string> {
       const record = await find(id);
-      const { keys, recoveryIdentity } = await beginKeys(places.keysOf(record));
-      await store.putDestination({ ...record, sealedKeys: places.sealKeys(id, keys) }, tx);
+      const { keys, recoveryIdentity } = await beginKeys(drivers.keysOf(record));
+      await store.putDestination({ ...record, sealedKeys: drivers.sealKeys(id, keys) }, tx);
       return recoveryIdentity;
     },
     /** Enables encryption for new copies and replaces the existing ones. */
     async confirmKeys(id: string, typed: string, tx: Tx): Promise<void> {
       const record = await find(id);
-      const before = places.keysOf(record);
+      const before = drivers.keysOf(record);
       const keys = await confirmKeys(before, typed);
       const now = new Date(clock.nowMs());
-      await store.putDestination({ ...record, placedAt: now, sealedKeys: places.sealKeys(id, keys) }, tx);
+      await store.putDestination({ ...record, placedAt: now, sealedKeys: drivers.sealKeys(id, keys) }, tx);
       // Copies that only the lost keys can decrypt are created again or marked as lost.
       if (before?.areLost) await store.readAllAgain(id, { isMoved: false }, tx);
       const seenAfter = new Date((await deps.oldDatabase.read(tx))?.seenMs ?? 0);
@@ -224,11 +224,11 @@ export function createCopyService(deps: {
     /** Writes, reads and deletes a test object. @throws AppError with what the destination doesn't allow. */
     async test(id: string): Promise<void> {
       const record = await find(id);
-      const place = await places.open(record, AbortSignal.timeout(trialMs));
+      const driver = await drivers.open(record, AbortSignal.timeout(trialMs));
       try {
-        await tryPlace(deps.deletion, place, { isSealed: places.isSealed(record) });
+        await tryDriver(deps.deletion, driver, { isSealed: drivers.isSealed(record) });
       } finally {
-        place.close();
+        driver.close();
       }
     },
 
@@ -260,9 +260,9 @@ export function createCopyService(deps: {
     ): Promise<string> {
       const copy = await findCopy(id);
       if (copy.leftAt === null) throw conflict("The snapshot is already in the history.");
-      const place = await places.open(await find(copy.destinationId), new AbortController().signal);
+      const driver = await drivers.open(await find(copy.destinationId), new AbortController().signal);
       try {
-        const source = await place.open(copy.objectName, copy.version);
+        const source = await driver.open(copy.objectName, copy.version);
         if (source === null) throw conflict("The copy is missing.");
         const snapshotId = newSnapshotId();
         const context = {
@@ -288,7 +288,7 @@ export function createCopyService(deps: {
           .finally(() => source.destroy());
         return snapshotId;
       } finally {
-        place.close();
+        driver.close();
       }
     },
   };
@@ -304,4 +304,4 @@ const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: Destinat
 });
 const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;
-const isSamePlace = (one: PlaceConfig, other: PlaceConfig): boolean => placeWords(one) === placeWords(other);
+const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean => locationWords(one) === locationWords(other);

@@ -8,7 +8,7 @@ import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { withClocks } from "./copy-rules.ts";
 import { badCopiesSql, createCoverageStore } from "./coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./destination-store.ts";
-import { heldPlacesSql, heldSql, toHeldCopy } from "./held-sql.ts";
+import { heldDatacentersSql, heldSql, toHeldCopy } from "./held-sql.ts";
 import { badCopyStates, type CopyState, type ListedCopyState } from "./names.ts";
 
 export type ListedCopy = CopyRecord & { state: ListedCopyState };
@@ -228,9 +228,9 @@ export function createCopyStore({ prisma, words }: Database) {
     heldIn,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *held(destinationId: string, clock: SeenClock) {
-      for (const place of await prisma.$queryRawUnsafe<Datacenter[]>(heldPlacesSql(words), destinationId)) {
-        const copies = await heldIn(destinationId, place, clock);
-        if (copies.length > 0) yield { ...place, copies };
+      for (const dc of await prisma.$queryRawUnsafe<Datacenter[]>(heldDatacentersSql(words), destinationId)) {
+        const copies = await heldIn(destinationId, dc, clock);
+        if (copies.length > 0) yield { ...dc, copies };
       }
     },
     async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {

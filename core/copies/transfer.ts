@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { type Deletion, type Found, trialPrefix } from "#core/deletion/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import type { CopyPlace, PutOptions, Stored } from "#core/storage/contract.ts";
+import type { Driver, PutOptions, Stored } from "#core/storage/contract.ts";
 import { sealedSuffix } from "#core/storage/index.ts";
 import type { CopyRecord } from "./store.ts";
 
@@ -11,21 +11,21 @@ type Written = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | 
 /** Writes a copy and reads it back. @throws AppError if the data differs. */
 export async function copyTo(
   { readCopy }: Pick<Deletion, "readCopy">,
-  place: CopyPlace,
+  driver: Driver,
   copy: Written,
   source: Readable,
   options: Omit<PutOptions, "bytes"> = {},
 ): Promise<Stored> {
-  const stored = await place
+  const stored = await driver
     .put(copy.objectName, source, { bytes: Number(copy.bytes), ...options })
     .catch(async (error: unknown) => {
       // An earlier attempt wrote it without a result, and objects can't be overwritten there.
       const isLocked = isAppError(error) && error.code === "conflict";
-      if (isLocked && (await readCopy(place, { ...copy, version: null })) === "good")
+      if (isLocked && (await readCopy(driver, { ...copy, version: null })) === "good")
         return { version: null, lockedUntil: null };
       throw error;
     });
-  const found: Found = await readCopy(place, { ...copy, version: stored.version });
+  const found: Found = await readCopy(driver, { ...copy, version: stored.version });
   if (found === "good") return stored;
   const userMessage =
     found === "gone"
@@ -37,25 +37,25 @@ export async function copyTo(
 /** Removes the object that a new copy replaces. */
 export async function removeBefore(
   { removeReplaced }: Pick<Deletion, "removeReplaced">,
-  place: CopyPlace,
+  driver: Driver,
   { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
   stored: Stored,
 ): Promise<void> {
   // The unencrypted copy from before encryption was enabled.
   if (objectName.endsWith(sealedSuffix))
-    await removeReplaced(place, id, { objectName: objectName.slice(0, -sealedSuffix.length) });
+    await removeReplaced(driver, id, { objectName: objectName.slice(0, -sealedSuffix.length) });
   // A damaged version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
-    await removeReplaced(place, id, { objectName, version }).catch(() => undefined);
+    await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
 }
 
 /**
  * Tests all operations of a copy with a small file, and deletes it. @throws AppError with what the destination doesn't
  * allow.
  */
-export async function tryPlace(
+export async function tryDriver(
   deletion: Pick<Deletion, "readCopy" | "removeTrial">,
-  place: CopyPlace,
+  driver: Driver,
   { isSealed }: { isSealed: boolean },
 ): Promise<void> {
   const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
@@ -67,7 +67,7 @@ export async function tryPlace(
     bytes: BigInt(content.length),
     sha256: createHash("sha256").update(content).digest("hex"),
   };
-  await place.check?.();
-  const stored = await copyTo(deletion, place, copy, Readable.from([content]), { lock: "day" });
-  await deletion.removeTrial(place, objectName, stored);
+  await driver.check?.();
+  const stored = await copyTo(deletion, driver, copy, Readable.from([content]), { lock: "day" });
+  await deletion.removeTrial(driver, objectName, stored);
 }

@@ -6,7 +6,7 @@ import { createJobQueue } from "#core/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { AdoptedSnapshot, SnapshotService } from "#core/snapshots/index.ts";
-import type { CopyPlace, Listed } from "#core/storage/index.ts";
+import type { Driver, Listed } from "#core/storage/index.ts";
 import { copyIdOf, fileIdOf } from "./copy-row.ts";
 import type { FoundRow, FoundStore } from "./found-store.ts";
 import { type CopyName, folderNameOf, parseCopyName } from "./object-name.ts";
@@ -45,7 +45,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     return { clusterId: its?.id ?? null, clusterName: its?.name ?? own?.cluster ?? "" };
   }
 
-  async function read(destination: DestinationRecord, place: CopyPlace, file: Listed): Promise<void> {
+  async function read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
     const { name, changedAt } = file;
     const own = parseCopyName(name);
     const cluster = await clusterOf(destination, own);
@@ -83,11 +83,11 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     });
     try {
       if (!archiveName.test(name)) {
-        const { kind } = kindOfFile((await readStart(place, name, startBytes)) ?? Buffer.alloc(0));
+        const { kind } = kindOfFile((await readStart(driver, name, startBytes)) ?? Buffer.alloc(0));
         if (kind === "other") return await passOver(null);
         if (kind === "wrapped") return await passOver(`${name} is packed. Add it with snapkeep import.`);
       }
-      const source = await place.open(name);
+      const source = await driver.open(name);
       if (source === null) return;
       const leftAt = own && (await deps.deletion.deletedAt(own.snapshotId));
       if (own !== null && leftAt !== null) {
@@ -108,11 +108,11 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       const adoption = await snapshots
         .adopt({
           ...{ ...cluster, source, name, changedAt, own },
-          placeName: destination.name,
+          destinationName: destination.name,
           foundIn: destination.id,
-          signal: place.signal,
+          signal: driver.signal,
           subject: systemSubject(about),
-          keepPlace: (snapshot, tx) => found.put(keep(snapshot), tx),
+          saveLocation: (snapshot, tx) => found.put(keep(snapshot), tx),
         })
         .finally(() => source.destroy());
       if (adoption.kind === "known") await found.put(keep(adoption.snapshot));
@@ -125,9 +125,9 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   }
 
   return {
-    async read(destination: DestinationRecord, place: CopyPlace, file: Listed): Promise<void> {
-      const end = await turns.take(place.signal);
-      await read(destination, place, file).finally(end);
+    async read(destination: DestinationRecord, driver: Driver, file: Listed): Promise<void> {
+      const end = await turns.take(driver.signal);
+      await read(destination, driver, file).finally(end);
     },
 
     /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */

@@ -17,16 +17,16 @@ export const faultText = (
 /** A good copy in a destination on hold doesn't count, and shows the reason. */
 export function toCopy(
   row: ListedCopy,
-  place: { record: DestinationRecord; isElsewhere: boolean } | undefined,
+  holder: { record: DestinationRecord; isElsewhere: boolean } | undefined,
   /** Whether to include the destination's own words. */
   isInFull: boolean,
 ): CopyPage["rows"][number] {
-  const destination = place?.record;
+  const destination = holder?.record;
   const isHeld = destination !== undefined && isOnHold(destination);
   return toJson(copy, {
     ...row,
     destinationName: destination?.name ?? "",
-    isElsewhere: place?.isElsewhere ?? false,
+    isElsewhere: holder?.isElsewhere ?? false,
     state: isHeld && row.state === "good" ? "waiting" : row.state,
     text: isHeld ? destination.heldText : faultText(row, isInFull),
   });

@@ -3,17 +3,17 @@ import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 
-const placeOf = (path: string) => {
+const datacenterOf = (path: string) => {
   const [clusterName = "", datacenter = null] = path.split("/");
   return { clusterId: clusterName, clusterName, datacenter };
 };
 const alert = (path: string, condition: string, severity: string, detail = "") =>
   ({
-    ...{ id: `${path} ${condition}`, ...placeOf(path), condition, severity, detail },
+    ...{ id: `${path} ${condition}`, ...datacenterOf(path), condition, severity, detail },
     ...{ title: `${path} ${condition}.`, action: null, since: "2026-07-23T02:00:00.000Z" },
   }) as AlarmView;
 const known = ["a/1", "a/2", "a/3", "b/1", "b/2"].map((path) => ({
-  health: placeOf(path) as DatacenterHealth,
+  health: datacenterOf(path) as DatacenterHealth,
   denial: path.startsWith("b") ? "ACL not found" : null,
 }));
 const sizes = new Map([

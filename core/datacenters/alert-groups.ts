@@ -87,7 +87,7 @@ export function groupAlerts(
     const members: Members = [first, ...others];
     const affected =
       first.datacenter === null ? (inCluster.get(first.clusterId) ?? []).map(({ health }) => health) : all;
-    const datacenters = placesOf(affected);
+    const datacenters = datacentersOf(affected);
     const denial = denialOf(first);
     const words = denial === null ? wordsOf(members, datacenters, sizes) : tokenWords(first, denial);
     const { severity } = all.toSorted(worstFirst)[0] ?? first;
@@ -99,11 +99,11 @@ export function groupAlerts(
     .map(({ rank: _, ...group }) => group);
 }
 
-function placesOf(all: readonly Pick<AlarmView, "clusterId" | "clusterName" | "datacenter">[]) {
-  const places = all.flatMap(({ clusterId, clusterName, datacenter }) =>
+function datacentersOf(all: readonly Pick<AlarmView, "clusterId" | "clusterName" | "datacenter">[]) {
+  const datacenters = all.flatMap(({ clusterId, clusterName, datacenter }) =>
     clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
   );
-  return [...new Map(places.map((place) => [keyOf(place), place])).values()];
+  return [...new Map(datacenters.map((dc) => [keyOf(dc), dc])).values()];
 }
 
 const tokenWords = (alert: AlarmView, denial: string): Words => ({
@@ -112,20 +112,20 @@ const tokenWords = (alert: AlarmView, denial: string): Words => ({
   action: replaceToken,
 });
 
-function wordsOf(all: Members, places: AlertGroup["datacenters"], sizes: ReadonlyMap<string, number>): Words {
+function wordsOf(all: Members, datacenters: AlertGroup["datacenters"], sizes: ReadonlyMap<string, number>): Words {
   const [{ condition, clusterId, clusterName, title, action }] = all;
   const causes = all.filter((one) => one.condition === condition);
   const effects = all.map((one) => (one.condition === condition ? "" : (consequences[one.condition] ?? "")));
   const detail = sentences(sharedDetail(causes), ...new Set(effects));
-  const [place] = places;
+  const [dc] = datacenters;
   if (causes.length === 1) {
     const label = pageLabels[condition];
-    if (label === undefined || place === undefined) return { title, detail, action };
-    return { title, detail, action: { kind: "link", label, href: datacenterHref(place) } };
+    if (label === undefined || dc === undefined) return { title, detail, action };
+    return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };
   }
-  const isOneCluster = places.every((one) => one.clusterId === clusterId);
-  const who = `${countOf(places.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
-  const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === places.length;
+  const isOneCluster = datacenters.every((one) => one.clusterId === clusterId);
+  const who = `${countOf(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
+  const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
   const isShared =
     action?.kind === "link" &&
     causes.every((one) => one.action?.kind === "link" && one.action.href === action.href);

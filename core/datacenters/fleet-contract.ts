@@ -5,11 +5,11 @@ import { fact } from "#core/protection/contract.ts";
 import { tones } from "./names.ts";
 import { verdict } from "./verdict-contract.ts";
 
-const place = z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string() });
+const datacenterRef = z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string() });
 const alert = alertList.shape.alarms.element;
 
 /** Only what a table shows, because a fleet can have hundreds. The datacenter's own endpoint has the rest. */
-const fleetRow = place.extend({
+const fleetRow = datacenterRef.extend({
   verdict: verdict.pick({ kind: true, tone: true, isInTrouble: true, label: true, headline: true }),
   facts: z.array(fact.pick({ name: true, state: true, title: true, short: true, at: true })),
   lastGoodAt: z.string().nullable(),
@@ -21,7 +21,7 @@ const alertGroup = alert
   .pick({ id: true, severity: true, title: true, detail: true, since: true, action: true })
   .extend({
     /** The affected ones. Empty for an alert of a destination or of Snapkeep itself. */
-    datacenters: z.array(place),
+    datacenters: z.array(datacenterRef),
     /** The cause first, then its consequences. */
     alerts: z.array(alert),
   });

@@ -78,14 +78,14 @@ export function createKeyTimeline({ contents, summaries, losses, clock }: Deps) 
     { clusterId, datacenter }: z.output<typeof timelineInput>,
     name: string,
   ): Promise<Timeline> {
-    const place = { clusterId, datacenter };
-    const history = await contents.history({ ...place, name });
+    const dc = { clusterId, datacenter };
+    const history = await contents.history({ ...dc, name });
     const isUnknown = history.last === null;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
-    const similar = isUnknown && search.q !== "" ? (await summaries.findKeys(search, [place])).rows : [];
+    const similar = isUnknown && search.q !== "" ? (await summaries.findKeys(search, [dc])).rows : [];
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
     const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
-    const hasKey = (key: Uint8Array) => losses.hasKey(place, key);
+    const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
     const presence = index === null ? null : await presenceOf(index, name, hasKey);
     // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));

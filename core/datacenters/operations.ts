@@ -49,7 +49,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
     ...reading,
     seenWith: "snapshot.read",
     auditAction: "datacenter.read",
-    target: (_: unknown, place: Datacenter) => datacenterTarget(clusters, place),
+    target: (_: unknown, dc: Datacenter) => datacenterTarget(clusters, dc),
   } as const;
   return {
     "datacenters.get": operation({
@@ -57,7 +57,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
       input: datacenterRef,
       output: datacenterPage,
       ...one,
-      run: ({ caller }, place) => datacenters.get(viewerOf(caller), place),
+      run: ({ caller }, dc) => datacenters.get(viewerOf(caller), dc),
     }),
     "datacenters.check": operation({
       api: [
@@ -69,7 +69,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
       input: datacenterRef,
       output: datacenterPage,
       ...one,
-      run: ({ caller }, place) => datacenters.check(viewerOf(caller), place),
+      run: ({ caller }, dc) => datacenters.check(viewerOf(caller), dc),
     }),
     "datacenters.timeline": operation({
       api: [`GET ${path}/timeline`, "List what happened in a datacenter or to one of its keys, newest first"],

@@ -11,13 +11,13 @@ import { textOf } from "./phrase.ts";
 
 let room: RecoveryRoom;
 let aheadMs = 0;
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 const snapkeep = () => room.snapkeep();
 const remove = (prefix: string) => callConsul(room.target, "DELETE", `/v1/kv/${prefix}?recurse`);
 const pick = (snapshotId: string, key?: string) =>
-  snapkeep().execute("datacenters.pick", { ...place, snapshotId, key });
+  snapkeep().execute("datacenters.pick", { ...dc, snapshotId, key });
 const timeline = (more: Partial<TimelineInput> = {}) =>
-  snapkeep().execute("datacenters.timeline", { ...place, ...more });
+  snapkeep().execute("datacenters.timeline", { ...dc, ...more });
 const titles = async (more?: Partial<TimelineInput>) =>
   (await timeline(more)).rows.map(({ title }) => textOf(title));
 
@@ -25,7 +25,7 @@ async function look() {
   await snapkeep().runtime.summarize();
   await snapkeep().runtime.checkLive();
   await snapkeep().runtime.watch();
-  return snapkeep().execute("datacenters.get", place);
+  return snapkeep().execute("datacenters.get", dc);
 }
 
 async function restore(action: DatacenterAction | undefined): Promise<void> {
@@ -187,7 +187,7 @@ describe("the page of a datacenter", () => {
     expect(JSON.stringify(list)).not.toContain(clusterId);
     const notFound = { code: "not_found" };
     for (const name of ["datacenters.get", "datacenters.check", "datacenters.timeline"] as const)
-      await expect(snapkeep().execute(name, place, caller)).rejects.toMatchObject(notFound);
+      await expect(snapkeep().execute(name, dc, caller)).rejects.toMatchObject(notFound);
     const own = { clusterId: other.id, datacenter: "dc1", snapshotId: room.snapshotId };
     await expect(snapkeep().execute("datacenters.pick", own, caller)).rejects.toMatchObject(notFound);
   });

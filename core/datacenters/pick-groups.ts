@@ -1,4 +1,4 @@
-import type { ChangedPlace } from "#core/archive/changes/index.ts";
+import type { ChangedPath } from "#core/archive/changes/index.ts";
 import { type ComingBack, lossWords, type MissingPart } from "#core/changes/contract.ts";
 import { createRoutine } from "#core/changes/index.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
@@ -15,16 +15,16 @@ function noteOf({ kind, selections }: MissingPart): string {
 }
 
 function missingGroup(part: ComingBack["parts"][number]): PickGroup {
-  const { kind, place, count, names, selections, lossId } = part;
+  const { kind, place: keyPath, count, names, selections, lossId } = part;
   const [name] = names;
-  const isSingle = place === null ? count === 1 && name !== undefined : !place.isFolder;
-  const text = place?.text ?? (isSingle ? name : undefined) ?? "";
+  const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
+  const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
   const countText = lossWords([part]);
   return {
-    id: `missing:${lossId}:${kind}:${place?.keyId ?? ""}`,
-    title: text !== "" ? named(text) : say(place === null ? someOf(names, 2) : "Keys in all folders"),
+    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
+    title: text !== "" ? named(text) : say(keyPath === null ? someOf(names, 2) : "Keys in all folders"),
     ...{ count, countText, selections, note: noteOf(part) },
-    names: isSingle ? [] : inside(place?.text ?? "", names),
+    names: isSingle ? [] : inside(keyPath?.text ?? "", names),
     isPreselected: lossId !== null && selections.length > 0,
   };
 }
@@ -38,10 +38,10 @@ const separateMax = 8;
 export function routineAmong(history: Parameters<typeof createRoutine>[0], pickedAt: string, nowMs: number) {
   const { lostIn } = createRoutine(history);
   const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
-  return ({ kind, place, count }: MissingPart): boolean => {
-    if (kind === "kv" && place === null) return false;
+  return ({ kind, place: keyPath, count }: MissingPart): boolean => {
+    if (kind === "kv" && keyPath === null) return false;
     const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
-    const removedFrom = place === null ? [] : [{ ...place, ...counts }];
+    const removedFrom = keyPath === null ? [] : [{ ...keyPath, ...counts }];
     const takenAt = new Date(nowMs).toISOString();
     return lostIn({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0;
   };
@@ -72,7 +72,7 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
   if (parts.length === 0) return [];
   const selections = parts.flatMap((part) => part.selections);
   const isTooMany = selections.length > selectionsMax / 2;
-  const names = parts.flatMap(({ place, names }) => (place === null ? names : [place.text]));
+  const names = parts.flatMap(({ place: keyPath, names }) => (keyPath === null ? names : [keyPath.text]));
   const group = {
     ...{ id: `missing:${id}`, title: say(title), names, isPreselected: false },
     ...{ count: parts.reduce((sum, { count }) => sum + count, 0), countText: lossWords(parts) },
@@ -83,7 +83,7 @@ function joined(id: string, title: string, parts: readonly MissingPart[]): PickG
 }
 
 /** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */
-export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPlace): PickGroup {
+export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
   const byPrefix = isUtf8 ? [{ prefix: text }] : [];
   return {
     ...{ id: `changed:${keyId}`, title: named(text), count, countText: countOf(count, "key"), note: "" },

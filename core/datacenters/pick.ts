@@ -42,15 +42,15 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     if (known !== undefined) return known;
     const [before, after] = [await open(id), await open(latestId)];
     if (before === null || after === null) return null;
-    const { places, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
-    const found = { ...counts, places: places.slice(0, revertedMax) };
+    const { places: keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
+    const found = { ...counts, places: keyPaths.slice(0, revertedMax) };
     if (pairs.size >= pairsKept) pairs.clear();
     pairs.set(`${id} ${latestId}`, found);
     return found;
   }
 
   async function listsOf(
-    place: Datacenter,
+    dc: Datacenter,
     takenAt: string,
     back: ComingBack | null,
     changed: ChangedKeys | null,
@@ -58,7 +58,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     if (back === null) return unreadable;
     const nowMs = clock.nowMs();
     const hasOthers = back.parts.some(({ lossId }) => lossId === null);
-    const history = hasOthers ? await losses.history(place, new Date(nowMs - routineMs)) : [];
+    const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
     const reverted = changed?.places.map(changedGroup) ?? [];
     const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
     const isLive = back.comparedWith === "live";
@@ -72,7 +72,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
-  async function listsOfKey(place: Datacenter, id: string, name: string): Promise<Lists> {
+  async function listsOfKey(dc: Datacenter, id: string, name: string): Promise<Lists> {
     const index = await open(id);
     if (index === null) return unreadable;
     const {
@@ -80,7 +80,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
       keys: count,
       present,
       missing,
-    } = await presenceOf(index, name, (key) => losses.hasKey(place, key));
+    } = await presenceOf(index, name, (key) => losses.hasKey(dc, key));
     if (count === 0) return { comesBack: [], reverted: [], note: "This snapshot doesn't have it." };
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
@@ -115,10 +115,10 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     if (keyOf(snapshot) !== keyOf(input)) throw noSuch("snapshot");
     const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
     const changed = isOlder ? await changedBetween(id, latest.id) : null;
-    const place = { clusterId, datacenter };
-    const back = key === "" ? await losses.comingBack(place, id) : null;
+    const dc = { clusterId, datacenter };
+    const back = key === "" ? await losses.comingBack(dc, id) : null;
     const lists =
-      key === "" ? await listsOf(place, snapshot.takenAt, back, changed) : await listsOfKey(place, id, key);
+      key === "" ? await listsOf(dc, snapshot.takenAt, back, changed) : await listsOfKey(dc, id, key);
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
     const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
     return { snapshot, ...lists, everythingText };

@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import type { AlarmView } from "#core/notifications/contract.ts";
-import type { ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
+import type { ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
 import { answerOf } from "./schedules-answer.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");
 
-function place(
+function dc(
   datacenter: string,
   state: string | null,
-  change: Partial<ScheduledPlace> = {},
-): ScheduledPlace {
+  change: Partial<ScheduledDatacenter> = {},
+): ScheduledDatacenter {
   const lastRun = state === null ? null : { state, dueAt: "2026-07-23T02:22:00Z", text: "No cluster leader" };
   const where = { clusterId: "c-1", clusterName: "prod", datacenter };
   return {
@@ -18,7 +18,7 @@ function place(
     nextAt: "2026-07-23T03:22:00Z",
     lastRun,
     ...change,
-  } as ScheduledPlace;
+  } as ScheduledDatacenter;
 }
 const alarm = (datacenter: string, severity: AlarmView["severity"], title: string): AlarmView => ({
   id: title,
@@ -35,14 +35,14 @@ const alarm = (datacenter: string, severity: AlarmView["severity"], title: strin
   told: [],
   silence: null,
 });
-const answer = (places: ScheduledPlace[], alarms: AlarmView[] = [], enabled = true) => {
+const answer = (datacenters: ScheduledDatacenter[], alarms: AlarmView[] = [], enabled = true) => {
   const schedules = [{ id: "d-1", enabled }] as ScheduleList["schedules"];
-  const { tone, title, detail } = answerOf({ places, schedules }, alarms, now);
+  const { tone, title, detail } = answerOf({ places: datacenters, schedules }, alarms, now);
   return `${tone}: ${title}. ${detail}`;
 };
 
 it("is good only when every datacenter has a schedule, a good last run and no alert", () => {
-  const fine = [place("dc1", "verified"), place("dc2", "verified")];
+  const fine = [dc("dc1", "verified"), dc("dc2", "verified")];
   expect(answer(fine)).toMatch(/^good: Both datacenters are backed up on schedule\./);
   expect(answer(fine.slice(0, 1))).toMatch(/^good: dc1 is backed up on schedule\./);
   const gone = [alarm("dc1", "critical", "dc1 lost 90% of its keys.")];
@@ -52,16 +52,16 @@ it("is good only when every datacenter has a schedule, a good last run and no al
   expect(answer(fine, [{ ...(gone[0] as AlarmView), endedAt: "2026-07-23T03:00:00Z" }])).toMatch(/^good/);
   expect(answer(fine, [], false)).toMatch(/^warn: Snapshots of dc1 and dc2 are paused\./);
   for (const state of ["stale", "missed", "skipped"])
-    expect(answer([place("dc1", state)])).toMatch(/^warn: The last run of dc1 left no good snapshot\./);
-  expect(answer([place("dc1", null)])).toMatch(/^idle: dc1 waits for the first run\./);
+    expect(answer([dc("dc1", state)])).toMatch(/^warn: The last run of dc1 left no good snapshot\./);
+  expect(answer([dc("dc1", null)])).toMatch(/^idle: dc1 waits for the first run\./);
 });
 
 it("names the worst first: a failed run before a datacenter without a schedule", () => {
-  const unplanned = place("new", null, { scheduleId: null, nextAt: null });
-  expect(answer([place("dc1", "verified"), unplanned])).toBe(
+  const unplanned = dc("new", null, { scheduleId: null, nextAt: null });
+  expect(answer([dc("dc1", "verified"), unplanned])).toBe(
     "warn: new has no schedule. Snapshots are only taken manually there. Next: dc1 at 03:22.",
   );
-  expect(answer([place("dc1", "verified"), place("eu-west", "failed"), unplanned])).toBe(
+  expect(answer([dc("dc1", "verified"), dc("eu-west", "failed"), unplanned])).toBe(
     "bad: The last run of eu-west failed. No cluster leader at 02:22. dc1 ran on time. Next: dc1 at 03:22, eu-west at 03:22.",
   );
 });

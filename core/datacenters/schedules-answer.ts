@@ -2,7 +2,7 @@ import { type NameOf, namesAmong } from "#core/clusters/names.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, someOf } from "#core/kernel/words.ts";
 import type { AlarmView } from "#core/notifications/contract.ts";
-import type { ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
+import type { ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
 import type { RunState } from "#core/schedules/names.ts";
 import type { SchedulesAnswer } from "./contract.ts";
 import { sentences, withoutStop } from "./phrase.ts";
@@ -11,18 +11,18 @@ const namesMax = 3;
 
 /** Says whether all datacenters are backed up, based on the worst known problem. */
 export function answerOf(
-  { places, schedules }: ScheduleList,
+  { places: datacenters, schedules }: ScheduleList,
   alarms: readonly AlarmView[],
   now: number,
 ): SchedulesAnswer {
-  const nameOf = namesAmong(places);
-  const { names, onTime, next } = wordsOf(places, nameOf, now);
+  const nameOf = namesAmong(datacenters);
+  const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
   const open = alarms.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
-  const about = (place: ScheduledPlace): AlarmView | null =>
-    open.find((one) => one.clusterId === place.clusterId && one.datacenter === place.datacenter) ?? null;
+  const about = (dc: ScheduledDatacenter): AlarmView | null =>
+    open.find((one) => one.clusterId === dc.clusterId && one.datacenter === dc.datacenter) ?? null;
   const nothing = { alarm: null, without: null };
   const is = (...states: RunState[]) =>
-    places.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
+    datacenters.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
 
   const failed = is("failed", "retrying");
   const [first] = failed;
@@ -47,7 +47,7 @@ export function answerOf(
       alarm: worst,
     };
   }
-  const [unplanned, ...others] = places.filter(({ scheduleId }) => scheduleId === null);
+  const [unplanned, ...others] = datacenters.filter(({ scheduleId }) => scheduleId === null);
   if (unplanned !== undefined) {
     const title =
       others.length === 0
@@ -56,7 +56,7 @@ export function answerOf(
     const detail = joined(["Snapshots are only taken manually there.", next]);
     return { ...nothing, tone: "warn", title, detail, without: unplanned };
   }
-  const off = places.filter((place) => schedules.some((one) => one.id === place.scheduleId && !one.enabled));
+  const off = datacenters.filter((dc) => schedules.some((one) => one.id === dc.scheduleId && !one.enabled));
   if (off.length > 0) {
     const title = `Snapshots of ${names(off)} are paused`;
     const detail = joined(["The schedule is disabled.", next]);
@@ -67,32 +67,32 @@ export function answerOf(
     const title = `The last run of ${names(poor)} left no good snapshot`;
     return { ...nothing, tone: "warn", title, detail: joined([onTime, next]) };
   }
-  const waiting = places.filter(({ lastRun }) => lastRun === null);
-  if (places.length === 0 || waiting.length > 0) {
+  const waiting = datacenters.filter(({ lastRun }) => lastRun === null);
+  if (datacenters.length === 0 || waiting.length > 0) {
     const title =
-      places.length === 0
+      datacenters.length === 0
         ? "No datacenters yet"
         : `${names(waiting)} ${waiting.length === 1 ? "waits" : "wait"} for the first run`;
     return { ...nothing, tone: "idle", title, detail: next };
   }
   const title =
-    places.length === 1
-      ? `${names(places)} is backed up on schedule`
-      : `${places.length === 2 ? "Both" : `All ${places.length}`} datacenters are backed up on schedule`;
+    datacenters.length === 1
+      ? `${names(datacenters)} is backed up on schedule`
+      : `${datacenters.length === 2 ? "Both" : `All ${datacenters.length}`} datacenters are backed up on schedule`;
   return { ...nothing, tone: "good", title, detail: next };
 }
 
 const joined = (all: readonly string[]): string => sentences(...all);
 
-function wordsOf(places: readonly ScheduledPlace[], nameOf: NameOf, now: number) {
-  const names = (some: readonly ScheduledPlace[]): string =>
+function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: NameOf, now: number) {
+  const names = (some: readonly ScheduledDatacenter[]): string =>
     (some.length > namesMax ? someOf : allOf)(some.map(nameOf));
-  const fine = places.filter(({ lastRun }) => lastRun?.state === "verified");
-  const coming = places
+  const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");
+  const coming = datacenters
     .filter(({ nextAt }) => nextAt !== null)
     .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""))
     .slice(0, 2)
-    .map((place) => `${nameOf(place)} at ${utcShort(place.nextAt, now)}`);
+    .map((dc) => `${nameOf(dc)} at ${utcShort(dc.nextAt, now)}`);
   return {
     names,
     onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,

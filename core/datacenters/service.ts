@@ -40,17 +40,17 @@ export function createDatacenterService(deps: Deps) {
   return {
     list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
     /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
-    async kinds(viewer: Rights | null): Promise<(place: Datacenter) => VerdictKind> {
+    async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
       const { situations: all } = await situations.all(viewer);
       const kinds = new Map(all.map((known) => [keyOf(known.health), verdictOf(known).kind]));
-      return (place) => kinds.get(keyOf(place)) ?? "unknown";
+      return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
     },
-    get: async (viewer: Rights | null, place: Datacenter) => pageOf(await situations.of(viewer, place)),
+    get: async (viewer: Rights | null, dc: Datacenter) => pageOf(await situations.of(viewer, dc)),
     /** Speeds up the live check, and asks the servers if there is no leader. */
-    async check(viewer: Rights | null, place: Datacenter): Promise<DatacenterPage> {
-      await situations.askServers(place);
-      const page = pageOf(await situations.of(viewer, place));
-      deps.losses.watch(place);
+    async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
+      await situations.askServers(dc);
+      const page = pageOf(await situations.of(viewer, dc));
+      deps.losses.watch(dc);
       return page;
     },
     async timeline(input: z.output<typeof timelineInput>) {

@@ -43,8 +43,8 @@ export function createSituations(deps: SituationDeps) {
   const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
   const asking = new Map<string, Promise<void>>();
 
-  async function lastGoodOf(places: readonly Datacenter[]) {
-    const found = [...(await deps.snapshots.lastGood(places))];
+  async function lastGoodOf(datacenters: readonly Datacenter[]) {
+    const found = [...(await deps.snapshots.lastGood(datacenters))];
     return new Map(found.map(([key, { id, takenAt, archiveBytes }]) => [key, { id, takenAt, archiveBytes }]));
   }
 
@@ -76,13 +76,13 @@ export function createSituations(deps: SituationDeps) {
       const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
       const attempt = attempts.get(keyOf(health));
       const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
-      const places = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
+      const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
       return {
         ...{ name: nameOf(health), health, nowMs },
         lastGood: good.get(keyOf(health)) ?? null,
         denial: denial ?? health.tokenProblem ?? null,
         live: liveOf.get(keyOf(health)) ?? notChecked,
-        alerts: places.flatMap((place) => alertsOf.get(keyOf(place)) ?? []),
+        alerts: scopes.flatMap((scope) => alertsOf.get(keyOf(scope)) ?? []),
         facts: facts[at] ?? [],
         quorum: isCurrent ? asked.quorum : null,
       };
@@ -94,27 +94,27 @@ export function createSituations(deps: SituationDeps) {
     return { situations, unreached, alerts, sizes };
   }
 
-  async function ask(place: Datacenter, since: string | null): Promise<void> {
+  async function ask(dc: Datacenter, since: string | null): Promise<void> {
     const quorum = await readQuorum(
-      await deps.clusters.client(place.clusterId),
-      place.datacenter,
+      await deps.clusters.client(dc.clusterId),
+      dc.datacenter,
       clock.nowMs(),
     );
-    quorums.set(keyOf(place), { quorum, since, atMs: clock.monotonicMs() });
+    quorums.set(keyOf(dc), { quorum, since, atMs: clock.monotonicMs() });
   }
 
   return {
     all: (viewer: Rights | null) => read(viewer),
     /** @throws AppError `not_found` */
-    of: async (viewer: Rights | null, place: Datacenter) =>
-      (await read(viewer, place)).situations[0] as Known,
-    lastGood: async (place: Datacenter) => (await lastGoodOf([place])).get(keyOf(place)) ?? null,
+    of: async (viewer: Rights | null, dc: Datacenter) =>
+      (await read(viewer, dc)).situations[0] as Known,
+    lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
-    async askServers(place: Datacenter): Promise<void> {
-      const key = keyOf(place);
+    async askServers(dc: Datacenter): Promise<void> {
+      const key = keyOf(dc);
       const health = (await deps.health.datacenters()).datacenters.find((one) => keyOf(one) === key);
       if (health?.state !== "no_leader") return;
-      const running = asking.get(key) ?? ask(place, health.since).finally(() => asking.delete(key));
+      const running = asking.get(key) ?? ask(dc, health.since).finally(() => asking.delete(key));
       asking.set(key, running);
       await running;
     },

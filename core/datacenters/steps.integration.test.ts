@@ -16,7 +16,7 @@ import type { DatacenterPage, RecoveryStep } from "./contract.ts";
 
 let snapkeep: TestRuntime;
 let cluster: ConsulCluster;
-let place: { clusterId: string; datacenter: string };
+let dc: { clusterId: string; datacenter: string };
 let page: DatacenterPage;
 let staleId: string;
 const tokens = { management: "", own: "" };
@@ -41,7 +41,7 @@ function serversIn(text: string, pattern: RegExp): ConsulAgent[] {
 
 async function open(what: string, isWanted: (found: DatacenterPage) => boolean): Promise<void> {
   page = await waitFor(what, async () => {
-    const found = await snapkeep.execute("datacenters.check", place);
+    const found = await snapkeep.execute("datacenters.check", dc);
     if (!isWanted(found)) throw new Error(JSON.stringify([found.verdict.headline, found.now.servers]));
     return found;
   });
@@ -57,11 +57,11 @@ beforeAll(async () => {
   tokens.management = cluster.managementToken ?? "";
   tokens.own = await createToken(consul(), "snapkeep", rules);
   snapkeep = await startRuntime({ consulAddress: "", env: quickRestores });
-  place = {
+  dc = {
     clusterId: (await snapkeep.execute("clusters.create", connection(tokens.own))).id,
     datacenter: "dc1",
   };
-  expect(await snapkeep.take(place)).toMatchObject({ state: "verified" });
+  expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
   await writeKey(consul(), "later", "after the snapshot");
   await waitFor("every server to have the key", async () => {
     const values = await Promise.all(
@@ -97,13 +97,13 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
       servers: [{ name: "dc1-server-1", state: "responds" }, { state: "silent" }, { state: "silent" }],
     });
     expect(page.steps.map(({ name }) => name)).toEqual(["stale", "start", "peers", "new_servers"]);
-    expect((await snapkeep.execute("datacenters.get", place)).steps).toEqual(page.steps);
+    expect((await snapkeep.execute("datacenters.get", dc)).steps).toEqual(page.steps);
   });
 
   it("step 1 takes a stale snapshot", async () => {
     const { action } = stepOf("stale");
     const taken = await snapkeep.take({
-      ...place,
+      ...dc,
       ...(action?.kind === "take" ? { mode: action.mode } : {}),
     });
     expect(taken).toMatchObject({ state: "stale", knownLeader: false });
@@ -131,7 +131,7 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     }
     await openWithLeader();
     expect(await valueIn("later")).toBe("after the snapshot");
-    expect(await snapkeep.take(place)).toMatchObject({ state: "verified" });
+    expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
 
     expect(text).toContain("Then add servers with empty data folders.");
     const added = await startAgent(await reserveAgent(), {
@@ -149,21 +149,21 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     await Promise.all(started.splice(0).map((one) => one.stop()));
     await open("no response", ({ verdict }) => verdict.kind === "unreachable");
     const { text, action } = stepOf("new_servers");
-    expect(action).toMatchObject({ href: `/clusters?edit=${place.clusterId}` });
+    expect(action).toMatchObject({ href: `/clusters?edit=${dc.clusterId}` });
     cluster = await startConsulCluster({ address: newAddress, acl });
     started.push(cluster);
     expect(text).toContain(
       `Start Consul ${cluster.servers[0]?.version} with empty data folders; the old node names are fine`,
     );
     await snapkeep.execute("clusters.update", {
-      id: place.clusterId,
+      id: dc.clusterId,
       ...connection(cluster.managementToken ?? ""),
     });
     await open("the new servers", ({ health }) => health.serversHealthy === 3);
 
-    const { rows } = await snapkeep.execute("datacenters.timeline", place);
+    const { rows } = await snapkeep.execute("datacenters.timeline", dc);
     expect(rows.find(({ snapshot }) => snapshot?.state === "stale")?.snapshotId).toBe(staleId);
-    const restore = await restoreWords(() => snapkeep, staleId).restore(place);
+    const restore = await restoreWords(() => snapkeep, staleId).restore(dc);
     expect(restore).toMatchObject({
       state: "succeeded",
       openRepairs: { staleNodes: 3, isTokenRejected: true },
@@ -180,6 +180,6 @@ describe("a datacenter that loses two of its three servers", { timeout: 240_000 
     expect(await callConsul(consul(tokens.own), "GET", "/v1/acl/token/self")).toMatchObject({
       Policies: [{ Name: "snapkeep" }],
     });
-    expect(await snapkeep.take(place)).toMatchObject({ state: "verified" });
+    expect(await snapkeep.take(dc)).toMatchObject({ state: "verified" });
   });
 });

@@ -21,9 +21,9 @@ const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter
 /** Reads what other features have stored about datacenters. Lists are newest first. */
 export function createDatacenterStore({ prisma }: Database) {
   return {
-    snapshots: (place: Datacenter, period: Period, take: number) =>
+    snapshots: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshot.findMany({
-        where: { ...only(place), ...listed, takenAt: within(period) },
+        where: { ...only(dc), ...listed, takenAt: within(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
         select: {
@@ -40,20 +40,20 @@ export function createDatacenterStore({ prisma }: Database) {
           ...{ leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true, failureText: true },
         },
       }),
-    countSnapshots: (place: Datacenter, period: Period) =>
+    countSnapshots: (dc: Datacenter, period: Period) =>
       prisma.snapshot.count({
-        where: { ...only(place), state: { in: ["verified", "stale"] }, takenAt: within(period) },
+        where: { ...only(dc), state: { in: ["verified", "stale"] }, takenAt: within(period) },
       }),
-    changes: (place: Datacenter, period: Period, take: number) =>
+    changes: (dc: Datacenter, period: Period, take: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...only(place), takenAt: within(period) },
+        where: { ...only(dc), takenAt: within(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
       }),
     /** The first summary from a time on. */
-    nextChange: (place: Datacenter, from: Date) =>
+    nextChange: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({
-        where: { ...only(place), takenAt: { gte: from } },
+        where: { ...only(dc), takenAt: { gte: from } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
       }),
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
@@ -70,18 +70,18 @@ export function createDatacenterStore({ prisma }: Database) {
         orderBy: { since: "desc" },
         take,
       }),
-    drills: (place: Datacenter, period: Period, take: number) =>
+    drills: (dc: Datacenter, period: Period, take: number) =>
       prisma.drill.findMany({
-        where: { ...only(place), state: { not: "cancelled" }, startedAt: within(period) },
+        where: { ...only(dc), state: { not: "cancelled" }, startedAt: within(period) },
         orderBy: { startedAt: "desc" },
         take,
         select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
       }),
     /** By the time when they began to write, which is after their approval and their safety snapshot. */
-    restores: (place: Datacenter, period: Period, take: number) =>
+    restores: (dc: Datacenter, period: Period, take: number) =>
       prisma.restore.findMany({
         where: {
-          ...only(place),
+          ...only(dc),
           OR: [{ firstByteSentAt: within(period) }, { firstByteSentAt: null, startedAt: within(period) }],
         },
         orderBy: { startedAt: "desc" },
@@ -98,9 +98,9 @@ export function createDatacenterStore({ prisma }: Database) {
         },
       }),
     /** Without plans that were never applied. */
-    partialRestores: (place: Datacenter, period: Period, take: number) =>
+    partialRestores: (dc: Datacenter, period: Period, take: number) =>
       prisma.recovery.findMany({
-        where: { ...only(place), appliedAt: within(period) },
+        where: { ...only(dc), appliedAt: within(period) },
         orderBy: { appliedAt: "desc" },
         take,
         select: {

@@ -4,10 +4,10 @@ import { changeRow } from "./timeline-rows.ts";
 
 function titleOf(...names: string[]): string {
   const counts = { added: 0, changed: 0, removed: 1 };
-  const places = names.map((text) => ({ keyId: "", text, isUtf8: true, isFolder: false, ...counts }));
+  const keyPaths = names.map((text) => ({ keyId: "", text, isUtf8: true, isFolder: false, ...counts }));
   const count = names.length;
   const between = { id: "s-2", takenAt: "2026-07-23T02:32:00Z", beforeId: "s-1", href: null };
-  const lost = { places, kinds: [{ kind: "kv" as const, count }], count, leads: false };
+  const lost = { places: keyPaths, kinds: [{ kind: "kv" as const, count }], count, leads: false };
   return textOf(changeRow("removed", lost, between).title);
 }
 

@@ -82,15 +82,15 @@ function commonFolder(names: readonly string[]): string {
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
 }
 
-function placesPhrase(word: string, { places }: Unusual): Phrase {
+function pathsPhrase(word: string, { places: keyPaths }: Unusual): Phrase {
   // A summary lists the keys of a small folder one by one.
-  const folder = places.length > namedMax ? commonFolder(places.map(({ text }) => text)) : "";
+  const folder = keyPaths.length > namedMax ? commonFolder(keyPaths.map(({ text }) => text)) : "";
   if (folder !== "") return say(` ${word} `, named(folder));
-  const names = places.filter(({ text }) => text !== "").map(({ text }) => named(text));
-  if (names.length === 0 || names.length < places.length) return [];
+  const names = keyPaths.filter(({ text }) => text !== "").map(({ text }) => named(text));
+  if (names.length === 0 || names.length < keyPaths.length) return [];
   const shown = names.slice(0, namedMax).flatMap((name, at) => (at === 0 ? name : say(", ", name)));
   const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : "";
-  return say(places.every(({ isFolder }) => isFolder) ? ` ${word} ` : ": ", shown, more);
+  return say(keyPaths.every(({ isFolder }) => isFolder) ? ` ${word} ` : ": ", shown, more);
 }
 
 /** What happened between two snapshots and isn't routine. */
@@ -102,7 +102,7 @@ export function changeRow(
 ): TimelineRow {
   const keys = what.kinds.filter((one) => one.kind === "kv");
   const others = lossWords(what.kinds.filter((one) => one.kind !== "kv"));
-  const where = placesPhrase(kind === "removed" ? "from" : "in", what);
+  const where = pathsPhrase(kind === "removed" ? "from" : "in", what);
   return row({
     ...{
       id: `${kind}:${between.id}`,

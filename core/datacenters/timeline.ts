@@ -43,9 +43,9 @@ const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-function writtenWords({ places, kinds }: Unusual, change: SnapshotChange) {
+function writtenWords({ places: keyPaths, kinds }: Unusual, change: SnapshotChange) {
   const counts = [
-    ...places,
+    ...keyPaths,
     ...change.kinds.filter(({ kind }) => kind !== "kv" && kinds.some((one) => one.kind === kind)),
   ];
   const [isAdded, isChanged] = [
@@ -76,13 +76,13 @@ function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
 export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
   /** The snapshots and summaries of a period, which is shortened if it has too many. */
-  async function scan(place: Datacenter, wanted: Period) {
-    const snapshots = await store.snapshots(place, wanted, scannedMax);
-    const records = await store.changes(place, wanted, scannedMax);
+  async function scan(dc: Datacenter, wanted: Period) {
+    const snapshots = await store.snapshots(dc, wanted, scannedMax);
+    const records = await store.changes(dc, wanted, scannedMax);
     const ends = [snapshots, records].map((all) => all[scannedMax - 1]?.takenAt.getTime() ?? 0);
     const from = new Date(Math.max(wanted.from.getTime(), ...ends));
     // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
-    const next = wanted.until === null ? null : await store.nextChange(place, wanted.until);
+    const next = wanted.until === null ? null : await store.nextChange(dc, wanted.until);
     const earlier = records.flatMap(({ beforeId, beforeAt }) =>
       beforeId !== null && beforeAt !== null && beforeAt < from ? [beforeId] : [],
     );
@@ -96,24 +96,24 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     };
   }
 
-  async function eventRows(place: Datacenter, period: Period, take: number): Promise<TimelineRow[]> {
+  async function eventRows(dc: Datacenter, period: Period, take: number): Promise<TimelineRow[]> {
     const nowMs = clock.nowMs();
     return [
-      ...(await store.alerts(place, period, take)).map((one) => alertRow(one, nowMs)),
-      ...(await store.drills(place, period, take)).map(drillRow),
-      ...(await store.restores(place, period, take)).map((one) => restoreRow(one, nowMs)),
-      ...(await store.partialRestores(place, period, take)).map(partialRestoreRow),
+      ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, nowMs)),
+      ...(await store.drills(dc, period, take)).map(drillRow),
+      ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
+      ...(await store.partialRestores(dc, period, take)).map(partialRestoreRow),
     ];
   }
 
   async function rowsAt(
-    place: Datacenter,
+    dc: Datacenter,
     at: Position,
     limit: number,
     now: { latestId?: string | undefined; losses: Loss[] },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
-    const { period, snapshots, changes, next } = await scan(place, wanted);
+    const { period, snapshots, changes, next } = await scan(dc, wanted);
     const keys = new Map(
       changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
     );
@@ -123,7 +123,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
     const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
     const routine = createRoutine(
-      Number.isNaN(oldestMs) ? [] : await losses.history(place, new Date(oldestMs - routineMs), newest),
+      Number.isNaN(oldestMs) ? [] : await losses.history(dc, new Date(oldestMs - routineMs), newest),
     );
     const shown = new Set([
       now.latestId,
@@ -137,7 +137,7 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const isIn = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [...now.losses.map(lossRow), ...unusual].filter(isIn);
-    const rows = [...own, ...others, ...(await eventRows(place, period, limit + 1))].sort(newestFirst);
+    const rows = [...own, ...others, ...(await eventRows(dc, period, limit + 1))].sort(newestFirst);
     // Changes that weren't compared yet can't be called routine.
     const isCompared = (one: SnapshotEntry) => one.state === "failed" || keys.has(one.id);
     const folded = new Set(

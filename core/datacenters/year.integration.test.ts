@@ -20,7 +20,7 @@ let consul: Awaited<ReturnType<typeof startConsulServer>>;
 function changeOf(age: number) {
   const [text, removed] = age === accident ? ["payments/routes/", 30] : ["deploy/locks/", 2];
   const counts = { added: 0, changed: 0, removed };
-  const places = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
+  const keyPaths = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
   return {
     ...{
       id: idOf(age),
@@ -32,7 +32,7 @@ function changeOf(age: number) {
     },
     isTaken: true,
     kindsJson: JSON.stringify([{ kind: "kv", before: 500, after: 500, churn: 0, ...counts }]),
-    ...{ mostlyInJson: places, removedFromJson: places },
+    ...{ mostlyInJson: keyPaths, removedFromJson: keyPaths },
   };
 }
 

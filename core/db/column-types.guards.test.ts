@@ -14,7 +14,7 @@ import type { RecoveryState } from "#core/recoveries/names.ts";
 import type { RestorePhase, RestoreState, RestoreStep } from "#core/restore/names.ts";
 import type { RunState } from "#core/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/snapshots/names.ts";
-import type { PlaceKind } from "#core/storage/names.ts";
+import type { DestinationKind } from "#core/storage/names.ts";
 import type { Verdict } from "#core/verdict/verdict.ts";
 import type { Tx } from "./database.ts";
 import { type ColumnTypes, columnValues } from "./generated/columns.ts";
@@ -61,7 +61,7 @@ it("the schema and the features have the same lists", () => {
   expectTypeOf<ColumnTypes["Copy"]["state"]>().toEqualTypeOf<CopyState>();
   expectTypeOf<ColumnTypes["Delivery"]["kind"]>().toEqualTypeOf<Message["kind"]>();
   expectTypeOf<ColumnTypes["Destination"]>().toEqualTypeOf<{
-    kind: PlaceKind;
+    kind: DestinationKind;
     heldFor: HeldFor;
     databaseChoice: DatabaseChoice;
   }>();

@@ -163,7 +163,7 @@ it.each<[string, { deletedMs: number | null; row?: SnapshotChange }, boolean]>([
 it("other code gets archives and destinations without the functions that delete", async () => {
   const room = await newRoom();
   await room.addDestinations({ a: {} });
-  const place = await room.open("a", (whole) => ({ ...whole, endTrial: (name) => whole.remove(name) }));
+  const driver = await room.open("a", (whole) => ({ ...whole, endTrial: (name) => whole.remove(name) }));
   expect(room.deletion.archives).not.toHaveProperty("remove");
-  for (const name of ["remove", "endTrial", "tidyUp"]) expect(place).not.toHaveProperty(name);
+  for (const name of ["remove", "endTrial", "tidyUp"]) expect(driver).not.toHaveProperty(name);
 });

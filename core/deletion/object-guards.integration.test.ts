@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
-import type { CopyPlace, RemovablePlace } from "#core/storage/index.ts";
+import type { Driver, RemovableDriver } from "#core/storage/index.ts";
 import { content, type DeletionRoom, daysAgo, prepareDeletionRooms } from "../../testing/deletion-room.ts";
 import { refusal } from "../../testing/refusal.ts";
 import { createFresh } from "./fresh.ts";
@@ -13,29 +13,29 @@ const newRoom = prepareDeletionRooms();
 const stored = { version: null, lockedUntil: null };
 
 /** A destination with the copy `s@a` and another object. */
-async function roomWith(name: string, around?: (place: RemovablePlace) => RemovablePlace) {
+async function roomWith(name: string, around?: (driver: RemovableDriver) => RemovableDriver) {
   const room = await newRoom();
   await room.addDestinations({ a: {} });
   await room.addCopies({ "s@a": {} });
   const file = path.join(room.folder, "copies", "a", name);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, content);
-  return { room, file, place: await room.open("a", around) };
+  return { room, file, driver: await room.open("a", around) };
 }
 
 describe("an object in a destination", () => {
-  type Removal = (room: DeletionRoom, place: CopyPlace, name: string) => Promise<unknown>;
-  const asTrial: Removal = (r, place, name) => r.deletion.removeTrial(place, name, stored);
-  const asBackup: Removal = (r, place, name) => r.deletion.removeBackup(place, name);
+  type Removal = (room: DeletionRoom, driver: Driver, name: string) => Promise<unknown>;
+  const asTrial: Removal = (r, driver, name) => r.deletion.removeTrial(driver, name, stored);
+  const asBackup: Removal = (r, driver, name) => r.deletion.removeBackup(driver, name);
   const asReplaced =
     (before: (room: DeletionRoom) => unknown): Removal =>
-    async (r, place, objectName) => {
+    async (r, driver, objectName) => {
       await before(r);
-      await r.deletion.removeReplaced(place, "s@a", { objectName });
+      await r.deletion.removeReplaced(driver, "s@a", { objectName });
     };
-  const asCopy: Removal = async (r, place, objectName) => {
+  const asCopy: Removal = async (r, driver, objectName) => {
     await r.addCopies({ "t@a": { state: "expired" } });
-    await r.deletion.removeCopy(place, { ...(await r.copy("s@a")), objectName });
+    await r.deletion.removeCopy(driver, { ...(await r.copy("s@a")), objectName });
   };
 
   it.each<[string, string, Removal]>([
@@ -43,8 +43,8 @@ describe("an object in a destination", () => {
     ["a database backup", "snapkeep-database/1", asBackup],
     ["replaced by a copy that was read", "old", asReplaced((r) => r.read("s@a"))],
   ])("is deleted if it is %s", async (_, name, remove) => {
-    const { room, file, place } = await roomWith(name);
-    await remove(room, place, name);
+    const { room, file, driver } = await roomWith(name);
+    await remove(room, driver, name);
     expect(existsSync(file)).toBe(false);
     expect(room.filesIn("a")).toContain("s@a");
   });
@@ -69,11 +69,11 @@ describe("an object in a destination", () => {
     [
       "is in a destination that was opened in another way",
       "snapkeep-test-1",
-      (r, place, name) => asTrial(r, { ...place }, name),
+      (r, driver, name) => asTrial(r, { ...driver }, name),
     ],
   ])("stays if it %s", async (_, name, remove) => {
-    const { room, file, place } = await roomWith(name);
-    expect(await refusal(remove(room, place, name))).not.toBe("ok");
+    const { room, file, driver } = await roomWith(name);
+    expect(await refusal(remove(room, driver, name))).not.toBe("ok");
     expect(existsSync(file)).toBe(true);
   });
 
@@ -84,24 +84,24 @@ describe("an object in a destination", () => {
     ["foreign.partial", 3, true],
     ["own", 3, true],
   ])("named %s and %i days old survives the removal of leftovers: %s", async (name, days, stays) => {
-    const { room, file, place } = await roomWith(name);
+    const { room, file, driver } = await roomWith(name);
     utimesSync(file, daysAgo(days), daysAgo(days));
-    await room.deletion.removeLeftovers(place, { isOwn: (one) => one === "own", before: daysAgo(2) });
+    await room.deletion.removeLeftovers(driver, { isOwn: (one) => one === "own", before: daysAgo(2) });
     expect(existsSync(file)).toBe(stays);
   });
 
   it("is read and deleted in the version that Snapkeep wrote", async () => {
-    const { room, place } = await roomWith("s@a.1", (whole) => ({
+    const { room, driver } = await roomWith("s@a.1", (whole) => ({
       ...whole,
       open: (name, version) => whole.open(`${name}.${version}`),
       remove: (name, version) => whole.remove(`${name}.${version}`),
     }));
     for (const version of [2, 3]) writeFileSync(`${room.copyFile("s@a")}.${version}`, "other bytes");
     const copy = await room.setCopy("s@a", { version: "1", state: "expired" });
-    expect(await room.deletion.readCopy(place, copy)).toBe("good");
-    await room.deletion.removeReplaced(place, copy.id, { ...copy, version: "2" });
+    expect(await room.deletion.readCopy(driver, copy)).toBe("good");
+    await room.deletion.removeReplaced(driver, copy.id, { ...copy, version: "2" });
     expect(room.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
-    await room.deletion.removeCopy(place, copy);
+    await room.deletion.removeCopy(driver, copy);
     expect(room.filesIn("a")).toEqual(["s@a", "s@a.3"]);
   });
 
@@ -111,13 +111,13 @@ describe("an object in a destination", () => {
     [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
   ])("of a test that can't be deleted (%s) ends it with: %s", async (error, result) => {
     const endTrial = () => Promise.reject(error);
-    const { room, place } = await roomWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
-    expect(await refusal(asTrial(room, place, "snapkeep-test-1"))).toBe(result);
+    const { room, driver } = await roomWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
+    expect(await refusal(asTrial(room, driver, "snapkeep-test-1"))).toBe(result);
   });
 });
 
 describe("reading a copy", () => {
-  const failing = (error: Error) => (whole: RemovablePlace) => ({
+  const failing = (error: Error) => (whole: RemovableDriver) => ({
     ...whole,
     open: async () =>
       Readable.from(
@@ -147,8 +147,8 @@ describe("reading a copy", () => {
     ["is refused by the destination", failure("forbidden"), "forbidden"],
     ["loses its connection after the last byte", failing(new Error("reset")), "storage_failed"],
   ])("that %s doesn't count, and only blames the copy for its own faults", async (_, around, result) => {
-    const { room, place } = await roomWith("other", around);
-    const reading = room.deletion.readCopy(place, await room.copy("s@a"));
+    const { room, driver } = await roomWith("other", around);
+    const reading = room.deletion.readCopy(driver, await room.copy("s@a"));
     expect(await reading.catch((error: AppError) => error.code)).toBe(result);
     expect(room.deletion.isFresh("s@a")).toBe(false);
   });

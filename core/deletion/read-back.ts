@@ -3,20 +3,20 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 
 /** The result of reading a whole copy. `sealed`: it is encrypted, and no known key can decrypt it. */
 export type Found = "good" | "damaged" | "gone" | "sealed";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
 export async function readBack(
-  place: CopyPlace,
+  driver: Driver,
   { objectName, sha256, version }: { objectName: string; sha256: string; version: string | null },
 ): Promise<Found> {
-  const source = await place.open(objectName, version);
+  const source = await driver.open(objectName, version);
   if (source === null) return "gone";
   try {
-    return (await digestOf(source, place.signal)) === sha256 ? "good" : "damaged";
+    return (await digestOf(source, driver.signal)) === sha256 ? "good" : "damaged";
   } catch (error) {
     // All other errors concern the destination, not the copy.
     if (isAppError(error) && error.code === "archive_invalid") return "damaged";

@@ -3,9 +3,9 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type {
   ArchiveStore,
-  CopyPlace,
+  Driver,
   Leftovers,
-  RemovablePlace,
+  RemovableDriver,
   RemovableStore,
   Stored,
 } from "#core/storage/index.ts";
@@ -29,26 +29,26 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
   const { clock } = deps;
   const store = createDeletionStore(deps.db);
   const { remove: removeArchive, ...archives } = deps.archives;
-  const removers = new WeakMap<CopyPlace, RemovablePlace & { location: Location }>();
+  const removers = new WeakMap<Driver, RemovableDriver & { location: Location }>();
   /** Copies that this process has read in full, with their locations. After a restart, they are read again. */
   const readings = createFresh<Location>(clock);
   /** Archives that were read in full here, with the time of their file then. */
   const wholeArchives = createFresh<number>(clock);
 
-  function removerOf(place: CopyPlace) {
-    const found = removers.get(place);
-    if (found === undefined) throw new Error("a place that was not opened through guardPlace");
+  function removerOf(driver: Driver) {
+    const found = removers.get(driver);
+    if (found === undefined) throw new Error("a driver that was not opened through guardDriver");
     return found;
   }
   async function readCopy(
-    place: CopyPlace,
+    driver: Driver,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<Found> {
-    const found = await readBack(place, copy).catch((error: unknown) => {
+    const found = await readBack(driver, copy).catch((error: unknown) => {
       readings.delete(copy.id);
       throw error;
     });
-    if (found === "good") readings.set(copy.id, removerOf(place).location);
+    if (found === "good") readings.set(copy.id, removerOf(driver).location);
     else readings.delete(copy.id);
     return found;
   }
@@ -68,10 +68,10 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** The archive store for all other code. */
     archives: archives as ArchiveStore,
     /** Removes the functions that delete from an opened destination. */
-    guardPlace(whole: RemovablePlace, { id, sealedConfig, sealedKeys }: Location): CopyPlace {
-      const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...place } = whole;
-      removers.set(place, { ...whole, location: { id, sealedConfig, sealedKeys } });
-      return place;
+    guardDriver(whole: RemovableDriver, { id, sealedConfig, sealedKeys }: Location): Driver {
+      const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...driver } = whole;
+      removers.set(driver, { ...whole, location: { id, sealedConfig, sealedKeys } });
+      return driver;
     },
     readCopy,
     /** Whether a copy was read in full within the last day. */
@@ -129,34 +129,34 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       return false;
     },
     /** Deletes a copy that was claimed. */
-    async removeCopy(place: CopyPlace, { id, objectName, version }: CopyToDelete): Promise<void> {
+    async removeCopy(driver: Driver, { id, objectName, version }: CopyToDelete): Promise<void> {
       if (!(await store.isClaimed(id))) throw conflict("The copy is still needed.");
-      await removerOf(place).remove(objectName, version);
+      await removerOf(driver).remove(objectName, version);
     },
     /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
     async removeReplaced(
-      place: CopyPlace,
+      driver: Driver,
       copyId: string,
       old: { objectName: string; version?: string | null },
     ): Promise<void> {
       if (readings.get(copyId) === null) throw conflict("The new copy was not read back.");
-      await removerOf(place).remove(old.objectName, old.version);
+      await removerOf(driver).remove(old.objectName, old.version);
     },
-    async removeTrial(place: CopyPlace, name: string, stored: Stored): Promise<void> {
+    async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {
       if (!name.startsWith(trialPrefix)) throw new Error(`${name} is no trial`);
-      const { remove, endTrial } = removerOf(place);
+      const { remove, endTrial } = removerOf(driver);
       await (endTrial?.(name, stored) ?? remove(name, stored.version)).catch((error: unknown) => {
         // A container that locks all objects also keeps test objects.
         if (!isAppError(error) || error.code !== "conflict") throw error;
       });
     },
     /** Removes an old database backup. */
-    async removeBackup(place: CopyPlace, name: string): Promise<void> {
+    async removeBackup(driver: Driver, name: string): Promise<void> {
       if (!name.startsWith(backupPrefix)) throw new Error(`${name} is no backup`);
-      await removerOf(place).remove(name);
+      await removerOf(driver).remove(name);
     },
     /** Removes unfinished uploads and old test objects. @returns how many uploads there were. */
-    removeLeftovers: async (place: CopyPlace, which: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
-      (await removerOf(place).tidyUp?.({ ...which, trialPrefix })) ?? 0,
+    removeLeftovers: async (driver: Driver, which: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
+      (await removerOf(driver).tidyUp?.({ ...which, trialPrefix })) ?? 0,
   };
 }

@@ -280,7 +280,7 @@ describe("a schedule", () => {
   const iso = (atMs: number) => new Date(atMs).toISOString();
   let nowMs: number;
   const clock = { nowMs: () => nowMs, monotonicMs: () => performance.now() };
-  const place = { clusterId, datacenter: "dc1" };
+  const dc = { clusterId, datacenter: "dc1" };
   const withClock = (): TestRuntimeOptions => ({ ...options(), clock, drillScheduleEveryMs: 25 });
 
   const list = async () => (await snapkeep.execute("drills.list", {})).rows.reverse();
@@ -297,7 +297,7 @@ describe("a schedule", () => {
    * Takes two minutes of the test's clock.
    */
   async function twoLooks(): Promise<void> {
-    const other = { ...place, datacenter: "dc2", cron: "* * * * *" };
+    const other = { ...dc, datacenter: "dc2", cron: "* * * * *" };
     await snapkeep.execute("drills.saveSchedule", other);
     for (const _ of ["first", "second"]) {
       const beforeMs = nowMs;
@@ -323,7 +323,7 @@ describe("a schedule", () => {
     await snapkeep.take();
     nowMs += 1_000;
     const newest = await snapkeep.take();
-    await snapkeep.execute("drills.saveSchedule", { ...place, cron: "0 4 * * *" });
+    await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     expect(await schedule()).toMatchObject({
       nextAt: iso(beginMs + 60_000),
       lastSlotAt: null,
@@ -350,7 +350,7 @@ describe("a schedule", () => {
 
   it("runs only the latest missed time after downtime, and none twice after the clock was set back", async () => {
     await snapkeep.take();
-    await snapkeep.execute("drills.saveSchedule", { ...place, cron: "0 * * * *" });
+    await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 * * * *" });
     const { dataFolder } = snapkeep;
     await snapkeep.stop();
     nowMs = beginMs + 3 * dayMs;
@@ -375,7 +375,7 @@ describe("a schedule", () => {
 
   it("a slot that comes while another drill runs has its turn when that has ended", async () => {
     const { id: snapshotId } = await snapkeep.take();
-    await snapkeep.execute("drills.saveSchedule", { ...place, cron: "0 4 * * *" });
+    await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     const byHand = await snapkeep.execute("drills.start", { snapshotId });
     nowMs = beginMs + 61_000;
     const rows = await waitForDrills(2);
@@ -390,7 +390,7 @@ describe("a schedule", () => {
 
   it("waits for the end of a restore; a manual drill doesn't", async () => {
     const { id: snapshotId } = await snapkeep.take();
-    await snapkeep.execute("drills.saveSchedule", { ...place, cron: "0 4 * * *" });
+    await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     await askRecords(
       snapkeep.dataFolder,
       `INSERT INTO "Restore" ("id", "state", "phase", "snapshotId", "clusterId", "clusterName", "datacenter", "reason",
@@ -416,7 +416,7 @@ describe("a schedule", () => {
 
   it("a slot that another start has taken is left to it", async () => {
     const { id: snapshotId } = await snapkeep.take();
-    const { id } = await snapkeep.execute("drills.saveSchedule", { ...place, cron: "0 4 * * *" });
+    const { id } = await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "0 4 * * *" });
     await askRecords(
       snapkeep.dataFolder,
       `INSERT INTO "Drill" ("id", "state", "phase", "snapshotId", "clusterName", "trigger", "scheduleId", "slot", "byName",
@@ -431,20 +431,20 @@ describe("a schedule", () => {
   it("doesn't run if it is off or removed; there is one per datacenter; invalid fields are reported", async () => {
     await snapkeep.take();
     const first = await snapkeep.execute("drills.saveSchedule", {
-      ...place,
+      ...dc,
       cron: "0 4 * * *",
       enabled: false,
     });
     expect((await schedule())?.nextAt).toBeNull();
     nowMs = beginMs + dayMs;
-    const second = await snapkeep.execute("drills.saveSchedule", { ...place, cron: "30 5 * * *" });
+    const second = await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "30 5 * * *" });
     expect(second).toEqual(first);
     for (const [cron, words] of [
       ["0 25 * * *", "0 25 * * * isn't a valid cron expression: Invalid value for hour: 25."],
       ["0 4 * * * *", "0 4 * * * * doesn't have five fields."],
       ["0 0 31 2 *", "0 0 31 2 * never runs."],
     ] as const)
-      await expect(snapkeep.execute("drills.saveSchedule", { ...place, cron })).rejects.toMatchObject({
+      await expect(snapkeep.execute("drills.saveSchedule", { ...dc, cron })).rejects.toMatchObject({
         code: "invalid_input",
         field: "cron",
         userMessage: expect.stringContaining(words),

@@ -31,7 +31,7 @@ export function createDrillOperations(deps: {
   const targetOf = async (id: string) => {
     const { snapshotId, clusterId, datacenter } = await drills.get(id);
     const label = snapshotLabel(datacenter, snapshotId);
-    return { kind: "drill", id, label, snapshotId, places: [{ clusterId, datacenter }] };
+    return { kind: "drill", id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   };
   return {
     "drills.list": operation({
@@ -137,7 +137,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       seenWith: "snapshot.read",
       target: async (_, { id }) => {
         const { clusterId, datacenter } = await drills.schedule(id);
-        return { kind: "drill schedule", id, label: datacenter, places: [{ clusterId, datacenter }] };
+        return { kind: "drill schedule", id, label: datacenter, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, input) => {
         context.changed(await drills.removeSchedule(input.id, context.tx), null);

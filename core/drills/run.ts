@@ -183,6 +183,6 @@ export async function endInterrupted(
 function subjectOfLeft(row: DrillRecord): AuditSubject {
   const { id, clusterId, datacenter, snapshotId, correlationId } = row;
   const label = snapshotLabel(datacenter, snapshotId);
-  const target = { id, label, snapshotId, places: [{ clusterId, datacenter }] };
+  const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   return systemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
 }

@@ -1,5 +1,5 @@
 import type { Evidence } from "./contract.ts";
-import { always, type Place, type Span, slicesOf } from "./slices.ts";
+import { always, type ScopeFilter, type Span, slicesOf } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["alerts"]>>[number];
@@ -8,15 +8,15 @@ type Alert = Awaited<ReturnType<EvidenceStore["alerts"]>>[number];
 export async function gatherAlerts(
   store: EvidenceStore,
   { from, until }: Span,
-  place: Place,
+  scope: ScopeFilter,
 ): Promise<Pick<Evidence, "losses" | "criticalAlerts">> {
-  const marks = await store.entries(["loss.intended", "removal.confirm"], always, ["ok"], place);
+  const marks = await store.entries(["loss.intended", "removal.confirm"], always, ["ok"], scope);
   const losses: Evidence["losses"] = [];
   const critical = new Map<string, Evidence["criticalAlerts"][number]>();
   for await (const slice of slicesOf({ from: always.from, until }, store.ends.alerts))
     for (const alert of await store.alerts(slice)) {
       const { clusterId, datacenter, condition, since, endedAt } = alert;
-      if ((endedAt !== null && endedAt < from) || !concerns(alert, place)) continue;
+      if ((endedAt !== null && endedAt < from) || !concerns(alert, scope)) continue;
       if (condition === "loss" || condition === "removal") {
         const intended = marks
           .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
@@ -33,9 +33,9 @@ export async function gatherAlerts(
 }
 
 /** An alert about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
-const concerns = ({ clusterId, datacenter }: Alert, place: Place): boolean =>
-  (clusterId === null || clusterId === (place.clusterId ?? clusterId)) &&
-  (datacenter === null || datacenter === (place.datacenter ?? datacenter));
+const concerns = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolean =>
+  (clusterId === null || clusterId === (scope.clusterId ?? clusterId)) &&
+  (datacenter === null || datacenter === (scope.datacenter ?? datacenter));
 
 const toListed = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
   ...{ clusterName, datacenter, title },

@@ -1,16 +1,16 @@
 import type { Evidence } from "./contract.ts";
 import { addGoodTime } from "./good-times.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { always, type Place, type Span, slicesOf } from "./slices.ts";
+import { always, type ScopeFilter, type Span, slicesOf } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { addDeletion, addRun, createTallies, type Tallies, type Tally } from "./tallies.ts";
 
-type Reading = { store: EvidenceStore; span: Span; place: Place; tallies: Tallies };
+type Reading = { store: EvidenceStore; span: Span; scope: ScopeFilter; tallies: Tallies };
 type Identity = { wanted: number; unexplained: number };
 
 /** Goes through the rows of a period, and counts them by datacenter. */
-export async function countPeriod(store: EvidenceStore, span: Span, place: Place) {
-  const reading = { store, span, place, tallies: createTallies() };
+export async function countPeriod(store: EvidenceStore, span: Span, scope: ScopeFilter) {
+  const reading = { store, span, scope, tallies: createTallies() };
   await countSnapshots(reading);
   const deletedOthers = await countDeletions(reading);
   await listProofs(reading);
@@ -25,13 +25,13 @@ const isWithin = (at: string | null, { from, until }: Span): boolean =>
  * Reads runs and snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
  * else from its row, or else from its scheduled run. So `good` has each one once.
  */
-async function* readSnapshots(store: EvidenceStore, span: Span, place: Place) {
+async function* readSnapshots(store: EvidenceStore, span: Span, scope: ScopeFilter) {
   const { ends } = store;
   for await (const slice of slicesOf(span, ends.runs, ends.compared, ends.snapshots)) {
-    const runs = await store.runs(slice, place);
-    const stored = await store.snapshots(slice, place);
+    const runs = await store.runs(slice, scope);
+    const stored = await store.snapshots(slice, scope);
     const good = [
-      ...(await store.compared(slice, place)),
+      ...(await store.compared(slice, scope)),
       ...stored.flatMap(([id, name, , , at, , isOnly]) => (isOnly ? [[id, name, at] as const] : [])),
       ...runs.flatMap(([id, name, , , , , , , at, isOnly]) =>
         isOnly && at !== null && isWithin(at, span) ? [[id, name, at] as const] : [],
@@ -41,9 +41,9 @@ async function* readSnapshots(store: EvidenceStore, span: Span, place: Place) {
   }
 }
 
-async function countSnapshots({ store, span, place, tallies }: Reading): Promise<void> {
+async function countSnapshots({ store, span, scope, tallies }: Reading): Promise<void> {
   let waiting: { clusterId: string | null; datacenter: string | null; ms: number }[] = [];
-  for await (const { slice, runs, stored, good } of readSnapshots(store, span, place)) {
+  for await (const { slice, runs, stored, good } of readSnapshots(store, span, scope)) {
     for (const run of runs) {
       const tally = tallies.of(run[0], run[1], run[2]);
       if (tally !== null) addRun(tally, run);
@@ -65,7 +65,7 @@ async function countSnapshots({ store, span, place, tallies }: Reading): Promise
 }
 
 /** The time of the last good snapshot of each datacenter before the period. */
-export async function lastGoodBefore({ store, span, place, tallies }: Reading): Promise<Map<Tally, Date>> {
+export async function lastGoodBefore({ store, span, scope, tallies }: Reading): Promise<Map<Tally, Date>> {
   const found = new Map<Tally, Date>();
   let from = span.from;
   for (const tally of tallies.all()) {
@@ -73,7 +73,7 @@ export async function lastGoodBefore({ store, span, place, tallies }: Reading): 
     if (at !== null) found.set(tally, at);
     if ((at ?? always.from) < from) from = at ?? always.from;
   }
-  for await (const { good } of readSnapshots(store, { from, until: span.from }, place))
+  for await (const { good } of readSnapshots(store, { from, until: span.from }, scope))
     for (const { clusterId, datacenter, ms } of good) {
       const tally = tallies.find(clusterId, datacenter);
       if (tally !== undefined && ms > (found.get(tally)?.getTime() ?? 0)) found.set(tally, new Date(ms));
@@ -82,19 +82,19 @@ export async function lastGoodBefore({ store, span, place, tallies }: Reading): 
 }
 
 /** @returns those without a datacenter. */
-async function countDeletions({ store, span, place, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
+async function countDeletions({ store, span, scope, tallies }: Reading): Promise<Evidence["deletedOthers"]> {
   const others: Evidence["deletedOthers"] = [];
   for await (const slice of slicesOf(span, store.ends.entries)) {
-    const rows = (await store.deletions(slice, place)).sort((a, b) => a[4] - b[4]);
+    const rows = (await store.deletions(slice, scope)).sort((a, b) => a[4] - b[4]);
     for (const [clusterId, datacenter, byName, id] of rows)
       addDeletion(tallies.of(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
   }
   return others;
 }
 
-async function countCopies({ store, span, place, tallies }: Reading): Promise<void> {
+async function countCopies({ store, span, scope, tallies }: Reading): Promise<void> {
   for await (const slice of slicesOf(span, store.ends.copies))
-    for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.copies(slice, place)) {
+    for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.copies(slice, scope)) {
       const copies = tallies.of(clusterId, datacenter)?.copies;
       const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
       counts[state === "good" ? "good" : "bad"] += 1;
@@ -103,9 +103,9 @@ async function countCopies({ store, span, place, tallies }: Reading): Promise<vo
     }
 }
 
-async function listProofs({ store, span, place, tallies }: Reading): Promise<void> {
+async function listProofs({ store, span, scope, tallies }: Reading): Promise<void> {
   for await (const slice of slicesOf(span, store.ends.drills))
-    for (const row of await store.drills(slice, place))
+    for (const row of await store.drills(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
         durationMs: row.durationMs,
@@ -113,7 +113,7 @@ async function listProofs({ store, span, place, tallies }: Reading): Promise<voi
         text: row.outcomeText,
       });
   for await (const slice of slicesOf(span, store.ends.restores))
-    for (const row of await store.restores(slice, place))
+    for (const row of await store.restores(slice, scope))
       tallies.of(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         ...{ id: row.id, at: row.startedAt.toISOString(), state: row.state, byName: row.byName },
         durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
@@ -123,7 +123,7 @@ async function listProofs({ store, span, place, tallies }: Reading): Promise<voi
         approvedBy: row.approvedByName,
         rollbackOf: row.returnOf,
       });
-  for (const one of listPartialRestores(await store.partialRestores(span, place), span))
+  for (const one of listPartialRestores(await store.partialRestores(span, scope), span))
     tallies.of(one.clusterId, one.datacenter)?.partialRestores.push(one.listed);
 }
 

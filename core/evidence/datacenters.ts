@@ -5,23 +5,23 @@ import type { KeepRules } from "#core/retention/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { countPeriod, lastGoodBefore } from "./count-period.ts";
 import { coverageOf } from "./coverage.ts";
-import { always, type Place, type Span } from "./slices.ts";
+import { always, type ScopeFilter, type Span } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import { runsOf, type Tally } from "./tallies.ts";
 
 type Datacenter = Evidence["datacenters"][number];
-type Asked = { span: Span; place: Place; clusters: readonly ClusterView[]; known: readonly Known[] };
+type Asked = { span: Span; scope: ScopeFilter; clusters: readonly ClusterView[]; known: readonly Known[] };
 
 /**
  * The figures of each datacenter, by name.
  * @param end the end of the period, or now if it isn't over.
  */
 export async function gatherDatacenters(store: EvidenceStore, asked: Asked, end: Date) {
-  const { span, place, clusters, known } = asked;
-  const { tallies, deletedOthers } = await countPeriod(store, span, place);
+  const { span, scope, clusters, known } = asked;
+  const { tallies, deletedOthers } = await countPeriod(store, span, scope);
   // A datacenter without any snapshot is what an auditor looks for.
   for (const one of known) if (isExpected(one, asked)) tallies.of(one.clusterId, one.datacenter);
-  const earlier = await lastGoodBefore({ store, span, place, tallies });
+  const earlier = await lastGoodBefore({ store, span, scope, tallies });
   const removals = (await store.entries(["cluster.remove", "cluster.remove_datacenter"], always)).reverse();
   const removalsOf = (clusterId: string, datacenter: string | null) =>
     removals.filter((one) => one.clusterId === clusterId && one.datacenter === datacenter);
@@ -74,10 +74,10 @@ const byName = new Intl.Collator("en", { numeric: true }).compare;
 const isSame = (one: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;
 
-const isExpected = ({ clusterId, datacenter }: Known, { span, place, clusters }: Asked): boolean =>
+const isExpected = ({ clusterId, datacenter }: Known, { span, scope, clusters }: Asked): boolean =>
   clusters.some(({ id, createdAt }) => id === clusterId && new Date(createdAt) < span.until) &&
-  clusterId === (place.clusterId ?? clusterId) &&
-  datacenter === (place.datacenter ?? datacenter);
+  clusterId === (scope.clusterId ?? clusterId) &&
+  datacenter === (scope.datacenter ?? datacenter);
 
 async function readSettings(store: EvidenceStore) {
   const [schedules, retentions] = [await store.schedules(), await store.retentions()];

@@ -31,7 +31,7 @@ let program: string;
 let closed: Awaited<ReturnType<typeof startClosedServer>>;
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let place: { clusterId: string; datacenter: string };
+let dc: { clusterId: string; datacenter: string };
 
 const start = (dataFolder?: string) =>
   startRuntime({
@@ -44,7 +44,7 @@ const start = (dataFolder?: string) =>
   });
 
 async function restoreWithApproval(snapshotId: string): Promise<void> {
-  const target = { ...place, snapshotId };
+  const target = { ...dc, snapshotId };
   const { id: preflightId } = await endedPreflight(snapkeep, target);
   const confirmed = { confirmDatacenter: "dc1", accepted: [...preflightNames], reason: `CHG-1 ${markup}` };
   const { id } = await snapkeep.execute("restores.request", { ...target, ...confirmed, preflightId }, ada);
@@ -63,8 +63,8 @@ beforeAll(async () => {
   snapkeep = await start();
   const cluster = { name: "prod", addresses: [consul.target().httpAddress] };
   const { id } = await snapkeep.execute("clusters.create", { ...cluster, restoreApproval: "second-person" });
-  place = { clusterId: id, datacenter: "dc1" };
-  const { id: snapshotId } = await snapkeep.take(place);
+  dc = { clusterId: id, datacenter: "dc1" };
+  const { id: snapshotId } = await snapkeep.take(dc);
   await snapkeep.runtime.summarize();
   await restoreWithApproval(snapshotId);
   const { id: drillId } = await snapkeep.execute("drills.start", { snapshotId });
@@ -72,7 +72,7 @@ beforeAll(async () => {
     const { state } = await snapkeep.execute("drills.get", { id: drillId });
     return state === "running" ? null : state;
   });
-  await snapkeep.execute("schedules.save", { ...place, cron: "0 * * * *" });
+  await snapkeep.execute("schedules.save", { ...dc, cron: "0 * * * *" });
   await snapkeep.stop();
   aheadMs = 3 * hourMs;
   snapkeep = await start(snapkeep.dataFolder);
@@ -164,7 +164,7 @@ describe("a report over a quarter", () => {
   });
 
   it("says who could restore, and when", async () => {
-    const ops = { name: "ops", grants: [{ role: "restorer" as const, ...place }] };
+    const ops = { name: "ops", grants: [{ role: "restorer" as const, ...dc }] };
     const { id } = await snapkeep.execute("people.create", ops);
     await snapkeep.execute("people.setGrants", { id, grants: [{ role: "viewer" }] });
     const { token } = await snapkeep.execute("tokens.create", {
@@ -190,7 +190,7 @@ describe("a report over a quarter", () => {
   });
 
   it("names the days without a good snapshot, and who deleted some", async () => {
-    const { id } = await snapkeep.take(place);
+    const { id } = await snapkeep.take(dc);
     await snapkeep.execute("snapshots.delete", { id }, ada);
     const { datacenters } = await jsonReport();
     expect(datacenters[0]).toMatchObject({
@@ -220,7 +220,7 @@ describe("a report over a quarter", () => {
   it("counts no uploads as good snapshots, and lists deleted ones without a datacenter", async () => {
     const idle = (await snapkeep.execute("clusters.list", {})).clusters.find(({ name }) => name === "idle");
     const there = { clusterId: idle?.id ?? "", datacenter: "dc1" };
-    const bytes = readFileSync(snapkeep.archivePath((await snapkeep.take(place)).id));
+    const bytes = readFileSync(snapkeep.archivePath((await snapkeep.take(dc)).id));
     await uploadArchive(snapkeep, bytes, there);
     const id = await uploadArchive(snapkeep, bytes, { clusterId: null, datacenter: null });
     await snapkeep.execute("snapshots.delete", { id }, ada);
@@ -263,10 +263,10 @@ describe("a report over a quarter", () => {
 it("lists a partial restore and its undoing, each with its reason and who approved it", async () => {
   await writeKey(consul.target(), "payments/route", "old");
   const words = recoveryWords(() => snapkeep, "");
-  const { id: snapshotId } = await snapkeep.take(place);
+  const { id: snapshotId } = await snapkeep.take(dc);
   await writeKey(consul.target(), "payments/route", "new");
   const selections = [{ prefix: "payments/" }];
-  const { id } = await snapkeep.execute("recoveries.plan", { ...place, snapshotId, selections }, ada);
+  const { id } = await snapkeep.execute("recoveries.plan", { ...dc, snapshotId, selections }, ada);
   await words.settled(id);
   const request = await snapkeep.execute("recoveries.request", { id, reason: "INC-4711" }, ada);
   await snapkeep.execute("approvals.agree", { id: request.id }, bob);
@@ -299,7 +299,7 @@ it("lists a partial restore and its undoing, each with its reason and who approv
 it("tells a rollback from the restore that it rolled back", async () => {
   const [restore] = (await snapkeep.execute("restores.list", {})).rows;
   const id = restore?.id ?? "";
-  const cluster = { id: place.clusterId, name: "prod", addresses: [consul.target().httpAddress] };
+  const cluster = { id: dc.clusterId, name: "prod", addresses: [consul.target().httpAddress] };
   await snapkeep.execute("clusters.update", { ...cluster, restoreApproval: "none" }, systemCaller);
   const rollback = await snapkeep.execute(
     "restores.returnToSafety",

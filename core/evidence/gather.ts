@@ -34,14 +34,14 @@ export async function gatherEvidence(
   const until = new Date(Date.parse(`${input.to}T00:00:00Z`) + dayMs);
   const span = { from, until: until < always.until ? until : always.until };
   const end = until < now ? until : now;
-  const place = { clusterId: input.clusterId, datacenter: input.datacenter };
-  const asked = { span, place, clusters: await sources.clusters.list(), known: await sources.datacenters() };
+  const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
+  const asked = { span, scope, clusters: await sources.clusters.list(), known: await sources.datacenters() };
   const { perhapsNew, ...counted } = await gatherDatacenters(store, asked, end);
   const { assumed, ...access } = await gatherAccess(sources, { from, until: end });
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   const figures = {
     ...counted,
-    ...(await gatherAlerts(store, span, place)),
+    ...(await gatherAlerts(store, span, scope)),
     changes: (await store.entries(rulesActions, span)).map(toChange),
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },

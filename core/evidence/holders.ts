@@ -37,7 +37,7 @@ export async function holdersOf(
     ...removals.map(({ targetId, target }) => [targetId, `${target} (removed)`] as const),
     ...(await deps.clusters.list()).map(({ id, name }) => [id, name] as const),
   ]);
-  const placeOf = ({ clusterId, datacenter }: Grant): string => {
+  const scopeText = ({ clusterId, datacenter }: Grant): string => {
     if (clusterId === null) return "all clusters";
     const name = clusters.get(clusterId) ?? clusterId;
     return datacenter === null ? name : `${datacenter} in ${name}`;
@@ -45,7 +45,7 @@ export async function holdersOf(
   const rolesOf = (grants: readonly Grant[]): string[] =>
     grants
       .filter(({ role }) => wanted.some((one) => one === role))
-      .map((grant) => `${grant.role}: ${placeOf(grant)}`);
+      .map((grant) => `${grant.role}: ${scopeText(grant)}`);
   const people = await deps.access.people.list(null);
   const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
   const recorded = recordedOf(changes, people, rolesOf);

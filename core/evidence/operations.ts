@@ -25,7 +25,7 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
           kind: "audit",
           id: null,
           label: `backup evidence from ${from} to ${to}`,
-          places: [everywhere],
+          scopes: [everywhere],
         };
       },
       judge: ({ sha256 }) => ({ outcome: "ok", detail: `SHA-256 ${sha256}` }),

@@ -2,7 +2,7 @@ import type { AuditOutcome } from "#core/audit/contract.ts";
 import { toStoredTime } from "#core/audit/index.ts";
 import type { Database } from "#core/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { collect, type Place, type SliceEnd, type Span, slicesOf } from "./slices.ts";
+import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 
@@ -55,8 +55,8 @@ export function createEvidenceStore({ prisma, words }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
   const reader =
     <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
-    async (slice: Span, place: Place): Promise<Row[]> => {
-      const given = Object.entries(place).filter(([, value]) => value !== undefined);
+    async (slice: Span, scope: ScopeFilter): Promise<Row[]> => {
+      const given = Object.entries(scope).filter(([, value]) => value !== undefined);
       const list = words.jsonList(words.jsonArray('"clusterId"', '"datacenter"', ...values));
       const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
         `SELECT ${words.jsonText(list)} AS "json" FROM "${table}" AS "row"
@@ -101,11 +101,11 @@ export function createEvidenceStore({ prisma, words }: Database) {
     actions: readonly string[],
     span: Span,
     outcomes: AuditOutcome[] = ["ok"],
-    place: Place = {},
+    scope: ScopeFilter = {},
   ) {
     const found = await collect(slicesOf(span, ends.entries), (slice) =>
       prisma.auditEntry.findMany({
-        where: { ...place, action: { in: [...actions] }, outcome: { in: outcomes }, at: within(slice) },
+        where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: within(slice) },
         omit: { hash: true, seal: true, userAgent: true },
       }),
     );
@@ -155,11 +155,11 @@ export function createEvidenceStore({ prisma, words }: Database) {
     schedules: () => prisma.schedule.findMany(),
     retentions: () => prisma.retention.findMany(),
     destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
-    drills: (slice: Span, place: Place) =>
-      prisma.drill.findMany({ where: { ...place, startedAt: within(slice) }, orderBy: { startedAt: "asc" } }),
-    restores: (slice: Span, place: Place) =>
+    drills: (slice: Span, scope: ScopeFilter) =>
+      prisma.drill.findMany({ where: { ...scope, startedAt: within(slice) }, orderBy: { startedAt: "asc" } }),
+    restores: (slice: Span, scope: ScopeFilter) =>
       prisma.restore.findMany({
-        where: { ...place, startedAt: within(slice) },
+        where: { ...scope, startedAt: within(slice) },
         orderBy: { startedAt: "asc" },
       }),
     /** The alerts that began in a slice, oldest first. */
@@ -170,12 +170,12 @@ export function createEvidenceStore({ prisma, words }: Database) {
         omit: { detail: true, actionJson: true, toldJson: true },
       }),
     /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
-    async partialRestores({ from, until }: Span, place: Place) {
+    async partialRestores({ from, until }: Span, scope: ScopeFilter) {
       const found = await entries(
         ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"],
         { from: new Date(from.getTime() - aroundMs), until: new Date(until.getTime() + aroundMs) },
         ["intent", "ok", "failed", "unknown"],
-        place,
+        scope,
       );
       const plans: ({ id: string; selectionJson: string } | null)[] = [];
       for (const id of new Set(found.flatMap(({ targetId }) => targetId ?? [])))

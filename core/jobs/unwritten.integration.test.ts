@@ -44,9 +44,9 @@ describe("successful work that can't be recorded", () => {
 
   it("a preflight is complete as soon as its row can be written", async () => {
     const { id: snapshotId } = await snapkeep.take();
-    const place = { snapshotId, clusterId, datacenter: "dc1" };
+    const target = { snapshotId, clusterId, datacenter: "dc1" };
     const when = { table: "RestorePreflight", when: "NEW.state = 'ready'" };
-    const begin = async () => (await snapkeep.execute("restores.startPreflight", place)).id;
+    const begin = async () => (await snapkeep.execute("restores.startPreflight", target)).id;
     const { id, allow } = await refused("preflight", when, begin);
     expect((await snapkeep.execute("restores.preflight", { id })).state).toBe("running");
     await allow();

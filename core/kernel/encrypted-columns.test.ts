@@ -32,7 +32,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     // In `encryptedColumns`.
     "core/approvals/service.ts": 1,
     "core/clusters/credentials.ts": 1,
-    "core/copies/places.ts": 2,
+    "core/copies/drivers.ts": 2,
     "core/notifications/service.ts": 2,
     "core/restore/auth-methods/kept.ts": 1,
     // `changeSignInKey` encrypts them again.

@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Changes } from "./audit-changes.ts";
 import { AppError } from "./errors.ts";
 import type { Load } from "./limits.ts";
-import type { Grant, Permission, Place } from "./permission.ts";
+import type { Grant, Permission, Scope } from "./permission.ts";
 
 /**
  * A caller's roles. `within` has the current roles of an API token's creator. The token only has the
@@ -112,7 +112,7 @@ export type OperationTarget = {
    * The clusters and datacenters it belongs to. The caller needs the permission in each of them. If unset,
    * the caller needs it anywhere, and `run` must only return what the caller has permission to see.
    */
-  places?: readonly Place[];
+  scopes?: readonly Scope[];
   /**
    * The affected snapshot, if the target is something else. The snapshot's activity also lists this action.
    */
@@ -139,7 +139,7 @@ export type ActSubject = {
   action: string;
   caller: Caller | null;
   request: RequestContext;
-  target: Pick<OperationTarget, "id" | "label" | "places" | "snapshotId">;
+  target: Pick<OperationTarget, "id" | "label" | "scopes" | "snapshotId">;
   reason: string | null;
   correlationId: string;
   changes?: Changes | null;
@@ -154,7 +154,7 @@ export type OperationContext<Tx> = {
   tx: Tx;
   subject: ActSubject;
   /** Where the caller has the permission; null: everywhere. Lists must only show objects within it. */
-  reach: readonly Place[] | null;
+  reach: readonly Scope[] | null;
   /**
    * Runs `work` after the commit, and never without one. The operation waits until the returned promise
    * settles.

@@ -55,17 +55,17 @@ export type Grant = {
 export type Datacenter = { clusterId: string; datacenter: string };
 
 /** A datacenter, a whole cluster (`datacenter` null), or the whole installation (both null). */
-export type Place = { clusterId: string | null; datacenter: string | null };
+export type Scope = { clusterId: string | null; datacenter: string | null };
 
 /** The text for a place in sets and maps. It never changes, because settings in the database contain it. */
-export const keyOf = ({ clusterId, datacenter }: Place): string => `${clusterId}/${datacenter}`;
+export const keyOf = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
 
 /** For objects without a cluster, such as users, and for those that concern all clusters. */
-export const everywhere: Place = { clusterId: null, datacenter: null };
+export const everywhere: Scope = { clusterId: null, datacenter: null };
 
 /** Whether a role applies in a place. A role for one datacenter doesn't apply to the whole cluster. */
-export function covers(grant: Pick<Grant, "clusterId" | "datacenter">, place: Place): boolean {
+export function covers(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {
   if (grant.clusterId === null) return true;
-  if (grant.clusterId !== place.clusterId) return false;
-  return grant.datacenter === null || grant.datacenter === place.datacenter;
+  if (grant.clusterId !== scope.clusterId) return false;
+  return grant.datacenter === null || grant.datacenter === scope.datacenter;
 }

@@ -36,6 +36,6 @@ export function toTimePage<Row extends { id: string }>(
   const rows = found.slice(0, limit);
   const last = rows.at(-1);
   const hasMore = found.length > limit && last !== undefined;
-  const place = hasMore ? `${atOf(last).toISOString()} ${last.id}` : null;
-  return { rows, nextCursor: place === null ? null : Buffer.from(place).toString("base64url") };
+  const position = hasMore ? `${atOf(last).toISOString()} ${last.id}` : null;
+  return { rows, nextCursor: position === null ? null : Buffer.from(position).toString("base64url") };
 }

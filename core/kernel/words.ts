@@ -18,10 +18,10 @@ function byteStep(bytes: number, digits: number): number {
 export function bytesText(bytes: number, options: { digits?: number; unitOf?: number } = {}): string {
   const { digits = 1, unitOf = bytes } = options;
   const step = byteStep(unitOf, digits);
-  const places = step === 0 ? 0 : digits;
+  const decimals = step === 0 ? 0 : digits;
   const text = (Math.abs(bytes) / 1_000 ** step).toLocaleString("en-US", {
-    minimumFractionDigits: places,
-    maximumFractionDigits: places,
+    minimumFractionDigits: decimals,
+    maximumFractionDigits: decimals,
   });
   return `${text} ${byteUnits[step] ?? "B"}`;
 }

@@ -104,9 +104,9 @@ export async function renderMetrics(
 ): Promise<{ text: string; contentType: string }> {
   const registry = new Registry();
   const registers = [registry];
-  const place = ["cluster", "datacenter"] as const;
+  const datacenterLabels = ["cluster", "datacenter"] as const;
   for (const [name, { help, of }] of Object.entries(datacenterMetrics)) {
-    const gauge = new Gauge({ name, help, labelNames: place, registers });
+    const gauge = new Gauge({ name, help, labelNames: datacenterLabels, registers });
     for (const figures of datacenters) {
       const value = of(figures);
       const { cluster, datacenter } = figures;
@@ -116,7 +116,7 @@ export async function renderMetrics(
   const verdicts = new Gauge({
     name: "snapkeep_verdict",
     help: "1 for the verdict of each datacenter, by its name in the API",
-    labelNames: [...place, "verdict"],
+    labelNames: [...datacenterLabels, "verdict"],
     registers,
   });
   for (const { cluster, datacenter, verdict } of datacenters)
@@ -141,13 +141,13 @@ export async function renderMetrics(
   const conditions = new Gauge({
     name: "snapkeep_condition",
     help: "1 for each active alert or notice, by its name in the API",
-    labelNames: [...place, "condition", "severity"],
+    labelNames: [...datacenterLabels, "condition", "severity"],
     registers,
   });
   const silenced = new Gauge({
     name: "snapkeep_condition_silenced",
     help: "1 for each active alert or notice that is silenced",
-    labelNames: [...place, "condition", "severity"],
+    labelNames: [...datacenterLabels, "condition", "severity"],
     registers,
   });
   const labelsOf = ({

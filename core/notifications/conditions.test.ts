@@ -20,7 +20,7 @@ const well: SnapkeepStatus = {
   listings: [],
 };
 
-const place = { clusterId: "c-1", clusterName: "prod" };
+const dc = { clusterId: "c-1", clusterName: "prod" };
 const health = (state: DatacenterStatus["health"]["state"], hours: number, serversHealthy = 3) => ({
   state,
   since: ago(hours),
@@ -305,7 +305,7 @@ it("no alert ends after a start before its condition was checked", async () => {
   const { conditions, isAsBefore } = await findConditions(
     {
       datacenters: [facts()],
-      own: { ...well, unlisted: null, tokens: [{ ...place, validUntil: "unknown" }] },
+      own: { ...well, unlisted: null, tokens: [{ ...dc, validUntil: "unknown" }] },
       nowMs: now,
       ask: { ...nobodyAsked, isChecked: () => false, clusters: { list: async () => [cluster] } },
     },

@@ -52,12 +52,12 @@ export async function findConditions(
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
     conditions: all.flatMap(({ said, key, condition, clusterId, clusterName, datacenter }) => {
       if (said === "as before") return [];
-      const place = {
+      const scope = {
         clusterId: clusterId ?? null,
         clusterName: clusterName ?? "",
         datacenter: datacenter ?? null,
       };
-      return [{ key, condition, ...place, ...said }];
+      return [{ key, condition, ...scope, ...said }];
     }),
   };
 }

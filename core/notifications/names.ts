@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import { everywhere, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
 
 /** The page of a change that waits for approval. */
 export const changeHref = (id: string): string => `/schedules#${id}`;
@@ -19,7 +19,7 @@ export const isChosen = (only: readonly string[], condition: string): boolean =>
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;
 
 /** The datacenter or the cluster that contains all these places, otherwise the installation. */
-export function commonPlace([first, ...others]: readonly Place[]): Place {
+export function commonScope([first, ...others]: readonly Scope[]): Scope {
   if (first === undefined || others.some((one) => one.clusterId !== first.clusterId))
     return everywhere;
   const { clusterId, datacenter } = first;

@@ -14,7 +14,7 @@ import {
 import type { NotificationService } from "./service.ts";
 
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
-const own = { kind: "channel", id: null, label: "channels", places: [everywhere] };
+const own = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
 
 export function createNotificationOperations({ notifications }: { notifications: NotificationService }) {
   const targetOf = async (id: string) => {

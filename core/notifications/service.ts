@@ -126,7 +126,7 @@ export function createNotificationService(deps: {
       const alarms = [...open, ...(await store.endedAlarms()).map((alarm) => toAlarm(alarm))];
       return {
         datacenters: datacenters
-          .filter((place) => touches(reachFor(viewer, "snapshot.read"), place))
+          .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
           .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
             const lastGoodAt = lastGood?.takenAt ?? null;
             const now = { state: health.state, objectiveMinutes, removal };

@@ -10,7 +10,7 @@ import { everywhere, keyOf } from "#core/kernel/permission.ts";
 import { inUnits } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { utc } from "./condition-words.ts";
-import { type Scope, scopeWords } from "./silence.ts";
+import { type SilenceScope, scopeWords } from "./silence.ts";
 import { type CreateSilenceInput, createSilenceInput, silenceList, silenceRef } from "./silence-contract.ts";
 import { type Silences, timesOf } from "./silences.ts";
 
@@ -24,11 +24,11 @@ type Deps = {
 
 const viewerOf = (caller: Caller): Rights | null => (caller.kind === "system" ? null : caller);
 
-function targetOf(id: string | null, scopes: readonly Scope[]) {
-  const places = new Map(
+function targetOf(id: string | null, scopes: readonly SilenceScope[]) {
+  const byKey = new Map(
     scopes.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
   );
-  return { kind: "silence", id, label: scopeWords(scopes), places: [...places.values()] };
+  return { kind: "silence", id, label: scopeWords(scopes), scopes: [...byKey.values()] };
 }
 
 /** A silence of everything includes alerts that only administrators see, such as those about the audit log. */
@@ -89,9 +89,9 @@ export function createSilenceOperations(deps: Deps) {
       reason: ({ reason }) => reason,
       seenWith: "snapshot.read",
       target: async ({ caller }, input) => {
-        const { places, ...target } = targetOf(null, await silences.scopesOf(input, viewerOf(caller)));
+        const { scopes, ...target } = targetOf(null, await silences.scopesOf(input, viewerOf(caller)));
         if (input.clusterId === null) return target;
-        return { ...target, places, kind: input.alerts === undefined ? "cluster" : "open alert" };
+        return { ...target, scopes, kind: input.alerts === undefined ? "cluster" : "open alert" };
       },
       before: (input) => silences.assertKnown(input),
       run: async (context, input) => {

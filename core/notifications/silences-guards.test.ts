@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { everywhere } from "#core/kernel/permission.ts";
-import { type Scope, type Silence, silenceFinder, stateOf } from "./silence.ts";
+import { type SilenceScope, type Silence, silenceFinder, stateOf } from "./silence.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };
 const alert = { ...dc1, key: "c-1/dc1/copies", condition: "copies", severity: "warning" } as const;
-const silence = (scope: Omit<Scope, "clusterName">): Silence => ({
+const silence = (scope: Omit<SilenceScope, "clusterName">): Silence => ({
   ...{ id: "q-1", reason: "", byName: "", scopes: [{ ...scope, clusterName: "" }] },
   ...{ startsMs: 1_100, endsMs: 1_200, clockOffsetMs: 1_000 },
 });

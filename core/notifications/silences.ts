@@ -10,7 +10,7 @@ import { everywhere } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { silenceLimits } from "./names.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
-import { type Scope, type Silence, scopeWords, stateOf } from "./silence.ts";
+import { type SilenceScope, type Silence, scopeWords, stateOf } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
 import type { NotificationStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -38,7 +38,7 @@ export function createSilences(deps: {
   }
 
   /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
-  async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<Scope[]> {
+  async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
     const open = (await store.openAlarms()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
     if (open.length === 0) throw noSuch("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
@@ -52,10 +52,10 @@ export function createSilences(deps: {
 
     async list(viewer: Rights | null): Promise<SilenceView[]> {
       const reach = reachFor(viewer, "snapshot.read");
-      const isSeen = ({ alert, ...place }: Scope): boolean =>
+      const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
-          ? place.clusterId === null || touches(reach, place)
-          : isSeenBy(viewer)({ ...place, ...alert });
+          ? scope.clusterId === null || touches(reach, scope)
+          : isSeenBy(viewer)({ ...scope, ...alert });
       return (await current())
         .map((one) => ({ ...one, scopes: one.scopes.filter(isSeen) }))
         .filter(({ scopes }) => scopes.length > 0)
@@ -69,7 +69,7 @@ export function createSilences(deps: {
         }));
     },
 
-    async scopesOf(input: CreateSilenceInput, viewer: Rights | null): Promise<Scope[]> {
+    async scopesOf(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
       const { alerts, clusterId = null, datacenter } = input;
       if (alerts !== undefined) return ofAlerts(new Set(alerts), viewer);
       if (clusterId === null) return [{ ...everywhere, clusterName: "" }];
@@ -85,7 +85,7 @@ export function createSilences(deps: {
     },
 
     /** A silence that isn't stored yet. A start in the past doesn't move its end. */
-    draft({ startsAt, minutes, reason }: CreateSilenceInput, scopes: Scope[], byName: string): Silence {
+    draft({ startsAt, minutes, reason }: CreateSilenceInput, scopes: SilenceScope[], byName: string): Silence {
       const nowMs = clock.nowMs();
       const startsMs = startsAt === undefined ? nowMs : Date.parse(startsAt);
       const endsMs = startsMs + minutes * minuteMs;

@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/db/index.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import type { Scope, Silence } from "./silence.ts";
+import type { SilenceScope, Silence } from "./silence.ts";
 
 export type AlarmRecord = Alarm;
 export type ChannelRecord = Channel;
@@ -22,7 +22,7 @@ export function createNotificationStore({ prisma, transaction }: Database) {
     const alerts = await tx.alarm.groupBy({ by: ["clusterId"], where: { endedAt: null } });
     const known = new Set([null, ...clusters.map(({ id }) => id)]);
     const alerting = new Set(alerts.map(({ clusterId }) => clusterId));
-    const applies = ({ clusterId, alert }: Scope): boolean =>
+    const applies = ({ clusterId, alert }: SilenceScope): boolean =>
       known.has(clusterId) || (alert !== undefined && alerting.has(clusterId));
     return stored
       .map((one) => ({ ...one, scopes: one.scopes.filter(applies) }))

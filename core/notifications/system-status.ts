@@ -152,8 +152,8 @@ export function createStatusReader(deps: {
     const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
       const { state, since, problem, serversHealthy, serversTotal } = one;
-      const place = { clusterId, datacenter };
-      const key = keyOf(place);
+      const dc = { clusterId, datacenter };
+      const key = keyOf(dc);
       const good = latest.good.get(key) ?? null;
       const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
       const its = late.filter(
@@ -164,13 +164,13 @@ export function createStatusReader(deps: {
       );
       const itsUnlocked = unlocked.filter(isIts);
       return {
-        ...place,
+        ...dc,
         clusterName,
         health: { state, since, problem, serversHealthy, serversTotal },
         objectiveMinutes,
         removal,
         lastGood: good,
-        importedAt: good === null ? (await snapshots.newestFileAt(place))?.toISOString() : undefined,
+        importedAt: good === null ? (await snapshots.newestFileAt(dc))?.toISOString() : undefined,
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],

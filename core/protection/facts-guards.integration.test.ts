@@ -1,20 +1,20 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { createCopyStore, createPlaces } from "#core/copies/index.ts";
+import { createCopyStore, createDrivers } from "#core/copies/index.ts";
 import type { Prisma } from "#core/db/generated/client.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { placeConfig } from "#core/storage/contract.ts";
+import { driverConfig } from "#core/storage/contract.ts";
 import { type ApprovalRoom, at, dc1, openApprovalRoom } from "#testing/approval-room.ts";
 import { createProtectionService, type ProtectionService } from "./service.ts";
 import { createSettingsReader } from "./settings.ts";
 import { createProtectionStore } from "./store.ts";
 
 const box = createSecretBox("a key for tests, and for nothing else");
-const places = createPlaces({
+const drivers = createDrivers({
   box,
   targets: createTargetPolicy(false),
-  deletion: { guardPlace: (one) => one },
+  deletion: { guardDriver: (one) => one },
   isRehearsal: false,
 });
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };
@@ -29,8 +29,8 @@ beforeAll(async () => {
   await room.addSnapshot("s-2");
   const { db } = room;
   protection = createProtectionService({
-    ...{ store: createProtectionStore(db), copies: createCopyStore(db), places, archivesFolder: room.folder },
-    readSettings: createSettingsReader({ db, box, places, clusters: room.services.clusters }),
+    ...{ store: createProtectionStore(db), copies: createCopyStore(db), drivers, archivesFolder: room.folder },
+    readSettings: createSettingsReader({ db, box, drivers, clusters: room.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });
 });
@@ -120,7 +120,7 @@ it.each([
 ] as const)("a copy %s", async (_, config, heldFor, state, expected) => {
   await room.prisma.copy.deleteMany();
   await room.prisma.destination.deleteMany();
-  const sealedConfig = places.seal("e", placeConfig.parse({ path: room.folder, ...config }));
+  const sealedConfig = drivers.seal("e", driverConfig.parse({ path: room.folder, ...config }));
   const kept = { checkDays: 7, outliveDays: 30, since: at(0), heldFor };
   await room.prisma.destination.create({
     data: { id: "e", name: "far", kind: config.kind, sealedConfig, ...kept, ...made },

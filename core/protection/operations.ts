@@ -20,7 +20,7 @@ export function createProtectionOperations(deps: {
     detail: ({ fact }: { fact: FactName }) => factLabels[fact],
     target: async (_: ActContext, { clusterId }: { clusterId: string }) => {
       const { name } = await clusters.get(clusterId);
-      return { kind: "cluster", id: clusterId, label: name, places: [{ clusterId, datacenter: null }] };
+      return { kind: "cluster", id: clusterId, label: name, scopes: [{ clusterId, datacenter: null }] };
     },
   } as const;
   return {

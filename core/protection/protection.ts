@@ -1,7 +1,7 @@
 import type { ChannelKind } from "#core/channels/names.ts";
 import { holdsFor } from "#core/clusters/names.ts";
 import type { Timetable } from "#core/kernel/cron.ts";
-import type { Datacenter, Place } from "#core/kernel/permission.ts";
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import type { Rules } from "#core/retention/index.ts";
 
 /** `updatedAt`: an ISO time. */
@@ -26,7 +26,7 @@ export type RetentionSettings = InCluster & Rules & { enabled: boolean };
 /** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
 export type Lock = { days: number | "rules"; isFinal: boolean };
 export type DestinationSettings = Stored &
-  Place & {
+  Scope & {
     name: string;
     enabled: boolean;
     /** Without secrets. null: its settings were encrypted with a lost key. */
@@ -42,7 +42,7 @@ export type DestinationSettings = Stored &
   };
 
 export type ChannelSettings = Stored &
-  Place & {
+  Scope & {
     name: string;
     kind: ChannelKind;
     enabled: boolean;
@@ -73,16 +73,16 @@ export type Protection = {
 };
 
 /** The settings that apply to a datacenter, whichever row they come from. null: its cluster doesn't exist. */
-export function protectionOf(settings: Settings, place: Datacenter): Protection | null {
-  const cluster = settings.clusters.find(({ id }) => id === place.clusterId);
+export function protectionOf(settings: Settings, dc: Datacenter): Protection | null {
+  const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
   if (cluster === undefined) return null;
-  const covers = ({ clusterId, datacenter }: Place): boolean =>
-    (clusterId ?? place.clusterId) === place.clusterId &&
-    (datacenter ?? place.datacenter) === place.datacenter;
+  const covers = ({ clusterId, datacenter }: Scope): boolean =>
+    (clusterId ?? dc.clusterId) === dc.clusterId &&
+    (datacenter ?? dc.datacenter) === dc.datacenter;
   return {
     cluster,
-    schedule: holdsFor(settings.schedules, place),
-    retention: holdsFor(settings.retentions, place),
+    schedule: holdsFor(settings.schedules, dc),
+    retention: holdsFor(settings.retentions, dc),
     destinations: settings.destinations.filter(covers),
     channels: settings.channels.filter(covers),
   };

@@ -1,4 +1,4 @@
-import { type CopyStore, createLostWith, isOnHold, type Places } from "#core/copies/index.ts";
+import { type CopyStore, createLostWith, isOnHold, type Drivers } from "#core/copies/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
@@ -16,17 +16,17 @@ export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<Settings>;
   copies: Pick<CopyStore, "destinations">;
-  places: Pick<Places, "knownConfigOf">;
+  drivers: Pick<Drivers, "knownConfigOf">;
   archivesFolder: string;
   clock: Clock;
 }) {
-  const { store, copies, places, clock } = deps;
+  const { store, copies, drivers, clock } = deps;
   const lostWith = createLostWith(deps.archivesFolder);
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
     const all = await copies.destinations();
-    const lost = await Promise.all(all.map((one) => lostWith(one.kind, places.knownConfigOf(one))));
+    const lost = await Promise.all(all.map((one) => lostWith(one.kind, drivers.knownConfigOf(one))));
     const away = all.filter((_, at) => lost[at] === null);
     const names = new Map(away.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
     const copied = wanted.filter(({ protection }) =>

@@ -1,7 +1,7 @@
 import type { ChannelConfig } from "#core/channels/contract.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
-import { createCopyStore, type DestinationRecord, keepingOf, type Places } from "#core/copies/index.ts";
+import { createCopyStore, type DestinationRecord, keepingOf, type Drivers } from "#core/copies/index.ts";
 import { getsDatabase } from "#core/copies/names.ts";
 import type { Database } from "#core/db/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
@@ -15,7 +15,7 @@ import {
 import { createRetentionStore } from "#core/retention/index.ts";
 import { ruleNames } from "#core/retention/names.ts";
 import { createScheduleStore } from "#core/schedules/index.ts";
-import { type PlaceConfig, placeWords } from "#core/storage/contract.ts";
+import { type DriverConfig, locationWords } from "#core/storage/contract.ts";
 import type {
   ChannelSettings,
   ClusterSettings,
@@ -30,9 +30,9 @@ export function createSettingsReader(deps: {
   db: Database;
   box: SecretBox;
   clusters: Pick<ClusterService, "list">;
-  places: Pick<Places, "knownConfigOf">;
+  drivers: Pick<Drivers, "knownConfigOf">;
 }): () => Promise<Settings> {
-  const { db, box, clusters, places } = deps;
+  const { db, box, clusters, drivers } = deps;
   const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
   const [copies, notifications] = [createCopyStore(db), createNotificationStore(db)];
   return async () => ({
@@ -46,7 +46,7 @@ export function createSettingsReader(deps: {
       ...stored(row),
     })),
     destinations: (await copies.destinations()).map((row) => ({
-      ...toDestination(row, places.knownConfigOf(row)),
+      ...toDestination(row, drivers.knownConfigOf(row)),
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
     })),
@@ -71,12 +71,12 @@ const toCluster = (cluster: ClusterView): ClusterSettings => ({
 
 const toDestination = (
   row: DestinationRecord,
-  config: PlaceConfig | null,
+  config: DriverConfig | null,
 ): Omit<DestinationSettings, "getsDatabase"> => ({
   ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays"),
   ...stored(row),
   ...keepingOf(row),
-  location: config && placeWords(config),
+  location: config && locationWords(config),
   lock: lockOf(config),
 });
 
@@ -93,7 +93,7 @@ function toChannel(row: ChannelRecord, config: ChannelConfig | null): ChannelSet
   };
 }
 
-function lockOf(config: PlaceConfig | null): Lock | null {
+function lockOf(config: DriverConfig | null): Lock | null {
   if (config?.kind !== "s3") return null;
   const days = config.lockBy === "rules" ? "rules" : config.lockDays;
   return days === 0 ? null : { days, isFinal: config.lockMode === "COMPLIANCE" };

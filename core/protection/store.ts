@@ -23,7 +23,7 @@ export function createProtectionStore({ prisma, words }: Database) {
 
     /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */
     latestRuns: async (
-      places: readonly { scheduleId: string; datacenter: string }[],
+      datacenters: readonly { scheduleId: string; datacenter: string }[],
       upTo: Date,
     ): Promise<(LatestRun & Datacenter)[]> => {
       const rows = await prisma.$queryRawUnsafe<(Datacenter & { state: RunState; dueAt: string | Date })[]>(
@@ -33,7 +33,7 @@ export function createProtectionStore({ prisma, words }: Database) {
           WHERE "scheduleId" = "p"."value" ->> 'scheduleId' AND "datacenter" = "p"."value" ->> 'datacenter'
             AND "dueAt" <= ? AND "state" NOT IN ('running', 'skipped')
           ORDER BY "dueAt" DESC LIMIT 1)`,
-        JSON.stringify(places),
+        JSON.stringify(datacenters),
         upTo,
       );
       return rows.map((row) => ({ ...row, dueAt: new Date(row.dueAt) }));
@@ -43,7 +43,7 @@ export function createProtectionStore({ prisma, words }: Database) {
      * The latest good copy of each datacenter in these destinations. It goes back from the latest snapshot, because
      * grouping all copies takes too long for every page.
      */
-    async latestCopies(places: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
+    async latestCopies(datacenters: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
       type Row = Datacenter & { destinationId: string; takenAt: string | Date };
       const rows = await prisma.$queryRawUnsafe<Row[]>(
         `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${words.elements("?", "p")}
@@ -54,7 +54,7 @@ export function createProtectionStore({ prisma, words }: Database) {
             AND "s"."takenAt" <= ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isStale"
             AND "c"."leftAt" IS NULL AND ${words.unindexed('"c"."destinationId"')} IN (${words.texts("?")})
           ORDER BY "s"."takenAt" DESC LIMIT 1)`,
-        JSON.stringify(places.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
+        JSON.stringify(datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
         upTo,
         JSON.stringify(destinationIds),
       );

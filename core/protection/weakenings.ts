@@ -36,10 +36,10 @@ export function weakenings(before: Settings, after: Settings, now: Date): Weaken
   return before.clusters.flatMap(({ id: clusterId }) => {
     const named = rows.filter((row) => (row.clusterId ?? clusterId) === clusterId);
     return [...new Set(["", ...named.flatMap((row) => row.datacenter ?? [])])].flatMap((datacenter) => {
-      const place = { clusterId, datacenter };
-      const found = compare(protectionOf(before, place), protectionOf(after, place), remaining, now);
+      const dc = { clusterId, datacenter };
+      const found = compare(protectionOf(before, dc), protectionOf(after, dc), remaining, now);
       return (Object.keys(found) as (keyof Protection)[]).flatMap((topic) =>
-        (found[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...place, topic, text }])),
+        (found[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...dc, topic, text }])),
       );
     });
   });

@@ -4,7 +4,7 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import type { Place, StoredRecord } from "./plan-item.ts";
+import type { ByteRange, StoredRecord } from "./plan-item.ts";
 
 export type Line = { text: string; at: number; next: number };
 
@@ -42,7 +42,7 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
       const handle = await open(fileOf(id, which), "a", 0o600);
       await syncFolder(folder);
       const appender = createAppender(handle, (await handle.stat()).size);
-      const addRecord = (record: StoredRecord): Place =>
+      const addRecord = (record: StoredRecord): ByteRange =>
         appender.add(Buffer.from(box.seal(JSON.stringify(record), contextOf(id))));
       return { ...appender, addRecord };
     },
@@ -82,7 +82,7 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
           code: "not_found",
           userMessage: "The saved values of this partial restore have expired.",
         });
-      const read = async ([offset, bytes]: Place): Promise<Buffer> => {
+      const read = async ([offset, bytes]: ByteRange): Promise<Buffer> => {
         const found = Buffer.alloc(bytes);
         const { bytesRead } = await handle.read(found, 0, bytes, offset);
         if (bytesRead !== bytes) throw new Error(`The plan of ${id} ends early.`);
@@ -90,8 +90,8 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
       };
       return {
         read,
-        async readRecord(place: Place): Promise<StoredRecord> {
-          const text = (await read(place)).toString("utf8");
+        async readRecord(range: ByteRange): Promise<StoredRecord> {
+          const text = (await read(range)).toString("utf8");
           // Older versions didn't encrypt them.
           return JSON.parse(text.startsWith("{") ? text : box.open(text, contextOf(id))) as StoredRecord;
         },
@@ -127,17 +127,17 @@ function createAppender(handle: FileHandle, startBytes: number) {
     waitingBytes = 0;
     for (let done = 0; done < bytes.length; ) done += (await handle.write(bytes, done)).bytesWritten;
   };
-  const add = (bytes: Buffer): Place => {
-    const place: Place = [offset, bytes.length];
+  const add = (bytes: Buffer): ByteRange => {
+    const range: ByteRange = [offset, bytes.length];
     waiting.push(bytes);
     waitingBytes += bytes.length;
     offset += bytes.length;
-    return place;
+    return range;
   };
   return {
     /** Keeps the bytes until the next flush. Don't change them afterwards. */
     add,
-    addLine: (value: unknown): Place => add(Buffer.from(`${JSON.stringify(value)}\n`)),
+    addLine: (value: unknown): ByteRange => add(Buffer.from(`${JSON.stringify(value)}\n`)),
     isFull: () => waitingBytes >= flushBytes,
     flush,
     sync: async () => {

@@ -11,7 +11,7 @@ export type RestoresThere = {
   sendsSoFar: (tx: Tx) => Promise<number>;
   /** How many restores have sent data to the datacenter since then. */
   sentSince: (
-    place: { clusterId: string | null; datacenter: string },
+    dc: { clusterId: string | null; datacenter: string },
     sendNumber: number,
     more: { tx: Tx },
   ) => Promise<number>;

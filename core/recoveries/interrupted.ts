@@ -81,7 +81,7 @@ const actions: Partial<Record<RecoveryState, string>> = {
 export function subjectOfInterrupted(row: RecoveryRecord): AuditSubject {
   const { id, snapshotId, clusterId, datacenter, correlationId } = row;
   const label = labelOf({ ...row, selections: parseSelections(row) });
-  const target = { id, label, snapshotId, places: [{ clusterId, datacenter }] };
+  const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;
   return systemSubject({ action, by: "restart", target, reason, correlationId });

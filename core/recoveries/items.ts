@@ -17,7 +17,7 @@ export async function readItems(
   files: RecoveryFiles,
   input: z.output<typeof recoveryItemsInput>,
 ): Promise<RecoveryItemsPage> {
-  const from = toPlace(input.cursor, await files.bytesOf(input.id, "items"));
+  const from = toOffset(input.cursor, await files.bytesOf(input.id, "items"));
   const show = toShown(input.show);
   const results = await loadResults(files, input.id);
   const rows: RecoveryItem[] = [];
@@ -53,7 +53,7 @@ function toRow(item: PlanItem, result: ItemResult | undefined): RecoveryItem {
   };
 }
 
-function toPlace(cursor: string | undefined, fileBytes: number): number {
+function toOffset(cursor: string | undefined, fileBytes: number): number {
   const from = Number(cursor ?? 0);
   if (Number.isSafeInteger(from) && from >= 0 && from <= fileBytes) return from;
   throw new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page." });

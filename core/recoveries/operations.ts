@@ -34,16 +34,16 @@ export function createRecoveryOperations(deps: {
   const targetOf = async (id: string) => {
     const row = await recoveries.get(id);
     const { snapshotId, clusterId, datacenter } = row;
-    return { kind: "recovery", id, label: labelOf(row), snapshotId, places: [{ clusterId, datacenter }] };
+    return { kind: "recovery", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
   };
   /** A plan contains data of two datacenters: that of the snapshot and the target. Users need access to both. */
   const bothTarget = async (id: string) => {
     const target = await targetOf(id);
-    const from = await snapshots.placeOf(target.snapshotId).catch((error: unknown) => {
+    const from = await snapshots.scopeOf(target.snapshotId).catch((error: unknown) => {
       if (isAppError(error) && error.code === "not_found") return null;
       throw error;
     });
-    return from === null ? target : { ...target, places: [...target.places, from] };
+    return from === null ? target : { ...target, scopes: [...target.scopes, from] };
   };
   const seen = {
     permission: "restore.read" as const,

@@ -134,7 +134,7 @@ async function pass(
 }
 
 function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
-  return [namespace, partition].some((place) => place !== "" && place !== "default");
+  return [namespace, partition].some((ns) => ns !== "" && ns !== "default");
 }
 
 export function tooMuch(): AppError {

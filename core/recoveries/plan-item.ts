@@ -2,10 +2,10 @@ import type { RecoveryItem, recoveryActions } from "./contract.ts";
 import type { PlainFields } from "./records/kind.ts";
 
 /** A range in a file: its first byte and its length. */
-export type Place = readonly [offset: number, bytes: number];
+export type ByteRange = readonly [offset: number, bytes: number];
 
 /** A value in the plan's file. `flags` is decimal: beyond 2^53 a number would lose digits. */
-export type StoredValue = { at: Place; flags: string };
+export type StoredValue = { at: ByteRange; flags: string };
 
 /** The stored data of a record: the body to send, its current or previous ID, and what only its creation sets. */
 export type StoredRecord = { body: PlainFields; ref: string; atCreation?: PlainFields };

@@ -13,9 +13,9 @@ import { getOne } from "./records/ask.ts";
 import { textIn } from "./records/kind.ts";
 import type { Choice } from "./selection.ts";
 
-type Place = { clusterId: string | null; clusterName: string; datacenter: string | null };
+type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
 /** Where the snapshot is from. */
-export type Origin = Place & { consulVersion: string | null; target: Place };
+export type Origin = NamedScope & { consulVersion: string | null; target: NamedScope };
 type Found = {
   reading: Reading;
   origin: Origin;

@@ -40,15 +40,15 @@ const wordsOf = (work: Promise<unknown>): Promise<string> =>
 /** Restores the whole first snapshot. `during` runs while its safety snapshot is being taken. */
 async function restoreAll(during: () => Promise<void>): Promise<void> {
   const { execute } = room.snapkeep();
-  const place = { snapshotId: room.snapshotId, clusterId, datacenter: "dc1" };
-  const { id: preflightId } = await execute("restores.startPreflight", place);
+  const target = { snapshotId: room.snapshotId, clusterId, datacenter: "dc1" };
+  const { id: preflightId } = await execute("restores.startPreflight", target);
   await waitFor("the preflight", async () =>
     (await execute("restores.preflight", { id: preflightId })).state === "ready" ? true : null,
   );
   const hold = { kind: "at-response-byte" as const, atByte: 0, run: during };
   await room.proxy.use(hold, { method: "GET", path: "/v1/snapshot", times: 1 });
   const given = { accepted: [...preflightNames], confirmDatacenter: "dc1", reason: "a test" };
-  const { id } = await execute("restores.start", { ...place, preflightId, ...given });
+  const { id } = await execute("restores.start", { ...target, preflightId, ...given });
   const row = await waitFor("the restore to end", async () => {
     const found = await execute("restores.get", { id });
     return found.state === "running" || found.state === "interrupted" ? null : found;

@@ -61,7 +61,7 @@ export function createRecoveryStore(db: Database) {
     writingIn: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
     /** Every datacenter that a partial restore is writing to, by `keyOf`. */
-    async writingPlaces(): Promise<string[]> {
+    async writingDatacenters(): Promise<string[]> {
       const found = await prisma.recovery.findMany({
         where: { state: { in: ["applying", "undoing"] } },
         select: { clusterId: true, datacenter: true },

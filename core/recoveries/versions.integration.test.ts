@@ -18,8 +18,8 @@ const anonymousId = "00000000-0000-0000-0000-000000000002";
 
 async function snapshotOf(version: string) {
   const file = fileURLToPath(new URL(`../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
-  const place = { clusterId, datacenter: "dc1" };
-  const id = await uploadArchive(room.snapkeep(), readFileSync(file), place);
+  const dc = { clusterId, datacenter: "dc1" };
+  const id = await uploadArchive(room.snapkeep(), readFileSync(file), dc);
   await room.snapkeep().waitForSnapshot(id);
   const chosen: Selection[] = [];
   for (const kind of recoverableKinds) {

@@ -49,14 +49,14 @@ beforeEach(async () => {
 });
 
 async function input(): Promise<StartRestoreInput> {
-  const place = { snapshotId, clusterId, datacenter: "dc1" };
-  const { id: preflightId } = await snapkeep.execute("restores.startPreflight", place, ada);
+  const target = { snapshotId, clusterId, datacenter: "dc1" };
+  const { id: preflightId } = await snapkeep.execute("restores.startPreflight", target, ada);
   await waitFor("the preflight", async () => {
     const { state } = await snapkeep.execute("restores.preflight", { id: preflightId });
     return state === "ready" ? state : null;
   });
   return {
-    ...place,
+    ...target,
     preflightId,
     accepted: [...preflightNames],
     confirmDatacenter: "dc1",

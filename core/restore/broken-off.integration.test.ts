@@ -265,8 +265,8 @@ describe("the steps token and watch", () => {
     const cluster = { name: `has-no-token-${randomUUID()}`, addresses: [room.proxy.address], token: "" };
     const { id: clusterId } = await room.snapkeep().execute("clusters.create", cluster);
     // An uploaded archive, so that Snapkeep has no token of its own in it.
-    const place = { clusterId, datacenter: "dc1" };
-    const snapshotId = await uploadArchive(room.snapkeep(), await fetchArchive(dc1()), place);
+    const dc = { clusterId, datacenter: "dc1" };
+    const snapshotId = await uploadArchive(room.snapkeep(), await fetchArchive(dc1()), dc);
     await room.snapkeep().waitForSnapshot(snapshotId);
     const input = await room.input({ clusterId, snapshotId, token: await newToken("the-only-one") });
     const id = await room.begin(input);

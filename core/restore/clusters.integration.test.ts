@@ -52,14 +52,14 @@ async function restore(
   more: { tokenAfter?: string; snapshotId?: string } = {},
 ): Promise<string> {
   await healthy(clusterId);
-  const place = { snapshotId: more.snapshotId ?? snapshotId, clusterId, datacenter: "dc1" };
-  const { id: preflightId } = await snapkeep.execute("restores.startPreflight", place);
+  const target = { snapshotId: more.snapshotId ?? snapshotId, clusterId, datacenter: "dc1" };
+  const { id: preflightId } = await snapkeep.execute("restores.startPreflight", target);
   await waitFor("the preflight", async () => {
     const found = await snapkeep.execute("restores.preflight", { id: preflightId });
     return found.state === "ready" ? found : null;
   });
   const given = { preflightId, accepted: [...preflightNames], confirmDatacenter: "dc1", reason: "a test" };
-  return (await snapkeep.execute("restores.start", { ...more, ...place, ...given })).id;
+  return (await snapkeep.execute("restores.start", { ...more, ...target, ...given })).id;
 }
 
 const ended = (id: string): Promise<RestoreDetail> =>

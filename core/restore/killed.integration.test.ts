@@ -18,7 +18,7 @@ it("killed during a preflight, that is failed and has to be run again, and nothi
   const isThere = await room.mark();
   const files = room.snapkeep().archiveFiles();
   const held = await room.proxy.hold("answer", get);
-  const { id } = await room.snapkeep().execute("restores.startPreflight", room.place);
+  const { id } = await room.snapkeep().execute("restores.startPreflight", room.target);
   await held.reached;
   expect(await room.snapkeep().execute("restores.preflight", { id })).toMatchObject({ state: "running" });
   await room.killAndStartAgain(() => room.proxy.clear());

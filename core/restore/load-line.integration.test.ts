@@ -11,7 +11,7 @@ import type { Preflight, PreflightName } from "./contract.ts";
 
 let agent: ConsulAgent;
 let snapkeep: TestRuntime;
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 beforeAll(async () => {
   agent = await startAgent(await reserveAgent(), {
@@ -42,7 +42,7 @@ afterAll(async () => {
 });
 
 const register = (body: unknown) => callConsul(agent, "PUT", "/v1/catalog/register", body);
-const lookAt = (snapshotId: string) => endedPreflight(snapkeep, { snapshotId, ...place });
+const lookAt = (snapshotId: string) => endedPreflight(snapkeep, { snapshotId, ...dc });
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 
 describe("records that stop the target when it loads them", () => {
@@ -50,7 +50,7 @@ describe("records that stop the target when it loads them", () => {
     const node = { Node: "web-1", Address: "10.0.0.9", Datacenter: "dc1" };
     const check = { Node: "web-1", CheckID: "alive", Name: "alive", Status: "passing", ServiceID: "gone" };
     const archive = writeArchive({ records: [{ type: 0, value: { ...node, Check: check } }] });
-    const snapshotId = await uploadArchive(snapkeep, archive, place);
+    const snapshotId = await uploadArchive(snapkeep, archive, dc);
     const found = await lookAt(snapshotId);
     expect(line(found, "records")).toMatchObject({
       result: "block",

@@ -39,7 +39,7 @@ export function createRestoreOperations(deps: {
   const targetOf = async (id: string) => {
     const row = await restores.row(id);
     const { snapshotId, clusterId, datacenter } = row;
-    return { kind: "restore", id, label: labelOf(row), snapshotId, places: [{ clusterId, datacenter }] };
+    return { kind: "restore", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
   };
   /** A rollback restores the safety snapshot, not the snapshot of the original restore. */
   const returnTarget = async (id: string) => {
@@ -55,9 +55,9 @@ export function createRestoreOperations(deps: {
   const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
     const row = await preflights.row(id);
     const { snapshotId, clusterId, datacenter } = row;
-    const from = await snapshots.placeOf(snapshotId);
-    const places = [{ clusterId, datacenter }, from];
-    return { kind: "preflight", id, label: labelOf(row), snapshotId, places };
+    const from = await snapshots.scopeOf(snapshotId);
+    const scopes = [{ clusterId, datacenter }, from];
+    return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
   };
   const before = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
     await snapshots.checkArchive(input.snapshotId);

@@ -28,12 +28,12 @@ beforeAll(async () => {
 afterAll(() => room?.close());
 beforeEach(() => room.proxy.clear());
 
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 const dc1 = () => room.consul.primary.target();
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 
 const lookWith = (snapkeep: TestRuntime, snapshotId: string) =>
-  endedPreflight(snapkeep, { snapshotId, ...place });
+  endedPreflight(snapkeep, { snapshotId, ...dc });
 
 describe("the drill", () => {
   let snapkeep: TestRuntime;
@@ -64,7 +64,7 @@ describe("the drill", () => {
 
   it("that failed because Consul rejected the archive: warns", async () => {
     const archive = writeArchive({ records: [{ type: 60, value: { A: 1 } }] });
-    expect(await drilled(await uploadArchive(snapkeep, archive, place))).toMatchObject({
+    expect(await drilled(await uploadArchive(snapkeep, archive, dc))).toMatchObject({
       state: "failed",
       line: {
         result: "warning",
@@ -87,7 +87,7 @@ describe("the drill", () => {
       ModifyIndex: 9,
     };
     const archive = writeArchive({ records: [{ type: 2, value }] });
-    expect(await drilled(await uploadArchive(snapkeep, archive, place))).toMatchObject({
+    expect(await drilled(await uploadArchive(snapkeep, archive, dc))).toMatchObject({
       state: "differs",
       line: { result: "warning", title: "The restore drill of this snapshot found differences" },
     });
@@ -104,7 +104,7 @@ describe("a token that may restore and not read operator facts", () => {
 
   it("leaves version, edition and servers as warnings, not as passed", async () => {
     const enterprise = writeArchive({ records: [{ type: 65, value: { Name: "team-a" } }] });
-    const found = await lookWith(snapkeep, await uploadArchive(snapkeep, enterprise, place));
+    const found = await lookWith(snapkeep, await uploadArchive(snapkeep, enterprise, dc));
     expect(line(found, "target")?.result).toBe("pass");
     // The reasons for a later comparison are stored but never shown.
     for (const each of found.lines) expect(Object.keys(each)).not.toContain("reason");

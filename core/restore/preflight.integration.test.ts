@@ -32,12 +32,12 @@ beforeAll(async () => {
 afterAll(() => room?.close());
 beforeEach(() => room.proxy.clear());
 
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 const dc1 = () => room.consul.primary.target();
 const look = (more: Partial<StartPreflightInput> = {}) => room.preflight(more);
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 const upload = (records: Parameters<typeof writeArchive>[0]) =>
-  uploadArchive(room.snapkeep(), writeArchive(records), place);
+  uploadArchive(room.snapkeep(), writeArchive(records), dc);
 describe("a preflight where nothing is wrong", () => {
   it("passes every check except the age, and shows the changes by type and by name", async () => {
     await writeKey(dc1(), "kept", "changed since");
@@ -230,7 +230,7 @@ describe("restored records", () => {
     const other = await startConsulServer({ dev: true });
     const archive = await fetchArchive(other.target());
     await other.stop();
-    const snapshotId = await uploadArchive(room.snapkeep(), archive, place);
+    const snapshotId = await uploadArchive(room.snapkeep(), archive, dc);
     expect(line(await look({ snapshotId }), "same_cluster")).toMatchObject({
       result: "warning",
       detail: expect.stringMatching(/^The snapshot is from a cluster with a different ID\./),
@@ -352,7 +352,7 @@ describe("three servers without ACLs", () => {
     await cluster?.stop();
   });
 
-  const lookAt = () => endedPreflight(snapkeep, { snapshotId, ...place });
+  const lookAt = () => endedPreflight(snapkeep, { snapshotId, ...dc });
 
   it("ACLs off passes; a store without room warns", async () => {
     const found = await lookAt();

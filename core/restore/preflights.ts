@@ -264,11 +264,11 @@ export function createPreflights(deps: PreflightsDeps) {
      * @returns new problems since then. A warning with another reason or a larger extent counts as new.
      */
     async recheck(
-      place: { snapshotId: string; clusterId: string; datacenter: string },
+      target: { snapshotId: string; clusterId: string; datacenter: string },
       preflightId: string | null,
       token: string | undefined,
     ): Promise<PreflightLine[]> {
-      const lines = await checks.repeatQuickChecks(place, token);
+      const lines = await checks.repeatQuickChecks(target, token);
       const blocks = lines.filter(({ result }) => result === "block");
       if (preflightId === null) return blocks;
       const known = storedLines(await row(preflightId));

@@ -12,7 +12,7 @@ let cluster: ConsulCluster;
 let proxy: FaultProxy;
 let snapkeep: TestRuntime;
 let snapshotId: string;
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 beforeAll(async () => {
   // Otherwise autopilot removes an unavailable server, and all others are healthy.
@@ -29,7 +29,7 @@ afterAll(async () => {
   await cluster?.stop();
 });
 
-const look = () => endedPreflight(snapkeep, { snapshotId, ...place });
+const look = () => endedPreflight(snapkeep, { snapshotId, ...dc });
 
 const serversIn = (found: Preflight) => found.lines.find(({ name }) => name === "servers")?.title;
 
@@ -44,7 +44,7 @@ const examineUntil = (title: string): Promise<Preflight> =>
 async function restore(found: Preflight): Promise<RestoreDetail> {
   const { id } = await snapkeep.execute("restores.start", {
     snapshotId,
-    ...place,
+    ...dc,
     preflightId: found.id,
     accepted: [...preflightNames],
     confirmDatacenter: "dc1",

@@ -289,7 +289,7 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
 export function whyNotApprove(row: RestoreRecord, viewer: Caller): string | null {
   if (viewer.kind !== "person") return "Only a user can approve this, not an API token.";
   if (row.byUserId === viewer.userId) return "You can't approve your own request.";
-  const place = { clusterId: row.clusterId, datacenter: row.datacenter };
-  const verdict = evaluate(viewer, "restore.approve", [place]);
+  const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
+  const verdict = evaluate(viewer, "restore.approve", [dc]);
   return verdict.allowed ? null : `${verdict.reason}.`;
 }

@@ -86,7 +86,7 @@ export function createRestoreStore(db: Database) {
     busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.restore.count({ where: { clusterId, datacenter, state: busy } }),
     /** Every datacenter with a restore in progress, by `keyOf`. */
-    async busyPlaces(): Promise<string[]> {
+    async busyDatacenters(): Promise<string[]> {
       const found = await prisma.restore.findMany({
         where: { state: busy },
         select: { clusterId: true, datacenter: true },
@@ -141,10 +141,10 @@ export function createRestoreStore(db: Database) {
         select: { id: true, snapshotId: true },
       }),
     /** The latest restore of a datacenter in this period that replaced its data, or may have. */
-    lastReplacing: (place: Datacenter, since: Date, until: Date) =>
+    lastReplacing: (dc: Datacenter, since: Date, until: Date) =>
       prisma.restore.findFirst({
         where: {
-          ...{ clusterId: place.clusterId, datacenter: place.datacenter },
+          ...{ clusterId: dc.clusterId, datacenter: dc.datacenter },
           firstByteSentAt: { gte: since, lte: until },
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
         },

@@ -16,6 +16,6 @@ type Act = {
 export function restoreSubject(row: Own & { reason?: string }, act: Act): AuditSubject {
   const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
-  const target = { id, label, places: [{ clusterId, datacenter }], snapshotId };
+  const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
   return systemSubject({ target, reason, correlationId, ...act });
 }

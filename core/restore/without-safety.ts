@@ -4,7 +4,7 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import { type PreflightLine, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
 
-type Place = { clusterId: string | null; datacenter: string };
+type Target = { clusterId: string | null; datacenter: string };
 type Deps = { store: RestoreStore; snapshots: SnapshotService; clock: Clock };
 
 /**
@@ -20,25 +20,25 @@ const saysNothing = new Set<string | null>(["cancelled", "stopping", "consul_den
  */
 export async function mayGoWithout(
   deps: Deps,
-  place: Place,
+  dc: Target,
   lines: readonly PreflightLine[],
 ): Promise<WithoutSafety> {
   const unread = lines.find(({ name, result }) => name === "impact" && result !== "pass");
   if (unread !== undefined) return { allowed: true, why: `${unread.title}.` };
-  const failed = await lastSafetyFailed(deps, place);
+  const failed = await lastSafetyFailed(deps, dc);
   if (failed !== null) return { allowed: true, why: `The safety snapshot of ${failed} failed.` };
   return {
     allowed: false,
-    why: `you can only skip it after a safety snapshot of ${place.datacenter} has failed.`,
+    why: `you can only skip it after a safety snapshot of ${dc.datacenter} has failed.`,
   };
 }
 
 /** @returns the restore whose safety snapshot failed, if no later one succeeded. */
-async function lastSafetyFailed({ store, snapshots, clock }: Deps, place: Place): Promise<string | null> {
+async function lastSafetyFailed({ store, snapshots, clock }: Deps, dc: Target): Promise<string | null> {
   const nowMs = clock.nowMs();
   // A failure in the future is from a wrong clock, and would allow skipping the snapshot until that time.
   const span = { since: new Date(nowMs - preflightValidMs), until: new Date(nowMs) };
-  for (const { id, safetySnapshotId } of await store.safetiesSince(place, span)) {
+  for (const { id, safetySnapshotId } of await store.safetiesSince(dc, span)) {
     const safety = await snapshots.get(safetySnapshotId ?? "").catch(() => null);
     if (safety === null || saysNothing.has(safety.failureCode)) continue;
     return safety.state === "failed" ? id : null;

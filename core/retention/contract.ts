@@ -4,7 +4,7 @@ import { guardNames, leastDaysMax, ruleMax, ruleNames } from "./names.ts";
 export * from "./names.ts";
 
 const count = z.number().int().min(0).max(ruleMax).default(0);
-const place = {
+const scopeFields = {
   clusterId: z.string().min(1).max(60),
   /** null: all datacenters of the cluster without their own rules, including new ones. */
   datacenter: z.string().trim().min(1).max(200).nullable().default(null),
@@ -30,7 +30,7 @@ const rules = {
 export const keepRules = z.object(rules);
 export type KeepRules = z.output<typeof keepRules>;
 
-export const saveRetentionInput = z.object({ ...place, ...rules, enabled: z.boolean().default(true) });
+export const saveRetentionInput = z.object({ ...scopeFields, ...rules, enabled: z.boolean().default(true) });
 
 export const retention = saveRetentionInput.extend({
   id: z.string(),
@@ -86,7 +86,7 @@ export const typedRules = {
 };
 /** An empty datacenter means all of them. */
 export const previewInput = z.object({
-  clusterId: place.clusterId,
+  clusterId: scopeFields.clusterId,
   datacenter: z
     .string()
     .trim()

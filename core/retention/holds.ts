@@ -1,5 +1,5 @@
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf, type Place } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
 import type { KeptSnapshot } from "#core/snapshots/index.ts";
 import type { SnapshotState } from "#core/snapshots/names.ts";
 import type { OldDatabase } from "./old-database.ts";
@@ -31,11 +31,11 @@ export type HoldDeps = SharedHoldDeps & {
  * @param attempt the latest snapshot attempt. If no good snapshot succeeds, older ones may be the only useful ones.
  */
 export async function sharedHolds(
-  place: Place,
+  scope: Scope,
   attempt: Attempt,
   deps: SharedHoldDeps,
 ): Promise<(one: Dated) => Hold[]> {
-  const fullUntil = (await deps.fullUntil()).get(keyOf(place)) ?? Number.NEGATIVE_INFINITY;
+  const fullUntil = (await deps.fullUntil()).get(keyOf(scope)) ?? Number.NEGATIVE_INFINITY;
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
   return ({ takenAt, receivedAt, seenAt }) => {
     const holds: Hold[] = [];
@@ -49,12 +49,12 @@ export async function sharedHolds(
 
 /** Finds what protects each of these snapshots besides the rules. */
 export async function holdsOf(
-  place: Datacenter,
+  dc: Datacenter,
   unwanted: readonly (Dated & { id: string })[],
   attempt: Attempt,
   deps: HoldDeps,
 ): Promise<Map<string, Hold[]>> {
-  const shared = await sharedHolds(place, attempt, deps);
+  const shared = await sharedHolds(dc, attempt, deps);
   const young = unwanted.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
   const waiting = young.length === 0 ? new Set() : await deps.waitingForFirstCopy(young.map(({ id }) => id));
   return new Map(

@@ -46,7 +46,7 @@ export const createOutlookOperations = (deps: {
     permission: "destination.manage",
     audit: "change",
     auditAction: "retention.release",
-    target: () => ({ ...all, places: [everywhere] }),
+    target: () => ({ ...all, scopes: [everywhere] }),
     run: async (context) => {
       await deps.oldDatabase.release(context.tx);
       context.afterCommit(deps.onReleased);
@@ -58,7 +58,7 @@ export const createOutlookOperations = (deps: {
 export function createRetentionOperations(deps: {
   retention: RetentionService;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "placeOf">;
+  snapshots: Pick<SnapshotService, "scopeOf">;
 }) {
   const { retention, clusters, snapshots } = deps;
   return {

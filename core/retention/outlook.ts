@@ -14,10 +14,10 @@ const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
   oldDatabase: Pick<OldDatabase, "view">;
-  retention: Pick<RetentionService, "beginsAt" | "candidatesOf" | "places">;
-  snapshots: Pick<SnapshotService, "keptPlaces" | "lastAttempts">;
+  retention: Pick<RetentionService, "beginsAt" | "candidatesOf" | "datacenters">;
+  snapshots: Pick<SnapshotService, "keptDatacenters" | "lastAttempts">;
   /** When the snapshots of each datacenter will be taken automatically, up to a time. */
-  runsUntil: (until: Date) => Promise<(place: Datacenter) => readonly number[]>;
+  runsUntil: (until: Date) => Promise<(dc: Datacenter) => readonly number[]>;
 };
 export type RetentionOutlook = ReturnType<typeof createOutlook>;
 
@@ -28,13 +28,13 @@ export function createOutlook(deps: OutlookDeps) {
   const { retention, snapshots, clock } = deps;
 
   /** What is the same for all datacenters. */
-  async function prepare(places: readonly Held[]) {
+  async function prepare(datacenters: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
     const [fullUntil, old] = [deps.fullUntil(), deps.oldDatabase.read()];
     const [runsOf, attempts] = await Promise.all([
       deps.runsUntil(new Date(until)),
-      snapshots.lastAttempts(places),
+      snapshots.lastAttempts(datacenters),
       fullUntil,
       old,
     ]);
@@ -88,24 +88,24 @@ export function createOutlook(deps: OutlookDeps) {
   }
 
   return async function look({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
-    const seen = (await retention.places()).filter((place) => touches(reach, place));
-    const kept = await snapshots.keptPlaces();
+    const seen = (await retention.datacenters()).filter((dc) => touches(reach, dc));
+    const kept = await snapshots.keptDatacenters();
     const shared = await prepare(seen);
     let count = 0;
     const rows: Row[] = [];
-    for (const place of seen) {
+    for (const dc of seen) {
       // Each datacenter takes a moment, so other requests get a turn.
       await nextTurn();
       const times = rows.flatMap(({ at }) => (at === null ? [] : [Date.parse(at)])).sort((a, b) => a - b);
       const before = times[limit - 1] ?? Number.POSITIVE_INFINITY;
-      const going = await goingFrom(place, shared, { most: limit, before });
+      const going = await goingFrom(dc, shared, { most: limit, before });
       count += going.count;
       rows.push(...going.rows);
     }
     return {
       // Its number covers all clusters.
       oldDatabase: reach === null ? await deps.oldDatabase.view() : null,
-      places: seen.map((place) => toPlace(place, kept)),
+      places: seen.map((dc) => toDatacenter(dc, kept)),
       count,
       rows: firstOf(rows, limit),
     };
@@ -122,9 +122,9 @@ function firstOf(rows: readonly Row[], limit: number): Row[] {
   return [...first, ...held].slice(0, limit);
 }
 
-function toPlace(
+function toDatacenter(
   { clusterId, clusterName, datacenter, retention }: Held,
-  all: Awaited<ReturnType<SnapshotService["keptPlaces"]>>,
+  all: Awaited<ReturnType<SnapshotService["keptDatacenters"]>>,
 ): Outlook["places"][number] {
   const found = all.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
   return {

@@ -5,7 +5,7 @@ import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 let consul: SingleServer;
 let proxy: FaultProxy;
@@ -54,7 +54,7 @@ const lastRun = async () => (await snapkeep.execute("retention.list", {})).place
 it("nothing is deleted before a user turns it on, and then only an hour later", async () => {
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual(ids);
-  await snapkeep.execute("retention.save", { ...place, last: 2 });
+  await snapkeep.execute("retention.save", { ...dc, last: 2 });
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual(ids);
   pass(hourMs);
@@ -95,7 +95,7 @@ it("a snapshot shows the rules that keep it; pinned and proven ones always stay"
 });
 
 it("a month of failed snapshots deletes nothing, and shows the reason", async () => {
-  await snapkeep.execute("retention.save", { ...place, last: 1 });
+  await snapkeep.execute("retention.save", { ...dc, last: 1 });
   await proxy.use(
     { kind: "answer-at-once", status: 500, text: "No cluster leader" },
     { path: "/v1/snapshot" },
@@ -138,7 +138,7 @@ it("a pin with an end is taken away when it comes, with an entry in the log", as
 
 it("changing the clock deletes nothing and ends no pin or delay, and setting it back changes nothing", async () => {
   const [first = ""] = ids;
-  await snapkeep.execute("retention.save", { ...place, daily: 6, leastDays: 5 });
+  await snapkeep.execute("retention.save", { ...dc, daily: 6, leastDays: 5 });
   for (const aheadMs of [4 * dayMs, 4_000 * dayMs, -4 * dayMs]) {
     nowMs += aheadMs;
     await snapkeep.runtime.sweep();
@@ -168,7 +168,7 @@ it("changing the clock deletes nothing and ends no pin or delay, and setting it 
 
 it("the preview of an unsaved form shows what it would keep in a year, and delete now", async () => {
   const found = await snapkeep.execute("retention.preview", {
-    ...place,
+    ...dc,
     cron: "30 2 * * *",
     last: 2,
     weekly: 4,
@@ -177,13 +177,13 @@ it("the preview of an unsaved form shows what it would keep in a year, and delet
   expect(found.year?.kept.length).toBe(5);
   expect(found.now).toMatchObject({ kept: 2, deleted: 4 });
   expect(found.now.freedBytes).toBeGreaterThan(0);
-  const unreadable = await snapkeep.execute("retention.preview", { ...place, cron: "never", last: 2 });
+  const unreadable = await snapkeep.execute("retention.preview", { ...dc, cron: "never", last: 2 });
   expect(unreadable).toMatchObject({ year: null, now: { kept: 2 } });
 });
 
 it("shows what it deletes next and why, and what stops it", async () => {
-  await snapkeep.execute("schedules.save", { ...place, cron: "0 18 * * *" });
-  await snapkeep.execute("retention.save", { ...place, last: 6 });
+  await snapkeep.execute("schedules.save", { ...dc, cron: "0 18 * * *" });
+  await snapkeep.execute("retention.save", { ...dc, last: 6 });
   pass(hourMs);
   const next = () => snapkeep.execute("retention.outlook", {});
   const [oldest] = ids;
@@ -217,7 +217,7 @@ it("a schedule and the rules of its place are saved and removed as one change, o
     return [schedules.map(({ cron }) => cron), retentions.map(({ daily }) => daily)];
   };
   const save = (daily: number) =>
-    snapkeep.execute("schedules.save", { ...place, cron: "0 18 * * *", retention: { daily } });
+    snapkeep.execute("schedules.save", { ...dc, cron: "0 18 * * *", retention: { daily } });
   await expect(save(0)).rejects.toThrow("At least one rule");
   expect(await both()).toEqual([[], []]);
   const { id } = await save(7);

@@ -30,12 +30,12 @@ import { whyWords } from "./words.ts";
 export type RetentionServiceDeps = {
   store: RetentionStore;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "get" | "keptOf" | "places">;
+  snapshots: Pick<SnapshotService, "get" | "keptOf" | "datacenters">;
   /**
    * The latest snapshot of a datacenter with the usual number of records, and those with records that were removed
    * since.
    */
-  fullOf: (place: Datacenter) => Promise<Full>;
+  fullOf: (dc: Datacenter) => Promise<Full>;
   managed: Managed;
   clock: SeenClock;
 };
@@ -55,8 +55,8 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   const { store, clusters, snapshots, managed, clock } = deps;
 
   /** Leaves out snapshots of removed clusters, which have no rules. */
-  async function places(): Promise<Held[]> {
-    const [all, known, seen] = await Promise.all([store.list(), clusters.list(), snapshots.places()]);
+  async function datacenters(): Promise<Held[]> {
+    const [all, known, seen] = await Promise.all([store.list(), clusters.list(), snapshots.datacenters()]);
     const names = new Map(known.map(({ id, name }) => [id, name]));
     return seen.flatMap(({ clusterId, datacenter }) => {
       const clusterName = names.get(clusterId);
@@ -66,9 +66,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   /** All snapshots of a datacenter, with what the rules need to know. */
-  async function candidatesOf(place: Datacenter, now = nowOf(clock)) {
-    const full = await deps.fullOf(place);
-    return withOwnClocks(await snapshots.keptOf(place), now).map((row) => ({
+  async function candidatesOf(dc: Datacenter, now = nowOf(clock)) {
+    const full = await deps.fullOf(dc);
+    return withOwnClocks(await snapshots.keptOf(dc), now).map((row) => ({
       ...row,
       isFull: row.id === full.latest,
       isBeforeRemoval: full.before.has(row.id),
@@ -76,9 +76,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
-  async function judge(place: Datacenter, rules: Rules) {
+  async function judge(dc: Datacenter, rules: Rules) {
     const now = nowOf(clock);
-    const rows = await candidatesOf(place, now);
+    const rows = await candidatesOf(dc, now);
     const reasons = plan(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
@@ -92,7 +92,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   return {
-    places,
+    datacenters,
     candidatesOf,
     judge,
     beginsAt,
@@ -111,7 +111,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     },
 
     async list(reach: Reach): Promise<RetentionList> {
-      const seen = (await places()).filter((place) => touches(reach, place));
+      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
       const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
       const used = new Set(seen.map(({ retention }) => retention?.id));
       return {
@@ -129,10 +129,10 @@ export function createRetentionService(deps: RetentionServiceDeps) {
               ];
         }),
         places: await Promise.all(
-          seen.map(async ({ retention, ...place }) => ({
-            ...place,
+          seen.map(async ({ retention, ...dc }) => ({
+            ...dc,
             retentionId: retention?.enabled ? retention.id : null,
-            lastRun: toRun(await store.lastRun(place)),
+            lastRun: toRun(await store.lastRun(dc)),
           })),
         ),
       };
@@ -183,15 +183,15 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       const own = (await store.list()).filter(
         (one) => one.clusterId === clusterId && one.datacenter !== null,
       );
-      const concerned = (await places()).filter(
-        (place) =>
-          place.clusterId === clusterId &&
-          touches(reach, place) &&
+      const concerned = (await datacenters()).filter(
+        (dc) =>
+          dc.clusterId === clusterId &&
+          touches(reach, dc) &&
           (datacenter === null
-            ? own.every((one) => one.datacenter !== place.datacenter)
-            : place.datacenter === datacenter),
+            ? own.every((one) => one.datacenter !== dc.datacenter)
+            : dc.datacenter === datacenter),
       );
-      const judged = (await Promise.all(concerned.map((place) => judge(place, rules)))).flat();
+      const judged = (await Promise.all(concerned.map((dc) => judge(dc, rules)))).flat();
       const going = judged.filter(({ reasons }) => reasons.length === 0).map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
@@ -209,8 +209,8 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async why(id: string): Promise<WhyKept> {
       const { clusterId, datacenter } = await snapshots.get(id);
-      const held = (await places()).find(
-        (place) => place.clusterId === clusterId && place.datacenter === datacenter,
+      const held = (await datacenters()).find(
+        (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
       if (!held?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
       const found = (await judge(held, held.retention)).find(({ row }) => row.id === id);

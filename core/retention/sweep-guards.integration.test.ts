@@ -32,7 +32,7 @@ async function roomWith(others: Record<string, SnapshotChange>) {
     // The database promises no order, but usually returns the oldest first.
     retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
     waitingForFirstCopy: room.copies.waitingForFirst,
-    restoringPlaces: async () => new Set(restoring),
+    restoringDatacenters: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
     async remove(id) {
       await snapshots.remove(id);

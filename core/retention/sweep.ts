@@ -21,13 +21,13 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type SweepDeps = HoldDeps & {
   store: RetentionStore;
-  retention: Pick<RetentionService, "beginsAt" | "judge" | "places">;
+  retention: Pick<RetentionService, "beginsAt" | "judge" | "datacenters">;
   snapshots: Pick<SnapshotService, "missingBytes" | "newestAttempt" | "pinsThatEnded">;
   /** Run the operations as Snapkeep itself, with their audit entries. */
   remove: (id: string, request: RequestContext) => Promise<unknown>;
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
   /** Datacenters with a running restore, by `keyOf`. */
-  restoringPlaces: () => Promise<ReadonlySet<string>>;
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
   log: Logger;
 };
 
@@ -40,7 +40,7 @@ export function createSweep(deps: SweepDeps) {
   let isStopping = false;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
-  const isRestoring = async (held: Held): Promise<boolean> => (await deps.restoringPlaces()).has(keyOf(held));
+  const isRestoring = async (held: Held): Promise<boolean> => (await deps.restoringDatacenters()).has(keyOf(held));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());
@@ -49,7 +49,7 @@ export function createSweep(deps: SweepDeps) {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
     const rounds: Round[] = [];
-    for (const held of await retention.places()) {
+    for (const held of await retention.datacenters()) {
       const rules = held.retention;
       if (isStopping || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
       if (await isRestoring(held)) continue;

@@ -4,7 +4,7 @@ import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
 import { editText } from "#core/audit/contract.ts";
 import { channelKinds } from "#core/channels/contract.ts";
-import { placeKinds } from "#core/storage/contract.ts";
+import { destinationKinds } from "#core/storage/contract.ts";
 import { startClosedServer } from "#testing/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, type OperationName, startRuntime, systemCaller } from "#testing/runtime.ts";
@@ -127,7 +127,7 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
   ["drills.saveSchedule", "", () => datacenter],
   ["people.setGrants", "", () => user("ann")],
   ["people.setBreakGlass", "", () => user("bob")],
-  ...placeKinds.map((kind) => ["copies.saveDestination", kind, added("copies.saveDestination")] as const),
+  ...destinationKinds.map((kind) => ["copies.saveDestination", kind, added("copies.saveDestination")] as const),
   ...channelKinds.map((kind) => ["alerts.saveChannel", kind, added("alerts.saveChannel")] as const),
   ["people.setSignInPolicy", "", () => ({})],
 ];

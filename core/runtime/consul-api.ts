@@ -59,7 +59,7 @@ export function createConsulApi(deps: {
         throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
       return named;
     }
-    const own = reach?.filter((place) => place.clusterId === clusterId) ?? [];
+    const own = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];
     const [only, ...others] = own.length === 1 && own[0]?.datacenter ? [own[0].datacenter] : seen;
     if (only !== undefined && others.length === 0) return only;
     return (await readAgentSelf(await clusters.client(clusterId))).datacenter;
@@ -71,7 +71,7 @@ export function createConsulApi(deps: {
     return clusterId;
   }
 
-  async function placeOf(caller: TicketOwner, { cluster, datacenter }: Addressed): Promise<Datacenter> {
+  async function addressedDatacenter(caller: TicketOwner, { cluster, datacenter }: Addressed): Promise<Datacenter> {
     const clusterId = await clusterOf(caller, cluster);
     return { clusterId, datacenter: await datacenterOf(caller, clusterId, datacenter) };
   }
@@ -97,11 +97,11 @@ export function createConsulApi(deps: {
     async agent(caller: TicketOwner, { path, query, ...where }: Addressed & Asked, request: RequestContext) {
       await assertRole("clusters.agent", caller, request);
       if (path !== "catalog/datacenters")
-        return execute("clusters.agent", caller, { ...(await placeOf(caller, where)), path, query }, request);
+        return execute("clusters.agent", caller, { ...(await addressedDatacenter(caller, where)), path, query }, request);
       const reach = reachOf(caller, "snapshot.save");
       const clusterId = await clusterOf(caller, where.cluster);
       // The list is the same in every datacenter, so any that the caller has will do.
-      const own = reach?.find((place) => place.clusterId === clusterId)?.datacenter;
+      const own = reach?.find((scope) => scope.clusterId === clusterId)?.datacenter;
       const datacenter = own ?? (await datacenterOf(caller, clusterId, null));
       const answer = await execute("clusters.agent", caller, { clusterId, datacenter, path, query }, request);
       const all = Array.isArray(answer.json) ? answer.json.map(String) : [];
@@ -111,14 +111,14 @@ export function createConsulApi(deps: {
     /** Takes a snapshot. @returns the archive, readable while it is being stored */
     async save(caller: TicketOwner, wanted: Addressed & { isStale: boolean }, request: RequestContext) {
       await assertRole("snapshots.save", caller, request);
-      const place = await placeOf(caller, wanted);
+      const dc = await addressedDatacenter(caller, wanted);
       const mode = wanted.isStale ? "stale" : "consistent";
-      const { id } = await execute("snapshots.save", caller, { ...place, mode }, request);
+      const { id } = await execute("snapshots.save", caller, { ...dc, mode }, request);
       const about: ActSubject = {
         action: "snapshot.download",
         caller,
         request,
-        target: { id, label: snapshotLabel(place.datacenter, id), places: [place] },
+        target: { id, label: snapshotLabel(dc.datacenter, id), scopes: [dc] },
         reason: null,
         correlationId: newCorrelationId(),
       };

@@ -41,8 +41,8 @@ describe("the JSON API", () => {
   });
 
   it("has no two endpoints at one place, and finds each at its own", () => {
-    const places = endpoints.map(({ method, path }) => `${method} ${path}`);
-    expect(new Set(places).size).toBe(places.length);
+    const routes = endpoints.map(({ method, path }) => `${method} ${path}`);
+    expect(new Set(routes).size).toBe(routes.length);
     for (const endpoint of endpoints) {
       const filled = endpoint.path.replaceAll(/\{\w+\}/g, "x%2Fy");
       const match = matchEndpoint(endpoint.method, filled);

@@ -18,7 +18,7 @@ import {
   type RequestContext,
   sharesAs,
 } from "#core/kernel/operation.ts";
-import type { Permission, Place } from "#core/kernel/permission.ts";
+import type { Permission, Scope } from "#core/kernel/permission.ts";
 import type { LogFailure } from "./failure-log.ts";
 import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
 import { runShared } from "./run-shared.ts";
@@ -108,8 +108,8 @@ function subjectOf(operation: AnyOperation, caller: Caller | null, request: Requ
   };
 }
 
-function verdictOf(caller: Caller, permission: Permission | null, places: readonly Place[] | null): Verdict {
-  return caller.kind === "system" ? { allowed: true } : evaluate(caller, permission, places);
+function verdictOf(caller: Caller, permission: Permission | null, scopes: readonly Scope[] | null): Verdict {
+  return caller.kind === "system" ? { allowed: true } : evaluate(caller, permission, scopes);
 }
 
 function reachFor(caller: Caller, permission: Permission | null): Reach {
@@ -212,12 +212,12 @@ async function findTarget(
  */
 async function authorise(deps: Deps, { operation, subject }: Call, target: OperationTarget): Promise<void> {
   const { caller } = subject;
-  if (caller === null || target.places === undefined) return;
-  const verdict = verdictOf(caller, operation.permission, target.places);
+  if (caller === null || target.scopes === undefined) return;
+  const verdict = verdictOf(caller, operation.permission, target.scopes);
   if (verdict.allowed) return;
   await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
   const hidden =
-    operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.places).allowed;
+    operation.seenWith !== undefined && !verdictOf(caller, operation.seenWith, target.scopes).allowed;
   throw hidden ? noSuch(target.kind) : forbidden(verdict.reason);
 }
 

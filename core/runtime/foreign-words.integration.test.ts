@@ -3,7 +3,7 @@ import { type ChannelKind, channelKinds } from "#core/channels/names.ts";
 import type { SaveDestinationInput } from "#core/copies/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { SaveChannelInput } from "#core/notifications/contract.ts";
-import { type PlaceKind, placeKinds } from "#core/storage/names.ts";
+import { type DestinationKind, destinationKinds } from "#core/storage/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { echoWord, inAllForms, startEchoServer } from "#testing/echo-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
@@ -61,7 +61,7 @@ function hook(kind: "heartbeat" | "slack" | "teams", path: string) {
   return { config: { kind, url: `${echo.origin}${path}` }, secrets: [path, path.split(/[/=]/).at(-1) ?? ""] };
 }
 
-const destinations = (): Record<PlaceKind, Known<SaveDestinationInput["config"]>> => ({
+const destinations = (): Record<DestinationKind, Known<SaveDestinationInput["config"]>> => ({
   folder: { config: { kind: "folder", path: "/proc/nowhere" }, secrets: [] },
   s3: {
     config: {
@@ -102,7 +102,7 @@ beforeAll(async () => {
   });
   const all = [...Object.values(channels()), ...Object.values(destinations())];
   secrets = all.flatMap((one) => one.secrets);
-  for (const kind of placeKinds)
+  for (const kind of destinationKinds)
     await snapkeep.execute("copies.saveDestination", {
       name: kind,
       config: destinations()[kind].config,
@@ -144,7 +144,7 @@ it.each(channelKinds)("the %s channel shows the server's message, but none of it
   await snapkeep.execute("alerts.removeChannel", { id });
 });
 
-it.each(placeKinds)("the %s destination says why to administrators, without its secrets", async (kind) => {
+it.each(destinationKinds)("the %s destination says why to administrators, without its secrets", async (kind) => {
   const { destinations: all } = await snapkeep.execute("copies.destinations", {});
   const { id = "", fault } = all.find((one) => one.kind === kind) ?? {};
   const texts = [fault ?? "", await failureOf(snapkeep.execute("copies.test", { id }))];

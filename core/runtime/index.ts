@@ -2,7 +2,7 @@ export { networkOf } from "#core/access/index.ts";
 export type { Lease, Seen } from "#core/db/index.ts";
 export { renderInactiveMetrics } from "#core/metrics/index.ts";
 export { becomeActive, tunnelMarks } from "./active-instance.ts";
-export { type PlaceRestore, restoreFromPlace } from "./backup/from-place.ts";
+export { type DestinationRestore, restoreFromDestination } from "./backup/from-destination.ts";
 export { restoreBackup } from "./backup/restore.ts";
 export { type BackupOptions, writeBackup } from "./backup/write.ts";
 export type { RuntimeOptions } from "./base.ts";

@@ -16,21 +16,21 @@ const readEveryMs = 1_000;
 
 /** The same for a waiting instance. Null until the first instance has created the key. */
 export function createInstanceSignature(env: Env): () => Sign | null {
-  const place = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
+  const installation = { env, dataFolder: path.resolve(env.SNAPKEEP_DATA) };
   let box: SecretBox | null = null;
   let readMs = 0;
   function latest(before: SecretBox): SecretBox {
     if (performance.now() - readMs < readEveryMs) return before;
     readMs = performance.now();
     try {
-      return keyOfWaiting(place) ?? before;
+      return keyOfWaiting(installation) ?? before;
     } catch {
       // Requests are still passed on while the shared folder can't be read.
       return before;
     }
   }
   return () => {
-    box ??= keyOfWaiting(place);
+    box ??= keyOfWaiting(installation);
     const known = box;
     if (known === null) return null;
     return (text) => {

@@ -3,7 +3,7 @@ import {
   createCopyOperations,
   createCopyService,
   createCopyStore,
-  createPlaces,
+  createDrivers,
 } from "#core/copies/index.ts";
 import type { Database } from "#core/db/index.ts";
 import type { Deletion } from "#core/deletion/index.ts";
@@ -55,7 +55,7 @@ export function createLocalPlans({
     seen: () => [],
     clusterOf: () => null,
   };
-  const snapshots = { get: nobody, placeOf: nobody, keptOf: nobody, places: async () => [] };
+  const snapshots = { get: nobody, scopeOf: nobody, keptOf: nobody, datacenters: async () => [] };
   const common = { clusters, managed, clock };
   const schedules = createScheduleService({ ...common, store: createScheduleStore(db), health });
   const retention = createRetentionService({
@@ -64,15 +64,15 @@ export function createLocalPlans({
     snapshots,
     fullOf: nobody,
   });
-  const places = createPlaces({ box, targets, deletion, isRehearsal: env.isRehearsal });
+  const drivers = createDrivers({ box, targets, deletion, isRehearsal: env.isRehearsal });
   const copies = createCopyService({
     ...common,
     store: createCopyStore(db),
-    places,
+    drivers,
     deletion,
     archivesFolder,
     oldDatabase: { read: async () => null },
-    backups: createBackupStates({ db, env, places }),
+    backups: createBackupStates({ db, env, drivers }),
     backsUpDatabase: databaseUrl(env) === null,
     snapshots: { receiveUpload: nobody },
     retention,

@@ -24,7 +24,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { userName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
-import { createImporter, type Imported, type ImportOptions, snapshotPlaces } from "#core/snapshots/index.ts";
+import { createImporter, type Imported, type ImportOptions, snapshotDatacenters } from "#core/snapshots/index.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
 import { createTokenOperations } from "#core/tokens/index.ts";
 import { createExecute } from "./execute.ts";
@@ -75,7 +75,7 @@ export async function openLocal({
   const operations = named({
     ...createAuditOperations({
       audit: records.audit,
-      placeOf: () => Promise.reject(noSuch("snapshot")),
+      scopeOf: () => Promise.reject(noSuch("snapshot")),
       rollbacks: { restoredByRollbacks: async () => new Map(), rollbacksTo: async () => [] },
       issueTicket: records.access.tickets.issue,
     }),
@@ -86,14 +86,14 @@ export async function openLocal({
         archives: deletion.archives,
         clock,
       }),
-      snapshots: { placeOf: () => Promise.reject(noSuch("snapshot")) },
+      snapshots: { scopeOf: () => Promise.reject(noSuch("snapshot")) },
     }),
     ...createLossOperations({
       losses: createLossReports({
         store: createLossStore(db),
         removalStore: createRemovalStore(db),
         clusters: records.clusters,
-        places: () => snapshotPlaces(db),
+        datacenters: () => snapshotDatacenters(db),
         clock,
       }),
     }),
@@ -125,7 +125,7 @@ export async function openLocal({
     /** @throws AppError if nothing is known of a datacenter, because an empty result would look like a quiet one. */
     async assertDatacenter(name: string | undefined, clusterId?: string): Promise<void> {
       if (name === undefined) return;
-      const all = [...(await records.evidence.datacenters()), ...(await snapshotPlaces(db))];
+      const all = [...(await records.evidence.datacenters()), ...(await snapshotDatacenters(db))];
       const known = new Set(
         all.filter((one) => one.clusterId === (clusterId ?? one.clusterId)).map((one) => one.datacenter),
       );

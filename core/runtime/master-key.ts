@@ -9,7 +9,7 @@ import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
 import { isKeyFileOf, markOfKey, keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "#core/db/index.ts";
 import { type Keyring, readKeyring } from "./keyring/keyring.ts";
 
-type Place = { env: Env; dataFolder: string };
+type Installation = { env: Env; dataFolder: string };
 
 export const newKey = (): string => randomBytes(32).toString("base64url");
 
@@ -18,16 +18,16 @@ export const newKey = (): string => randomBytes(32).toString("base64url");
  * audit log sealed with another key would break the chain forever, like manipulated ones.
  * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
  */
-export async function keyOfServer(place: Place & { db: Database; log: Logger }): Promise<Keyring> {
-  const { env, dataFolder, db, log } = place;
+export async function keyOfServer(installation: Installation & { db: Database; log: Logger }): Promise<Keyring> {
+  const { env, dataFolder, db, log } = installation;
   const known = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;
-  const key = readKey(place, known, known === null || isLost);
+  const key = readKey(installation, known, known === null || isLost);
   if (key !== null && markOfKey(key) === known) {
     if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
     return readKeyring(db, key);
   }
-  if (key === null || (known !== null && !isLost)) throw otherKey(place, known);
+  if (key === null || (known !== null && !isLost)) throw otherKey(installation, known);
   await writeKeyMark(db, markOfKey(key));
   if (known !== null)
     log.error(
@@ -41,30 +41,30 @@ export async function keyOfServer(place: Place & { db: Database; log: Logger }):
  * Checks the key before the database is migrated, so that the previous version can still use it after a mistake.
  * @throws AppError `conflict`
  */
-export function assertKeyOf(place: Place, known: string | null): void {
-  if (known === null || place.env.SNAPKEEP_KEY_LOST === true) return;
-  const key = readKey(place, known, false);
-  if (key === null || markOfKey(key) !== known) throw otherKey(place, known);
+export function assertKeyOf(installation: Installation, known: string | null): void {
+  if (known === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
+  const key = readKey(installation, known, false);
+  if (key === null || markOfKey(key) !== known) throw otherKey(installation, known);
 }
 
 /**
  * The same for a command, which neither creates nor changes the key.
  * @throws AppError `conflict`
  */
-export const keyOfCommand = async (place: Place & { db: Database }): Promise<Keyring> =>
-  readKeyring(place.db, await instanceKeyOf(place));
+export const keyOfCommand = async (installation: Installation & { db: Database }): Promise<Keyring> =>
+  readKeyring(installation.db, await instanceKeyOf(installation));
 
 /** @throws AppError `conflict` if it isn't that of the database. */
-export async function instanceKeyOf(place: Place & { db: Database }): Promise<string> {
-  const known = await readKeyMark(place.db);
-  const key = readKey(place, known, false);
+export async function instanceKeyOf(installation: Installation & { db: Database }): Promise<string> {
+  const known = await readKeyMark(installation.db);
+  const key = readKey(installation, known, false);
   if (key !== null && (known === null || markOfKey(key) === known)) return key;
-  throw otherKey(place, known);
+  throw otherKey(installation, known);
 }
 
 /** The key for a waiting instance; null until the first instance has created it. */
-export function keyOfWaiting(place: Place): SecretBox | null {
-  const key = readKey(place, null, false);
+export function keyOfWaiting(installation: Installation): SecretBox | null {
+  const key = readKey(installation, null, false);
   return key === null ? null : createSecretBox(key);
 }
 
@@ -72,7 +72,7 @@ export function keyOfWaiting(place: Place): SecretBox | null {
  * Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created.
  * @param known the mark in the database
  */
-function readKey({ env, dataFolder }: Place, known: string | null, mayCreate: boolean): string | null {
+function readKey({ env, dataFolder }: Installation, known: string | null, mayCreate: boolean): string | null {
   if (env.SNAPKEEP_SECRET !== undefined) return env.SNAPKEEP_SECRET;
   settleKeyFile(dataFolder, known);
   const file = keyFileOf(dataFolder);
@@ -93,7 +93,7 @@ function checked(secret: string, where: string): string {
   });
 }
 
-function otherKey({ env, dataFolder }: Place, known: string | null): AppError {
+function otherKey({ env, dataFolder }: Installation, known: string | null): AppError {
   const file = keyFileOf(dataFolder);
   return new AppError({
     code: "conflict",
@@ -108,7 +108,7 @@ function whereLooked(env: Env, file: string): string {
     : `SNAPKEEP_SECRET is not set, and ${file} doesn't exist.`;
 }
 
-function wayOn({ env, dataFolder }: Place, known: string | null): string {
+function wayOn({ env, dataFolder }: Installation, known: string | null): string {
   const file = keyFileOf(dataFolder);
   if (env.SNAPKEEP_SECRET !== undefined && isKeyFileOf(dataFolder, known))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;

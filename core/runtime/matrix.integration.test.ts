@@ -81,7 +81,7 @@ const inOwn = (role: string): Grant => ({ role, clusterId: world.own.clusterId, 
 function wanted(name: OperationName, role: string, side: "own" | "foreign"): "runs" | "refused" {
   const scope = operationTable[name][3];
   if (scope === "own" || (mayRole(role, name) && scope === "somewhere")) return "runs";
-  return mayRole(role, name) && scope === "place" && side === "own" ? "runs" : "refused";
+  return mayRole(role, name) && scope === "target" && side === "own" ? "runs" : "refused";
 }
 
 const everywhereOf = (role: string): Grant => ({ role, clusterId: null, datacenter: null });
@@ -135,7 +135,7 @@ describe("a role for one cluster", () => {
     expect(found).toMatch(/^forbidden|^not_found/);
   });
 
-  it.each(operationNames.filter((name) => operationTable[name][3] === "place"))(
+  it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
     "%s: an object in another cluster gets the same response as a missing one",
     async (name) => {
       // A user with the permission in one place, for an object in another place and for a missing one.

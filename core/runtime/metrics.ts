@@ -71,21 +71,21 @@ export function createMetrics(services: Services) {
     const reach = caller === null ? null : reachOf(caller, "snapshot.read");
     if (reach?.length === 0)
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
-    const [{ datacenters }, list, places, { alarms }, summary, jobs, verdictOf] = await Promise.all([
+    const [{ datacenters }, list, dcs, { alarms }, summary, jobs, verdictOf] = await Promise.all([
       facts.recent(),
       schedules.list(reach),
-      schedules.places(),
+      schedules.datacenters(),
       services.notifications.list(caller),
       snapshots.summary(reach, { history: false }),
       runningJobs(),
       services.datacenters.kinds(caller),
     ]);
-    const shown = datacenters.filter((place) => touches(reach, place));
+    const shown = datacenters.filter((dc) => touches(reach, dc));
     const isSame = (a: Datacenter, b: Datacenter) =>
       a.clusterId === b.clusterId && a.datacenter === b.datacenter;
     const rows = shown.map((one) => {
-      const schedule = places.find((place) => isSame(place, one))?.schedule ?? null;
-      const nextAt = list.places.find((place) => isSame(place, one))?.nextAt ?? null;
+      const schedule = dcs.find((dc) => isSame(dc, one))?.schedule ?? null;
+      const nextAt = list.places.find((dc) => isSame(dc, one))?.nextAt ?? null;
       return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt }, verdictOf(one));
     });
     const open = alarms.filter(({ endedAt }) => endedAt === null);

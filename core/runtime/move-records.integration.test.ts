@@ -11,7 +11,7 @@ import { hasPostgres, type Postgres, startPostgres } from "#testing/postgres.ts"
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 
 const run = promisify(execFile);
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 let consul: SingleServer;
 let postgres: Postgres;
@@ -53,7 +53,7 @@ describe.skipIf(!hasPostgres)("an installation that moves to PostgreSQL", () => 
     const before = await open(dataFolder);
     const { id } = await before.take({ note: "naïve ⚙ 'quoted'" });
     await before.execute("snapshots.pin", { id, pinned: true });
-    await before.execute("schedules.save", { ...place, cron: "0 3 * * *" });
+    await before.execute("schedules.save", { ...dc, cron: "0 3 * * *" });
     const was = await seen(before);
 
     const url = await postgres.createDatabase();

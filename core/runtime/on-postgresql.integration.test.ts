@@ -31,7 +31,7 @@ const log = createLogger("warn", {
     warnings += line;
   },
 });
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 const SNAPKEEP_SECRET = "a secret that all instances share";
 
 it.each([
@@ -166,7 +166,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
       expect.stringContaining("is empty"),
     ]);
     const first = await start(url, dataFolder).active;
-    await first.execute("schedules.save", { ...place, cron: "0 3 1 1 *" });
+    await first.execute("schedules.save", { ...dc, cron: "0 3 1 1 *" });
     expect(await first.execute("copies.destinations", {})).toMatchObject({ backsUpDatabase: false });
     const { id } = await first.take();
     await first.end();
@@ -227,7 +227,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     };
     const snapkeep = await start(url, makeTempFolder("snapkeep-data-"), { clock }).active;
     await snapkeep.execute("schedules.save", {
-      ...place,
+      ...dc,
       cron: `${new Date(Date.now() + hourMs / 2).getUTCMinutes()} * * * *`,
     });
 
@@ -239,7 +239,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     proxy.mend();
     await asked;
 
-    const runs = async () => (await snapkeep.execute("schedules.runs", place)).rows.map(({ state }) => state);
+    const runs = async () => (await snapkeep.execute("schedules.runs", dc)).rows.map(({ state }) => state);
     await expect.poll(runs).toEqual(["verified"]);
     await snapkeep.end();
     await proxy.stop();

@@ -91,9 +91,9 @@ function permissionWords({ permission }: AnyOperation): string {
   return permission === null ? "Any authenticated caller." : `Requires the \`${permission}\` permission.`;
 }
 
-function parameter(place: "path" | "query", name: string, from: JsonObject): Json {
-  const required = place === "path" || (from.required ?? []).includes(name);
-  return { name, in: place, required, schema: from.properties?.[name] ?? {} };
+function parameter(location: "path" | "query", name: string, from: JsonObject): Json {
+  const required = location === "path" || (from.required ?? []).includes(name);
+  return { name, in: location, required, schema: from.properties?.[name] ?? {} };
 }
 
 function requestBody(endpoint: Endpoint, json: JsonObject | null): Json {

@@ -47,7 +47,7 @@ export function createOperations(deps: OperationDeps) {
   return named({
     ...createAuditOperations({
       audit: deps.audit,
-      placeOf: (id) => snapshotTarget(deps.snapshots, id),
+      scopeOf: (id) => snapshotTarget(deps.snapshots, id),
       rollbacks: deps.stores.restores,
       issueTicket: deps.tickets.issue,
     }),

@@ -12,9 +12,9 @@ export function createOwnWrites({
   recoveries: Pick<RecoveryStore, "lastApplied" | "undoneIn">;
 }) {
   return {
-    async between(place: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
-      const restore = await restores.lastReplacing(place, since, until);
-      const undone = await recoveries.undoneIn(place, since, until);
+    async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
+      const restore = await restores.lastReplacing(dc, since, until);
+      const undone = await recoveries.undoneIn(dc, since, until);
       return {
         restored:
           restore?.firstByteSentAt == null
@@ -27,9 +27,9 @@ export function createOwnWrites({
     },
 
     /** When something was last written back. */
-    async writtenAt(place: Datacenter, since: Date, until: Date): Promise<Date | null> {
-      const restored = await restores.lastReplacing(place, since, until);
-      const applied = await recoveries.lastApplied(place, since);
+    async writtenAt(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
+      const restored = await restores.lastReplacing(dc, since, until);
+      const applied = await recoveries.lastApplied(dc, since);
       const times = [restored?.firstByteSentAt, applied?.appliedAt].flatMap((at) => at?.getTime() ?? []);
       return times.length === 0 ? null : new Date(Math.max(...times));
     },

@@ -29,7 +29,7 @@ const look = {
     auditAction: "thing.get",
     target: (_, { id }) => {
       if (id !== "there") throw noSuch("thing");
-      return { kind: "thing", id, label: id, places: [] };
+      return { kind: "thing", id, label: id, scopes: [] };
     },
     run: async () => ({}),
   }),

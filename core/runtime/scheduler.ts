@@ -26,7 +26,7 @@ const judged: readonly Topic[] = [
 
 /** Runs everything scheduled: snapshots, drills, retention, copies and alerts. */
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
-  const { stores, backups, summarizer, losses, restoringPlaces } = services;
+  const { stores, backups, summarizer, losses, restoringDatacenters } = services;
   const { fullUntil } = services.removals;
 
   const drills = createDrillSchedule({
@@ -40,7 +40,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     ...services,
     store: stores.schedules,
     take: (input, request) => execute("snapshots.take", as("schedule"), input, request),
-    restoringPlaces,
+    restoringDatacenters,
     everyMs: options.scheduleEveryMs,
   });
   const sweep = createSweep({
@@ -49,16 +49,16 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     waitingForFirstCopy: stores.copies.waitingForFirst,
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
-    restoringPlaces,
+    restoringDatacenters,
     fullUntil,
   });
   const removalChecks = createRemovalChecks({
     ...services,
     store: stores.removals,
-    take: (place) => execute("snapshots.take", as("removal check"), place, systemRequest()),
-    restoringPlaces,
+    take: (dc) => execute("snapshots.take", as("removal check"), dc, systemRequest()),
+    restoringDatacenters,
     isBack: losses.isBack,
-    writtenAt: (place, since) => services.ownWrites.writtenAt(place, since, new Date(services.clock.nowMs())),
+    writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
   });
   const copier = createCopier({
     ...services,

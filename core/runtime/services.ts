@@ -19,7 +19,7 @@ import {
   createFoundStore,
   createListingTimes,
   createOwnership,
-  createPlaces,
+  createDrivers,
   homeOf,
 } from "#core/copies/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/datacenters/index.ts";
@@ -87,7 +87,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     ...base,
     seen: createSeenDatacenters(db),
     reliance: {
-      taken: () => snapshots.takenPlaces(),
+      taken: () => snapshots.takenDatacenters(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
     removals: () => removals.open(losses.exactLost),
@@ -113,15 +113,15 @@ export function createServices(base: Base, options: RuntimeOptions) {
     removalCheckMs,
   });
   snapshots.addChangeGuard(removals.whyNeeded);
-  const restoringPlaces = async (): Promise<ReadonlySet<string>> =>
-    new Set([...(await stores.restores.busyPlaces()), ...(await stores.recoveries.writingPlaces())]);
+  const restoringDatacenters = async (): Promise<ReadonlySet<string>> =>
+    new Set([...(await stores.restores.busyDatacenters()), ...(await stores.recoveries.writingDatacenters())]);
   const losses = createLosses({
     ...shared,
     store: createLossStore(db),
     removalStore: stores.removals,
     removals,
-    places: health.places,
-    restoringPlaces,
+    datacenters: health.lastKnown,
+    restoringDatacenters,
     restoredIn: stores.restores.lastReplacing,
     onNews: () => changes.tell(["datacenters"]),
     everyMs: options.liveChecksEveryMs,
@@ -195,9 +195,9 @@ export function createServices(base: Base, options: RuntimeOptions) {
   const retention = createRetentionService({
     ...shared,
     store: stores.retention,
-    fullOf: async (place) => {
-      const { latest, before } = await removals.full(place);
-      return { latest, before: new Set([...before, ...(await losses.neededIn(place))]) };
+    fullOf: async (dc) => {
+      const { latest, before } = await removals.full(dc);
+      return { latest, before: new Set([...before, ...(await losses.neededIn(dc))]) };
     },
   });
   const oldDatabase = createOldDatabase({ ...shared, store: stores.retention });
@@ -210,7 +210,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     runsUntil: schedules.runsUntil,
   });
 
-  const places = createPlaces(base);
+  const drivers = createDrivers(base);
   const listingTimes = createListingTimes(base.clock);
   const ownership = createOwnership({
     ...shared,
@@ -227,14 +227,14 @@ export function createServices(base: Base, options: RuntimeOptions) {
           images,
           store: stores.copies,
           oldDatabase,
-          places,
+          drivers,
           ownership,
           backupsEveryMs: options.backupsEveryMs,
         });
   const copies = createCopyService({
     ...shared,
     store: stores.copies,
-    places,
+    drivers,
     oldDatabase,
     retention,
     backups,
@@ -242,13 +242,13 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
 
   const facts = createStatusReader({ ...shared, copies: stores.copies, listingTimes });
-  const readSettings = createSettingsReader({ ...base, places });
+  const readSettings = createSettingsReader({ ...base, drivers });
   const protection = createProtectionService({
     ...base,
     store: createProtectionStore(db),
     readSettings,
     copies: stores.copies,
-    places,
+    drivers,
   });
   const link = `${baseUrl}/alerts`;
   const notifying = { ...shared, store: stores.notifications, link };
@@ -279,7 +279,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     growth: createGrowth({ store: stores.changes, contents }),
     removals,
     losses,
-    restoringPlaces,
+    restoringDatacenters,
     summaries,
     summarizer,
     comparisons,
@@ -291,7 +291,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     retention,
     oldDatabase,
     outlook,
-    places,
+    drivers,
     listingTimes,
     ownership,
     backups,

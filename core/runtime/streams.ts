@@ -19,7 +19,7 @@ import {
   type TicketOwner,
   ticketOwnerId,
 } from "#core/kernel/operation.ts";
-import { everywhere, type Permission, type Place } from "#core/kernel/permission.ts";
+import { everywhere, type Permission, type Scope } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { lengthDiffers, type SnapshotService, snapshotLabel, uploadContext } from "#core/snapshots/index.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
@@ -111,7 +111,7 @@ export function createStreams(deps: {
       const about = (label: string) =>
         subject("snapshot.download", caller, request, ticket.objectId, label, ticket.correlationId);
       const open = async () => {
-        assertStill(caller, "snapshot.download", [await snapshots.placeOf(ticket.objectId)]);
+        assertStill(caller, "snapshot.download", [await snapshots.scopeOf(ticket.objectId)]);
         return snapshots.openArchive(ticket.objectId);
       };
       const archive = await open().catch(async (error: unknown) => {
@@ -227,7 +227,7 @@ async function* differences(head: string, rows: AsyncIterable<unknown>): AsyncGe
 }
 
 /** The role may have been removed since the ticket was created. @throws AppError `forbidden`. */
-function assertStill(caller: TicketOwner, permission: Permission, places: readonly Place[]): void {
-  const verdict = evaluate(caller, permission, places);
+function assertStill(caller: TicketOwner, permission: Permission, scopes: readonly Scope[]): void {
+  const verdict = evaluate(caller, permission, scopes);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
 }

@@ -16,7 +16,7 @@ import { startTcpProxy, type TcpProxy } from "#testing/tcp-proxy.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const bucket = "copies";
-const place = { clusterId, datacenter: "dc1" };
+const dc = { clusterId, datacenter: "dc1" };
 
 describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work", () => {
   let consul: SingleServer;
@@ -97,7 +97,7 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
     const copied = await first.take();
     await copying.reached;
 
-    await first.execute("retention.save", { ...place, last: 2 });
+    await first.execute("retention.save", { ...dc, last: 2 });
     await askPostgres(url, `UPDATE "Retention" SET "updatedAt" = $1, "seenAt" = $1`, [longAgo(2 * hourMs)]);
     const deleting = await first.holdNext("remove:before");
     void first.sweep().catch(() => undefined);
@@ -105,7 +105,7 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
 
     const taking = await toConsul.hold("answer", { ...get, times: 1 });
     // Due some minutes ago, so that no next run is due during the test.
-    const hourly = { ...place, cron: `${new Date(Date.now() - hourMs / 6).getUTCMinutes()} * * * *` };
+    const hourly = { ...dc, cron: `${new Date(Date.now() - hourMs / 6).getUTCMinutes()} * * * *` };
     await first.execute("schedules.save", hourly);
     // As if it had been saved yesterday. The first run is therefore due at once.
     await askPostgres(url, `UPDATE "Schedule" SET "updatedAt" = $1`, [longAgo(24 * hourMs)]);
@@ -113,7 +113,7 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
     await taking.reached;
 
     const restoring = await toConsul.hold("answer", put);
-    const restoreId = await restoreWords(() => first, { ...place, snapshotId: restored.id }).begin();
+    const restoreId = await restoreWords(() => first, { ...dc, snapshotId: restored.id }).begin();
     await restoring.reached;
     return { outdated, copied, restored, restoreId };
   }
@@ -141,14 +141,14 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
     const second = await next;
     await Promise.all([toConsul.clear(), toS3.clear()]);
 
-    const words = restoreWords(() => second, { ...place, snapshotId: work.restored.id });
+    const words = restoreWords(() => second, { ...dc, snapshotId: work.restored.id });
     const restore = await words.ended(work.restoreId);
     expect(restore).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(await words.outcomes(restore)).toEqual(["intent", "ok"]);
 
     // Another row counts the missed runs of yesterday.
     const run = await waitFor("the scheduled snapshot", async () => {
-      const { rows } = await second.execute("schedules.runs", place);
+      const { rows } = await second.execute("schedules.runs", dc);
       const [latest, ...others] = rows.filter(({ state }) => state !== "missed");
       expect(others).toEqual([]);
       return latest?.state === "verified" ? latest : null;

@@ -18,9 +18,9 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 
 export type ScheduleClockDeps = Omit<RunDeps, "stopping"> & {
   store: ScheduleStore;
-  schedules: Pick<ScheduleService, "places">;
+  schedules: Pick<ScheduleService, "datacenters">;
   /** Datacenters with a running restore, by `keyOf`. A snapshot would contain a mixture of two states. */
-  restoringPlaces: () => Promise<ReadonlySet<string>>;
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Only for tests. */
   everyMs?: number | undefined;
 };
@@ -60,14 +60,14 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   /** New entries are checked immediately, because a run may already be due. */
   async function makePlan(known: ReadonlyMap<string, Appointment>, nowMs: number) {
     const next = new Map<string, Appointment>();
-    for (const { schedule, ...place } of await schedules.places()) {
+    for (const { schedule, ...dc } of await schedules.datacenters()) {
       if (!schedule?.enabled) continue;
-      const key = keyOf(place);
+      const key = keyOf(dc);
       const before = known.get(key);
       const isSame = before?.schedule.updatedAt.getTime() === schedule.updatedAt.getTime();
       const isKnown = isSame && before !== undefined;
       next.set(key, {
-        ...place,
+        ...dc,
         schedule,
         atMs: isKnown ? before.atMs : nowMs,
         startsAt: isKnown ? before.startsAt : null,
@@ -120,10 +120,10 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
   }
 
   /** Writes all runs that are due in one transaction, because separate ones would delay the last of many. */
-  async function keep(places: readonly Appointment[], now: Date): Promise<void> {
-    const restoring = await deps.restoringPlaces();
+  async function keep(datacenters: readonly Appointment[], now: Date): Promise<void> {
+    const restoring = await deps.restoringDatacenters();
     // During a restore, the run stays due until a newer one replaces it.
-    const free = places.filter((one) => !restoring.has(keyOf(one)));
+    const free = datacenters.filter((one) => !restoring.has(keyOf(one)));
     const due: Due[] = [];
     for (const one of free) due.push(...[await dueOf(one, now)].filter((found) => found !== null));
     if (due.length === 0) return;
@@ -190,7 +190,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
         await store.updateRun(run.id, { state: "failed", nextTryAt: null, finishedAt: now });
         continue;
       }
-      if ((await deps.restoringPlaces()).has(keyOf(run))) {
+      if ((await deps.restoringDatacenters()).has(keyOf(run))) {
         tryAgainAtMs = now.getTime();
         continue;
       }

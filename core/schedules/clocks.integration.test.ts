@@ -27,7 +27,7 @@ const schedule: ScheduleRecord = {
   createdAt: new Date(begin),
   updatedAt: new Date(begin),
 };
-const place = { clusterId: "c-1", clusterName: "one", datacenter: "dc1", schedule };
+const dc = { clusterId: "c-1", clusterName: "one", datacenter: "dc1", schedule };
 
 /** Periods in hours, with the error of the clock in hours, and whether Snapkeep restarts at their start. */
 const spans = fc.array(
@@ -52,7 +52,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
       const start = () =>
         createScheduleClock({
           store,
-          schedules: { places: async () => [place] },
+          schedules: { datacenters: async () => [dc] },
           take: async () => {
             taken.add(trueMs);
             return { id: String(trueMs) };
@@ -62,7 +62,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
               ({ id, state: "verified", failureCode: null, failureText: null }) as SnapshotDetail,
             takenBy: async () => null,
           },
-          restoringPlaces: async () => new Set<string>(),
+          restoringDatacenters: async () => new Set<string>(),
           clock: { nowMs: () => trueMs + wrongMs, monotonicMs: () => trueMs, seenMs: () => trueMs },
           log: createLogger("silent"),
         });

@@ -69,7 +69,7 @@ export const schedule = saveScheduleInput.extend({
 export type Schedule = z.infer<typeof schedule>;
 
 /** A known datacenter, with its schedule. */
-export const scheduledPlace = z.object({
+export const scheduledDatacenter = z.object({
   clusterId: z.string(),
   clusterName: z.string(),
   datacenter: z.string(),
@@ -79,8 +79,8 @@ export const scheduledPlace = z.object({
   nextAt: z.string().nullable(),
   lastRun: scheduleRun.nullable(),
 });
-export type ScheduledPlace = z.infer<typeof scheduledPlace>;
-export const scheduleList = z.object({ schedules: z.array(schedule), places: z.array(scheduledPlace) });
+export type ScheduledDatacenter = z.infer<typeof scheduledDatacenter>;
+export const scheduleList = z.object({ schedules: z.array(schedule), places: z.array(scheduledDatacenter) });
 export type ScheduleList = z.infer<typeof scheduleList>;
 
 /** A run as a mark in a timeline. */

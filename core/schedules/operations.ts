@@ -37,7 +37,7 @@ function toEntry(schedule: object | null, rules: Rules): object | null {
   if (rules === null) return schedule;
   return { ...schedule, retention: Object.fromEntries(ruleFields.map((field) => [field, rules[field]])) };
 }
-const placeOf = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
+const scopeOf = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
 
 export function createScheduleOperations(deps: {
   schedules: ScheduleService;
@@ -95,8 +95,8 @@ export function createScheduleOperations(deps: {
       target: (_, input) => datacenterTarget(clusters, input),
       run: async (context, input) => {
         const { retention: given, ...schedule } = input;
-        const place = placeOf(input);
-        const rules = given === undefined ? null : { ...given, ...place };
+        const scope = scopeOf(input);
+        const rules = given === undefined ? null : { ...given, ...scope };
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
         const kept = rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
         context.changed(toEntry(before, kept?.before ?? null), toEntry(after, kept?.after ?? null));
@@ -121,8 +121,8 @@ export function createScheduleOperations(deps: {
       }),
       run: async (context, input) => {
         const { id } = input;
-        const place = placeOf(await schedules.find(id));
-        const rules = input.retention === "keep" ? null : await retention.ownAt(place, context.tx);
+        const scope = scopeOf(await schedules.find(id));
+        const rules = input.retention === "keep" ? null : await retention.ownAt(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);
         context.changed(toEntry(removed, rules), null);

@@ -9,8 +9,8 @@ import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { ScheduleRun } from "./contract.ts";
 
-const place = { clusterId, datacenter: "dc1" };
-const hourly = { ...place, cron: "0 * * * *" };
+const dc = { clusterId, datacenter: "dc1" };
+const hourly = { ...dc, cron: "0 * * * *" };
 
 let consul: SingleServer;
 let proxy: FaultProxy;
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 type Ask = Pick<ReturnType<typeof createAsk>, "execute">;
-const runsOf = async (ask: Ask): Promise<ScheduleRun[]> => (await ask.execute("schedules.runs", place)).rows;
+const runsOf = async (ask: Ask): Promise<ScheduleRun[]> => (await ask.execute("schedules.runs", dc)).rows;
 
 /** Waits until the latest run is in this state. */
 const waitForRun = (ask: Ask, state: ScheduleRun["state"]): Promise<ScheduleRun> =>
@@ -68,9 +68,9 @@ describe("a schedule", () => {
       "snapshot.take intent schedule",
       "snapshot.take ok schedule",
     ]);
-    const { places } = await snapkeep.execute("schedules.list", {});
-    expect(places).toEqual([
-      expect.objectContaining({ ...place, nextAt: iso(beginMs + minuteMs + hourMs), lastRun: run }),
+    const { places: datacenters } = await snapkeep.execute("schedules.list", {});
+    expect(datacenters).toEqual([
+      expect.objectContaining({ ...dc, nextAt: iso(beginMs + minuteMs + hourMs), lastRun: run }),
     ]);
   });
 
@@ -158,7 +158,7 @@ describe("a schedule", () => {
     const recent = await snapkeep.execute("schedules.recent", {});
     expect(recent).toMatchObject({ count: 3, badCount: 1, bad: [{ id: missed?.id, runs: 4 }] });
     expect(recent.places).toMatchObject([
-      { ...place, runs: [{ state: "verified" }, { state: "missed", times: 4 }, { state: "verified" }] },
+      { ...dc, runs: [{ state: "verified" }, { state: "missed", times: 4 }, { state: "verified" }] },
     ]);
     expect(recent.places[0]?.archiveBytes).toBeGreaterThan(0);
   });

@@ -23,7 +23,7 @@ import {
   type RecentRuns,
   type runListInput,
   type Schedule,
-  type ScheduledPlace,
+  type ScheduledDatacenter,
   type ScheduleList,
   type ScheduleRun,
   type ScheduleRunPage,
@@ -63,7 +63,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   const now = (): Date => new Date(clock.nowMs());
 
   /** Every known or scheduled datacenter, with its effective schedule. */
-  async function places(): Promise<Planned[]> {
+  async function datacenters(): Promise<Planned[]> {
     const [schedules, all] = await Promise.all([store.list(), clusters.list()]);
     return all.flatMap(({ id: clusterId, name: clusterName }) => {
       const named = schedules.flatMap((one) =>
@@ -76,13 +76,13 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     });
   }
 
-  async function toPlace({ schedule, ...place }: Planned): Promise<ScheduledPlace> {
-    if (schedule === null) return { ...place, scheduleId: null, nextAt: null, lastRun: null };
-    const last = await store.lastRun(schedule.id, place.datacenter, now());
+  async function toDatacenter({ schedule, ...dc }: Planned): Promise<ScheduledDatacenter> {
+    if (schedule === null) return { ...dc, scheduleId: null, nextAt: null, lastRun: null };
+    const last = await store.lastRun(schedule.id, dc.datacenter, now());
     return {
-      ...place,
+      ...dc,
       scheduleId: schedule.id,
-      nextAt: schedule.enabled ? (nextStart(schedule, place.datacenter, now())?.toISOString() ?? null) : null,
+      nextAt: schedule.enabled ? (nextStart(schedule, dc.datacenter, now())?.toISOString() ?? null) : null,
       lastRun: last === null ? null : toRun(last),
     };
   }
@@ -100,16 +100,16 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   }
 
   return {
-    places,
+    datacenters,
 
     /** When the snapshots of each datacenter will begin, up to a time. Most of them share their times. */
-    async runsUntil(until: Date): Promise<(place: Datacenter) => readonly number[]> {
+    async runsUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
       const [all, from] = [await store.list(), now()];
       const known = new Map<string, number[]>();
-      return (place) => {
-        const schedule = holdsFor(all, place);
+      return (dc) => {
+        const schedule = holdsFor(all, dc);
         if (!schedule?.enabled) return [];
-        const spread = spreadMs(schedule, place.datacenter);
+        const spread = spreadMs(schedule, dc.datacenter);
         const unshifted = (time: Date): Date => new Date(time.getTime() - spread);
         const key = `${schedule.cron} ${schedule.timeZone} ${spread}`;
         const runs =
@@ -122,7 +122,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async recent(reach: Reach): Promise<RecentRuns> {
       const since = new Date(clock.nowMs() - recentMs);
-      const seen = (await places()).filter((place) => touches(reach, place));
+      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
       const [count, badCount, bad, marks] = await Promise.all([
         store.countSince(since, null, reach),
         store.countSince(since, badStates, reach),
@@ -133,7 +133,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     async list(reach: Reach): Promise<ScheduleList> {
-      const seen = (await places()).filter((place) => touches(reach, place));
+      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
       const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
       const used = new Set(seen.map(({ schedule }) => schedule?.id));
       const schedules = (await store.list()).flatMap((record) => {
@@ -144,7 +144,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
           ? []
           : [{ ...toSchedule(record, clusterName), fixed: managed.why(record.id) }];
       });
-      return { schedules, places: await Promise.all(seen.map(toPlace)) };
+      return { schedules, places: await Promise.all(seen.map(toDatacenter)) };
     },
 
     async find(id: string): Promise<ScheduleRecord> {
@@ -178,11 +178,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async runs(input: z.output<typeof runListInput>, reach: Reach): Promise<ScheduleRunPage> {
       const { clusterId, datacenter, cursor, limit } = input;
-      const place = {
+      const dc = {
         ...(clusterId === undefined ? {} : { clusterId }),
         ...(datacenter === undefined ? {} : { datacenter }),
       };
-      const found = await store.runs(place, readTimeCursor(cursor), limit, reach);
+      const found = await store.runs(dc, readTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },

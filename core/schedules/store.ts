@@ -71,9 +71,9 @@ export function createScheduleStore({ prisma, transaction }: Database) {
         orderBy: newestFirst,
         take,
       }),
-    runs: (place: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
+    runs: (scope: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [place, behind("dueAt", before), withinReach(reach)] },
+        where: { AND: [scope, behind("dueAt", before), withinReach(reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),

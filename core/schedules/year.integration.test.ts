@@ -73,7 +73,7 @@ async function live(troubles: readonly Trouble[]) {
     createScheduleClock({
       store,
       schedules: {
-        places: async () =>
+        datacenters: async () =>
           schedules.map((schedule) => ({
             clusterId: "c-1",
             clusterName: "one",
@@ -96,7 +96,7 @@ async function live(troubles: readonly Trouble[]) {
         ended: async (id) => ({ ...state, id }) as SnapshotDetail,
         takenBy: async () => null,
       },
-      restoringPlaces: async () => new Set(isIn("restore") ? ["c-1/berlin", "c-1/york"] : []),
+      restoringDatacenters: async () => new Set(isIn("restore") ? ["c-1/berlin", "c-1/york"] : []),
       clock: { nowMs: () => nowMs, monotonicMs: () => nowMs, seenMs: () => nowMs },
       log: createLogger("warn", { write: (line: string) => void warnings.push(line) }),
     });

@@ -23,7 +23,7 @@ export type ForeignArchive = {
   source: Readable;
   /** Its file name, and the name of the destination. */
   name: string;
-  placeName: string;
+  destinationName: string;
   /** The ID of the destination. */
   foundIn: string;
   changedAt: Date;
@@ -34,7 +34,7 @@ export type ForeignArchive = {
   signal: AbortSignal;
   subject: Omit<AuditSubject, "target">;
   /** Saves its location together with the snapshot's row. */
-  keepPlace: (snapshot: AdoptedSnapshot, tx: Tx) => Promise<unknown>;
+  saveLocation: (snapshot: AdoptedSnapshot, tx: Tx) => Promise<unknown>;
 };
 
 export type Adoption =
@@ -63,7 +63,7 @@ export function createAdopter(deps: {
   }
 
   return async (foreign: ForeignArchive): Promise<Adoption> => {
-    const { source, name, own, signal, subject, keepPlace } = foreign;
+    const { source, name, own, signal, subject, saveLocation } = foreign;
     // A snapshot that was still running when the database was backed up has failed, as far as its row knows.
     const isFree = own !== null && ["failed", undefined].includes((await store.find(own.snapshotId))?.state);
     const id = isFree ? own.snapshotId : newSnapshotId();
@@ -100,7 +100,7 @@ export function createAdopter(deps: {
         if (isFree) await store.removeFailed(id, tx);
         await end.row?.(tx);
         const made = await store.find(id, tx);
-        if (made !== null) await keepPlace(made, tx);
+        if (made !== null) await saveLocation(made, tx);
       },
     });
     const made = await store.find(id);
@@ -110,7 +110,7 @@ export function createAdopter(deps: {
 }
 
 function rowOf(foreign: ForeignArchive, id: string, clock: SeenClock) {
-  const { name, placeName, foundIn, changedAt, clusterId, clusterName, subject } = foreign;
+  const { name, destinationName, foundIn, changedAt, clusterId, clusterName, subject } = foreign;
   const nowMs = clock.nowMs();
   const now = new Date(nowMs);
   return {
@@ -126,8 +126,8 @@ function rowOf(foreign: ForeignArchive, id: string, clock: SeenClock) {
     foundIn,
     clusterId,
     clusterName,
-    note: `${name}, found in ${placeName}`,
-    byName: placeName,
+    note: `${name}, found in ${destinationName}`,
+    byName: destinationName,
     requestId: subject.request.requestId,
     correlationId: subject.correlationId,
     requestLine: `file ${name}`,

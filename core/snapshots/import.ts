@@ -73,7 +73,7 @@ export function createImporter(deps: Deps) {
   const settle = createSettle({ db, audit });
 
   /** Uses the ID in the file name if it is free. */
-  async function choosePlace({ name, isInStore }: ImportOptions, sha256: string) {
+  async function chooseId({ name, isInStore }: ImportOptions, sha256: string) {
     const named = idIn(name);
     for (const id of [named, snapshotIdOf(sha256)]) {
       if (id === null || (await store.find(id)) !== null) continue;
@@ -115,7 +115,7 @@ export function createImporter(deps: Deps) {
       if (known !== null) return { kind: "known", id: known.id };
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertThere();
-      const { id, isThere } = await choosePlace(options, sha256);
+      const { id, isThere } = await chooseId(options, sha256);
       const { how, writer: own } = await openWriter(id, isThere, options);
       const startedMs = clock.monotonicMs();
       const { report, inspection, writer } = await storeArchive({

@@ -4,7 +4,7 @@ export { createSnapshotOperations } from "./operations.ts";
 export type { FromCopies } from "./remote-archives.ts";
 export { createRestoreTarget } from "./restore-target.ts";
 export { createSnapshotService, type SnapshotService } from "./service.ts";
-export { type KeptSnapshot, snapshotPlaces } from "./store.ts";
+export { type KeptSnapshot, snapshotDatacenters } from "./store.ts";
 export { datacenterTarget, snapshotLabel, snapshotTarget } from "./targets.ts";
 export { lengthDiffers, uploadContext } from "./upload.ts";
 export type { StoredArchive } from "./verify-stored.ts";

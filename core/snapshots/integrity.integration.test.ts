@@ -90,8 +90,8 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   await startAgain(() => renameSync(file, `${file}.aside`));
   const row = await stateOf(id, "corrupt");
   expect(row).toMatchObject({ failureCode: missingCode, failureText: "The archive file is missing." });
-  const place = { snapshotId: id, clusterId, datacenter: "dc1" };
-  expect(await refusal(snapkeep.execute("restores.startPreflight", place))).toBe(
+  const target = { snapshotId: id, clusterId, datacenter: "dc1" };
+  expect(await refusal(snapkeep.execute("restores.startPreflight", target))).toBe(
     `not_found: ${id}.snap is missing in the archive folder. If you put it back, Snapkeep verifies it and uses it again.`,
   );
   const { id: later } = await snapkeep.take();
@@ -102,7 +102,7 @@ it("a missing archive holds up no checks, can't be restored, and is good again o
   renameSync(`${file}.aside`, file);
   expect(await stateOf(id, "verified")).toMatchObject({ failureCode: null, failureText: null });
   renameSync(file, `${file}.aside`);
-  await snapkeep.execute("restores.startPreflight", place).catch(() => undefined);
+  await snapkeep.execute("restores.startPreflight", target).catch(() => undefined);
   await stateOf(id, "corrupt");
   writeFileSync(file, "something else");
   await waitFor("the damage to be noticed", async () => {

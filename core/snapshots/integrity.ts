@@ -68,7 +68,7 @@ export function createIntegrity(deps: IntegrityDeps) {
         ? { state: goodStateOf(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id, clusterId, datacenter } = row;
-    const target = { id, label: snapshotLabel(datacenter, id), places: [{ clusterId, datacenter }] };
+    const target = { id, label: snapshotLabel(datacenter, id), scopes: [{ clusterId, datacenter }] };
     const text = fault?.text ?? "The archive is intact again.";
     if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
     else log.error({ snapshotId: id, text }, "archive is missing or damaged");

@@ -22,10 +22,10 @@ const provenSql = `
   FROM "Snapshot" WHERE "id" IN (SELECT "snapshotId" FROM "Drill" UNION SELECT "snapshotId" FROM "Restore")`;
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const columns = ["clusterId", "datacenter", "id", "state", "archiveBytes", "failureCode", "failureText"];
-const inPlace = `"clusterId" = "place"."value" ->> 0 AND "datacenter" = "place"."value" ->> 1 AND "mode" <> 'file'`;
+const inPlace = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1 AND "mode" <> 'file'`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
-const toPairs = (places: readonly Datacenter[]): string =>
-  JSON.stringify(places.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
+const toPairs = (datacenters: readonly Datacenter[]): string =>
+  JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
 const toIso = (stored: string): string => new Date(stored).toISOString();
 
 /** The latest snapshots of many datacenters in one query, by `keyOf`. Uploads don't count. */
@@ -41,12 +41,12 @@ export function createLatestStore({ prisma, words }: Database) {
   /** One step in an index for each datacenter. */
   const latest =
     (condition: string, indexed = "") =>
-    async (places: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
+    async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
       const rows = await askJson<Datacenter & Latest>({
         text: `SELECT ${words.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inPlace} AND ${condition} ${newestFirst} LIMIT 1)
-          FROM ${words.elements("?", "place")})`,
-        params: [time, toPairs(places)],
+          FROM ${words.elements("?", "dc")})`,
+        params: [time, toPairs(datacenters)],
       });
       return new Map(
         rows.map(({ clusterId, datacenter, takenAt, verifiedAt, ...rest }) => [
@@ -81,16 +81,16 @@ export function createLatestStore({ prisma, words }: Database) {
     },
     /** The sizes of the latest archives in a period, newest first. */
     async lastSizes(
-      places: readonly Datacenter[],
+      datacenters: readonly Datacenter[],
       period: Span,
       most: number,
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${words.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
         WHERE ${inPlace} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
-      const found = words.jsonArray(words.json('"place"."value"'), words.json(sizes));
+      const found = words.jsonArray(words.json('"dc"."value"'), words.json(sizes));
       const rows = await askJson<[[string, string], number[]]>({
-        text: `SELECT ${words.jsonText(found)} AS "json" FROM ${words.elements("?", "place")}`,
-        params: [...period, toPairs(places)],
+        text: `SELECT ${words.jsonText(found)} AS "json" FROM ${words.elements("?", "dc")}`,
+        params: [...period, toPairs(datacenters)],
       });
       return new Map(rows.map(([[clusterId, datacenter], its]) => [keyOf({ clusterId, datacenter }), its]));
     },

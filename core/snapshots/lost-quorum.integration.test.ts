@@ -179,11 +179,11 @@ describe("a server that is left without a leader", () => {
   });
 
   it("provides a stale snapshot for a schedule, marked as stale, from any remaining server", async () => {
-    const place = { clusterId: allThree, datacenter: "dc1" };
-    await snapkeep.execute("schedules.save", { ...place, cron: "0 * * * *" });
+    const dc = { clusterId: allThree, datacenter: "dc1" };
+    await snapkeep.execute("schedules.save", { ...dc, cron: "0 * * * *" });
     aheadMs += hourMs;
     const run = await waitFor("the run to end", async () => {
-      const { rows } = await snapkeep.execute("schedules.runs", place);
+      const { rows } = await snapkeep.execute("schedules.runs", dc);
       return rows[0]?.finishedAt ? rows[0] : null;
     });
     expect(run).toMatchObject({ state: "stale", text: null });

@@ -284,8 +284,8 @@ export function createSnapshotOperations(deps: {
       target: async (_, input) => {
         // For an inaccessible cluster, the error is the same as for an unknown one.
         if (input.clusterId !== null) await clusters.get(input.clusterId);
-        const place = { clusterId: input.clusterId, datacenter: input.datacenter };
-        return { kind: "cluster", id: null, label: input.fileName, places: [place] };
+        const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
+        return { kind: "cluster", id: null, label: input.fileName, scopes: [scope] };
       },
       before: ({ bytes }) => snapshots.assertFits(bytes),
       run: async (context, input) => {

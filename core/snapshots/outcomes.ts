@@ -59,7 +59,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
     const takenAt = facts.takenAt ?? inArchive ?? row.takenAt;
     const archiveBytes = BigInt(report.archiveBytes);
     const datacenter = facts.datacenter ?? row.datacenter;
-    const place = { clusterId: row.clusterId, datacenter };
+    const scope = { clusterId: row.clusterId, datacenter };
     await store.update(
       row.id,
       {
@@ -77,7 +77,7 @@ export function createOutcomes({ store, clock }: { store: SnapshotStore; clock: 
         metaSha256: report.digests.metaSha256,
         stateSha256: report.digests.stateSha256,
         bytesDone: archiveBytes,
-        changeBytes: await changeBytes(place, takenAt, archiveBytes, tx),
+        changeBytes: await changeBytes(scope, takenAt, archiveBytes, tx),
         fileName: fileNameOf(datacenter, meta.index, takenAt),
         // If the clock was set back in the meantime, the verification must not come before the start.
         verifiedAt: new Date(Math.max(clock.nowMs(), row.startedAt.getTime())),

@@ -6,8 +6,8 @@ import { keptStates, type listInput } from "./contract.ts";
 /** A piece of SQL with its values. */
 export type Sql = { text: string; params: (string | number | Date)[] };
 /** A position between rows of the history. */
-export type Place = { takenAt: Date; id: string };
-export type Cursor = Place & { direction: "older" | "newer" };
+export type Position = { takenAt: Date; id: string };
+export type Cursor = Position & { direction: "older" | "newer" };
 type Filter = Omit<z.output<typeof listInput>, "cursor" | "limit">;
 
 const sql = (text: string, ...params: Sql["params"]): Sql => ({ text, params });
@@ -48,12 +48,12 @@ export function matchingSql(words: SqlWords, filter: Filter, reach: Reach): Sql 
     ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
-    ...(reach === null ? [] : [any(reach.map(inPlaceSql))]),
+    ...(reach === null ? [] : [any(reach.map(inDatacenterSql))]),
     ...(q === undefined || q === "" ? [] : [textSql(words, q)]),
   ]);
 }
 
-const inPlaceSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
+const inDatacenterSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
   all([
     clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
@@ -85,7 +85,7 @@ export function idsSql(words: SqlWords, matching: Sql, cursor: Cursor | null, li
 }
 
 /** The number of matches, and how many of them are newer than the first row of a page. null: it is the first page. */
-export function countsSql(words: SqlWords, matching: Sql, first: Place | null): Sql {
+export function countsSql(words: SqlWords, matching: Sql, first: Position | null): Sql {
   const newer = first === null ? null : beyondSql({ ...first, direction: "newer" });
   const offset = newer === null ? "0" : `count(*) FILTER (WHERE ${newer.text})`;
   return sql(
@@ -100,7 +100,7 @@ export const isKeptSql = `"state" IN (${keptStates.map((state) => `'${state}'`).
 
 /** The number of visible archives, and the size of the local ones. */
 export function storedSql(reach: Reach): Sql {
-  const { text, params } = all(reach === null ? [] : [any(reach.map(inPlaceSql))]);
+  const { text, params } = all(reach === null ? [] : [any(reach.map(inDatacenterSql))]);
   return sql(
     `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,

@@ -10,12 +10,12 @@ type Aim = { snapshotId: string; clusterId: string; datacenter: string };
  * datacenters, because the secrets of one are written into the other.
  */
 export function createRestoreTarget(
-  deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "placeOf"> },
+  deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "scopeOf"> },
   labelOf: (aim: { snapshotId: string; datacenter: string; clusterName: string }) => string,
 ) {
   return async ({ caller }: ActContext, { snapshotId, clusterId, datacenter }: Aim) => {
     const { name: clusterName } = await deps.clusters.get(clusterId);
-    const from = await deps.snapshots.placeOf(snapshotId);
+    const from = await deps.snapshots.scopeOf(snapshotId);
     const into = { clusterId, datacenter };
     // The error names the first of the two that the caller has no access to, as for unknown ones.
     const seesCluster = caller.kind === "system" || evaluate(caller, "cluster.read", [into]).allowed;
@@ -24,7 +24,7 @@ export function createRestoreTarget(
       id: null,
       label: labelOf({ snapshotId, datacenter, clusterName }),
       snapshotId,
-      places: [into, from],
+      scopes: [into, from],
     };
   };
 }

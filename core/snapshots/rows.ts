@@ -145,6 +145,6 @@ export function fileNameOf(datacenter: string | null, raftIndex: number, takenAt
     .toISOString()
     .replace(/\.\d+Z$/, "Z")
     .replace(/[-:]/g, "");
-  const place = (datacenter ?? "upload").replace(/[^A-Za-z0-9._-]/g, "_");
-  return `consul-${place}-${raftIndex}-${stamp}.snap`;
+  const label = (datacenter ?? "upload").replace(/[^A-Za-z0-9._-]/g, "_");
+  return `consul-${label}-${raftIndex}-${stamp}.snap`;
 }

@@ -10,7 +10,7 @@ import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { type Datacenter, keyOf, type Place } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/storage/index.ts";
 import { createAdopter } from "./adopt.ts";
 import {
@@ -121,15 +121,15 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     },
     get: async (id: string, reach?: Reach): Promise<SnapshotDetail> => detailOf(await row(id), reach),
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
-    async placeOf(id: string): Promise<Place> {
-      const place = await store.placeOf(id);
-      if (place === null) throw noSuch("snapshot");
-      return place;
+    async scopeOf(id: string): Promise<Scope> {
+      const scope = await store.scopeOf(id);
+      if (scope === null) throw noSuch("snapshot");
+      return scope;
     },
     /** Datacenters with at least one snapshot attempt. */
-    places: () => store.datacenters(null),
+    datacenters: () => store.datacenters(null),
     /** Datacenters that a good snapshot was taken of here. */
-    takenPlaces: () => store.takenPlaces(),
+    takenDatacenters: () => store.takenDatacenters(),
     async summary(
       reach: Reach = null,
       { history = true } = {},
@@ -152,23 +152,23 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       const sizes = [...latest.good.values()].map(({ archiveBytes }) => archiveBytes ?? 0);
       return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
-    lastGood: (places: readonly Datacenter[]) => store.lastGood(places, withSlack(clock.nowMs())),
-    lastAttempts: (places: readonly Datacenter[]) => store.lastAttempts(places, withSlack(clock.nowMs())),
+    lastGood: (datacenters: readonly Datacenter[]) => store.lastGood(datacenters, withSlack(clock.nowMs())),
+    lastAttempts: (datacenters: readonly Datacenter[]) => store.lastAttempts(datacenters, withSlack(clock.nowMs())),
 
     ...incoming,
     ...opening,
     addChangeGuard,
 
     /** @throws AppError `rate_limited` when this user or token has saved too many within an hour. */
-    async assertMaySave(place: Datacenter, by: StartedBy): Promise<void> {
+    async assertMaySave(dc: Datacenter, by: StartedBy): Promise<void> {
       const since = new Date(clock.nowMs() - 3_600_000);
-      const times = await store.savedSince(place, by, since, savesPerHourMax);
+      const times = await store.savedSince(dc, by, since, savesPerHourMax);
       const oldest = times.at(-1);
       if (times.length < savesPerHourMax || oldest === undefined) return;
       const waitS = Math.max(1, Math.ceil((oldest.getTime() - since.getTime()) / 1_000));
       throw new AppError({
         code: "rate_limited",
-        userMessage: `${by.name} took ${savesPerHourMax} snapshots of ${place.datacenter} within an hour. Try again in ${waitS} s.`,
+        userMessage: `${by.name} took ${savesPerHourMax} snapshots of ${dc.datacenter} within an hour. Try again in ${waitS} s.`,
         retryable: true,
         retryAfterS: waitS,
       });
@@ -228,10 +228,10 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       (await store.newestVerified(clusterId, datacenter, new Date(clock.nowMs())))?.id ?? null,
 
     keptOf: store.keptOf,
-    keptPlaces: store.keptPlaces,
+    keptDatacenters: store.keptDatacenters,
     /** The latest finished attempt to take a snapshot. */
-    async newestAttempt(place: Datacenter) {
-      const found = (await store.lastAttempts([place], new Date(clock.nowMs()))).get(keyOf(place));
+    async newestAttempt(dc: Datacenter) {
+      const found = (await store.lastAttempts([dc], new Date(clock.nowMs()))).get(keyOf(dc));
       return found === undefined ? null : { ...found, takenAt: new Date(found.takenAt) };
     },
     newestFileAt: store.newestFileAt,

@@ -73,7 +73,7 @@ export function createSnapshotStore(db: Database) {
     find: (id: string, tx: Tx = prisma) => tx.snapshot.findUnique({ where: { id } }),
     findByRequest: (requestId: string) =>
       prisma.snapshot.findFirst({ where: { requestId }, orderBy: newestFirst }),
-    placeOf: (id: string) =>
+    scopeOf: (id: string) =>
       prisma.snapshot.findUnique({ where: { id }, select: { clusterId: true, datacenter: true } }),
     update: (id: string, data: Prisma.SnapshotUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.snapshot.update({ where: { id }, data }),
@@ -226,7 +226,7 @@ export function createSnapshotStore(db: Database) {
       }));
     },
     /** The number and size of snapshots subject to retention, by datacenter. */
-    async keptPlaces() {
+    async keptDatacenters() {
       const found = await prisma.snapshot.groupBy({
         by: ["clusterId", "datacenter"],
         where: { ...kept, foundIn: null },
@@ -356,5 +356,5 @@ function parseCursor(text: string): Cursor {
 }
 
 /** All datacenters with a row. */
-export const snapshotPlaces = (db: Database): Promise<Datacenter[]> =>
+export const snapshotDatacenters = (db: Database): Promise<Datacenter[]> =>
   createSnapshotStore(db).datacenters(null);

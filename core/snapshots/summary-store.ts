@@ -7,14 +7,14 @@ import {
   type Counts,
   countsSql,
   largestOfLatestSql,
-  namedPlacesSql,
+  namedDatacentersSql,
   newestSizesSql,
   partsOf,
-  placesSql,
+  datacentersSql,
   type Size,
   type Span,
   sizesSql,
-  takenPlacesSql,
+  takenDatacentersSql,
 } from "./summary-sql.ts";
 
 const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
@@ -28,8 +28,8 @@ export function createSummaryStore(db: Database) {
   const latest = createLatestStore(db);
   const { ask, askJson } = createAsk(prisma);
 
-  async function lastGoodRow(place: Datacenter, now: Date) {
-    const good = (await latest.lastGood([place], now)).get(keyOf(place));
+  async function lastGoodRow(dc: Datacenter, now: Date) {
+    const good = (await latest.lastGood([dc], now)).get(keyOf(dc));
     return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
   }
 
@@ -37,15 +37,15 @@ export function createSummaryStore(db: Database) {
     ...latest,
     /** The visible datacenters with at least one attempt to take a snapshot. */
     async datacenters(reach: Reach): Promise<Datacenter[]> {
-      const places = await ask<Datacenter>({ text: placesSql, params: [] });
-      return places.filter((place) => touches(reach, place));
+      const datacenters = await ask<Datacenter>({ text: datacentersSql, params: [] });
+      return datacenters.filter((dc) => touches(reach, dc));
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
     async namedPlaces(reach: Reach, period: Span) {
       type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
-      return (await ask<Found>(namedPlacesSql(period))).flatMap(({ clusterName, drawnId, ...place }) =>
-        clusterName !== null && touches(reach, place)
-          ? [{ ...place, clusterName, isDrawn: drawnId !== null }]
+      return (await ask<Found>(namedDatacentersSql(period))).flatMap(({ clusterName, drawnId, ...dc }) =>
+        clusterName !== null && touches(reach, dc)
+          ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
           : [],
       );
     },
@@ -66,36 +66,36 @@ export function createSummaryStore(db: Database) {
       const [found] = await ask<{ bytes: number | bigint | null }>({ text: largestOfLatestSql, params: [] });
       return Number(found?.bytes ?? 0);
     },
-    takenPlaces: () => ask<Datacenter>({ text: takenPlacesSql, params: [] }),
+    takenDatacenters: () => ask<Datacenter>({ text: takenDatacentersSql, params: [] }),
     /**
      * The latest good snapshot and the latest attempt. Uploads don't count. `ahead`: a snapshot dated after `now` by a
      * wrong clock, which would hide all others.
      */
-    async newestOf(place: Datacenter, now: Date) {
+    async newestOf(dc: Datacenter, now: Date) {
       const newest = (where: { takenAt?: { lte: Date } }) =>
         prisma.snapshot.findFirst({
-          where: { ...place, NOT: { mode: "file" }, ...where },
+          where: { ...dc, NOT: { mode: "file" }, ...where },
           orderBy: newestFirst,
         });
       const last = await newest({});
       const ahead = last !== null && last.takenAt > now ? last : null;
       const lastAttempt = ahead === null ? last : await newest({ takenAt: { lte: now } });
       const isGood = lastAttempt === null || lastAttempt.state === "verified";
-      const lastGood = isGood ? lastAttempt : await lastGoodRow(place, now);
+      const lastGood = isGood ? lastAttempt : await lastGoodRow(dc, now);
       return { ahead, lastAttempt, lastGood };
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
-    async counts(place: Datacenter, period: Span, parts: number): Promise<Counts[]> {
-      const [counts = []] = await askJson<Counts[]>(countsSql(words, place, partsOf(period, parts)));
+    async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
+      const [counts = []] = await askJson<Counts[]>(countsSql(words, dc, partsOf(period, parts)));
       return counts;
     },
     /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
-    async sizes(place: Datacenter, period: Span, most: number) {
-      const [all = []] = await askJson<(Size | null)[]>(sizesSql(words, place, period, most + 1));
+    async sizes(dc: Datacenter, period: Span, most: number) {
+      const [all = []] = await askJson<(Size | null)[]>(sizesSql(words, dc, period, most + 1));
       const [found = []] =
         all.length <= most
           ? [all]
-          : await askJson<(Size | null)[]>(newestSizesSql(words, place, partsOf(period, most)));
+          : await askJson<(Size | null)[]>(newestSizesSql(words, dc, partsOf(period, most)));
       return found
         .filter((one) => one !== null)
         .map(([takenAt, archiveBytes, raftIndex]) => ({

@@ -57,12 +57,12 @@ export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
 
 /** What alerts and metrics need of every datacenter with a row, by `keyOf`. The number of queries is fixed. */
 export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
-  const places = await store.datacenters(null);
+  const datacenters = await store.datacenters(null);
   return {
-    good: await store.lastGood(places, withSlack(nowMs)),
-    attempts: await store.lastAttempts(places, new Date(nowMs)),
-    ahead: await store.ahead(places, withSlack(nowMs)),
-    sizes: await store.lastSizes(places, historySpan(nowMs), sizesMost),
+    good: await store.lastGood(datacenters, withSlack(nowMs)),
+    attempts: await store.lastAttempts(datacenters, new Date(nowMs)),
+    ahead: await store.ahead(datacenters, withSlack(nowMs)),
+    sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),
   };
 }
 
@@ -74,9 +74,9 @@ export async function summarize(
   hasHistory: boolean,
 ): Promise<Omit<SnapshotSummary, "store" | "recordsFault" | "proxyFault">> {
   const all = historySpan(nowMs);
-  const [stored, places] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
+  const [stored, dcs] = await Promise.all([store.storedIn(reach), store.datacenters(reach)]);
   const datacenters = await Promise.all(
-    places.map((place) => summaryOf(store, place, hasHistory ? all : null, withSlack(nowMs))),
+    dcs.map((dc) => summaryOf(store, dc, hasHistory ? all : null, withSlack(nowMs))),
   );
   return {
     ...stored,
@@ -86,37 +86,37 @@ export async function summarize(
 
 async function summaryOf(
   store: SnapshotStore,
-  place: Datacenter,
+  dc: Datacenter,
   span: Span | null,
   now: Date,
 ): Promise<DatacenterSummary | null> {
-  const { ahead, lastAttempt, lastGood } = await store.newestOf(place, now);
+  const { ahead, lastAttempt, lastGood } = await store.newestOf(dc, now);
   // Uploads alone don't create a datacenter to monitor.
   const newest = lastAttempt ?? ahead;
   if (newest === null) return null;
   return {
-    ...place,
+    ...dc,
     // A renamed cluster has rows with both names, so the latest attempt decides.
     clusterName: newest.clusterName,
     lastGood: lastGood === null ? null : toSnapshotRow(lastGood, null),
     lastAttempt: lastAttempt === null ? null : toSnapshotRow(lastAttempt, null),
     ahead: ahead === null ? null : { id: ahead.id, takenAt: ahead.takenAt.toISOString() },
-    ...(span === null ? { days: [], sizes: [] } : await historyOf(store, place, span)),
+    ...(span === null ? { days: [], sizes: [] } : await historyOf(store, dc, span)),
   };
 }
 
 async function historyOf(
   store: SnapshotStore,
-  place: Datacenter,
+  dc: Datacenter,
   span: Span,
 ): Promise<Pick<DatacenterSummary, "days" | "sizes">> {
-  const counts = await store.counts(place, span, days);
+  const counts = await store.counts(dc, span, days);
   return {
     days: counts.map(([good, [stale, staleAt], [failed, failedAt]], day) => {
       const date = new Date(span[0].getTime() + day * dayMs).toISOString().slice(0, 10);
       return { date, good, stale, failed, staleAt: toIso(staleAt), failedAt: toIso(failedAt) };
     }),
-    sizes: await store.sizes(place, span, sizesMax),
+    sizes: await store.sizes(dc, span, sizesMax),
   };
 }
 

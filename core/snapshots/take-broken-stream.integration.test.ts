@@ -60,13 +60,13 @@ async function takeWith(fault: Fault): Promise<SnapshotDetail> {
 describe("a body that is cut", () => {
   const beforeEnd = [1, 2, 4, 8, 200].map((bytes): CutResponse["at"] => ({ beforeEndBytes: bytes }));
   const afterStart = [0, 1, 9, 10, 600, 20_000].map((bytes): CutResponse["at"] => ({ afterBytes: bytes }));
-  const places = [...beforeEnd, ...afterStart].map((at) => [JSON.stringify(at), at] as const);
+  const cuts = [...beforeEnd, ...afterStart].map((at) => [JSON.stringify(at), at] as const);
 
-  it.each(places)("%s and then ends normally is never stored", async (_name, at) => {
+  it.each(cuts)("%s and then ends normally is never stored", async (_name, at) => {
     await expectBroken(await takeWith({ kind: "cut-response", at, ending: "clean" }));
   });
 
-  it.each(places)("%s by a reset is never stored", async (_name, at) => {
+  it.each(cuts)("%s by a reset is never stored", async (_name, at) => {
     const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
     // A reset can overtake the head of the answer; then Consul never answered at all.
     if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
@@ -74,7 +74,7 @@ describe("a body that is cut", () => {
     expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
   });
 
-  it.each(places.slice(0, 5))("%s by a closed connection is never stored", async (_name, at) => {
+  it.each(cuts.slice(0, 5))("%s by a closed connection is never stored", async (_name, at) => {
     const row = await takeWith({ kind: "cut-response", at, ending: "close" });
     await expectBroken(row);
     expect(row.failureText).toContain(

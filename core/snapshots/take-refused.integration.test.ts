@@ -99,8 +99,8 @@ describe("a token", () => {
     const mark = Buffer.from("ExpirationTime\xaf\x01", "latin1");
     let moved = 0;
     for (let at = state.indexOf(mark); at >= 0; at = state.indexOf(mark, at + 1)) {
-      const place = at + mark.length;
-      state.writeBigInt64BE(state.readBigInt64BE(place) - BigInt(seconds), place);
+      const position = at + mark.length;
+      state.writeBigInt64BE(state.readBigInt64BE(position) - BigInt(seconds), position);
       moved += 1;
     }
     expect(moved).toBeGreaterThan(0);

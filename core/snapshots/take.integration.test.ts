@@ -60,14 +60,14 @@ async function takeOverheard(datacenter: string, mode: "consistent" | "stale") {
   return { row, sent: Buffer.concat(chunks), request };
 }
 
-const places = [
+const variants = [
   ["dc1", "consistent"],
   ["dc1", "stale"],
   ["dc2", "consistent"],
   ["dc2", "stale"],
 ] as const;
 
-describe.each(places)("a snapshot of %s in %s mode", (datacenter, mode) => {
+describe.each(variants)("a snapshot of %s in %s mode", (datacenter, mode) => {
   it("stores exactly the data that Consul sent, with its headers, raft metadata and leader", async () => {
     const { row, sent, request } = await takeOverheard(datacenter, mode);
     expect(row).toMatchObject({

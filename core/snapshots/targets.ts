@@ -1,14 +1,14 @@
 import type { ClusterService } from "#core/clusters/index.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 
 /** A snapshot in the audit log: `dc1, s-7f3k…`. */
 export const snapshotLabel = (datacenter: string | null, id: string): string =>
   `${datacenter ?? "archive"}, ${id}`;
 
 /** The target of an operation on a snapshot. */
-export async function snapshotTarget(snapshots: { placeOf(id: string): Promise<Place> }, id: string) {
-  const place = await snapshots.placeOf(id);
-  return { kind: "snapshot", id, label: snapshotLabel(place.datacenter, id), places: [place] };
+export async function snapshotTarget(snapshots: { scopeOf(id: string): Promise<Scope> }, id: string) {
+  const scope = await snapshots.scopeOf(id);
+  return { kind: "snapshot", id, label: snapshotLabel(scope.datacenter, id), scopes: [scope] };
 }
 
 /**
@@ -21,5 +21,5 @@ export async function datacenterTarget(
 ) {
   const { name } = await clusters.get(clusterId);
   const label = `${datacenter ?? "all datacenters"} in ${name}`;
-  return { kind: "cluster", id: null, label, places: [{ clusterId, datacenter }] };
+  return { kind: "cluster", id: null, label, scopes: [{ clusterId, datacenter }] };
 }

@@ -58,9 +58,9 @@ describe("a sealed copy", () => {
   it("gives nothing false, wherever it was changed or cut", async () => {
     const plain = randomBytes(3 * piece + 10);
     const sealed = await all(seal(inPieces(plain, 50_000), recipients));
-    const place = fc.integer({ min: 0, max: sealed.length - 1 });
+    const position = fc.integer({ min: 0, max: sealed.length - 1 });
     await fc.assert(
-      fc.asyncProperty(place, fc.boolean(), async (at, isCut) => {
+      fc.asyncProperty(position, fc.boolean(), async (at, isCut) => {
         const changed = Buffer.from(isCut ? sealed.subarray(0, at) : sealed);
         if (!isCut) changed[at] = (changed[at] ?? 0) ^ 1;
         expect(await words(all(unseal(inPieces(changed, 100_000), identities)))).not.toBe("opened");

@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
 
 export * from "./names.ts";
-export { changedPlace, hasSecret, placeSecrets, retypedPlace, shownPlace } from "./place-changes.ts";
-export { type PlaceConfig, placeConfig, placeWords, storedPlace } from "./place-config.ts";
+export { changedConfig, hasSecret, configSecrets, retypedConfig, shownConfig } from "./config-changes.ts";
+export { type DriverConfig, driverConfig, locationWords, storedConfig } from "./driver-config.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */
 export type ByteRange = { start: number; end: number };
@@ -80,7 +80,7 @@ export type RemovableStore = ArchiveStore & {
  * A destination that stores copies by name. An object exists completely or not at all. A missing object is null, and an
  * unreachable destination throws, so that it never looks empty.
  */
-export type CopyPlace = {
+export type Driver = {
   /** Aborts all running operations. */
   signal: AbortSignal;
   /**
@@ -108,13 +108,13 @@ export type CopyPlace = {
    * Reads an object's current lock from the destination, or null if there is none. Missing for destinations without
    * locks.
    */
-  readLock?(name: string, version: string | null): Promise<PlaceLock | null>;
+  readLock?(name: string, version: string | null): Promise<DriverLock | null>;
   /** Checks whether the destination supports all its settings. @throws AppError */
   check?(): Promise<void>;
   close(): void;
 };
-/** The result of `openPlace`. Only `core/deletion` uses the parts that delete. */
-export type RemovablePlace = CopyPlace & {
+/** The result of `openDriver`. Only `core/deletion` uses the parts that delete. */
+export type RemovableDriver = Driver & {
   /**
    * Does nothing if the object doesn't exist. If objects have versions, this removes the one of `put`. Without a
    * version, it would only hide the object.
@@ -140,7 +140,7 @@ export type Leftovers = { isOwn: (name: string) => boolean; trialPrefix: string;
  */
 export type PutOptions = { bytes: number; lock?: "none" | "day"; lockUntil?: Date };
 /** `isFinal`: nobody can remove the lock, not even with a special permission. */
-export type PlaceLock = { until: Date; isFinal: boolean };
+export type DriverLock = { until: Date; isFinal: boolean };
 export type Stored = { version: string | null; lockedUntil: Date | null };
 /** `isArchived`: its storage class can only be read after a request that takes hours. */
 export type Listed = { name: string; bytes: number; changedAt: Date; isArchived?: boolean };

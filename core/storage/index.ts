@@ -2,15 +2,15 @@ export type {
   ArchiveStore,
   ArchiveWriter,
   ByteRange,
-  CopyPlace,
+  Driver,
   GrowingFile,
   Leftovers,
   Listed,
-  RemovablePlace,
+  RemovableDriver,
   RemovableStore,
   Stored,
 } from "./contract.ts";
-export { openPlace, withOwnRegion } from "./open-place.ts";
-export { placeOfAddress } from "./place-address.ts";
-export { createReadOnlyPlace } from "./read-only-place.ts";
-export { createSealedPlace, type PlaceKeys, sealedSuffix } from "./sealed-place.ts";
+export { openDriver, withOwnRegion } from "./open-driver.ts";
+export { configOfAddress } from "./driver-address.ts";
+export { createReadOnlyDriver } from "./read-only-driver.ts";
+export { createEncryptingDriver, type DriverKeys, sealedSuffix } from "./encrypting-driver.ts";

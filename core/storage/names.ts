@@ -1,7 +1,7 @@
 // Without zod, because the browser imports this file.
 
-export const placeKinds = ["folder", "s3", "azure"] as const;
-export type PlaceKind = (typeof placeKinds)[number];
+export const destinationKinds = ["folder", "s3", "azure"] as const;
+export type DestinationKind = (typeof destinationKinds)[number];
 
 /** The permissions that a SAS needs, by the service's letters. */
 export const azureRights = [

@@ -159,12 +159,12 @@ const caller: Person = {
 };
 
 async function writing() {
-  const places = [{ clusterId: "c-1", datacenter: "dc1" }];
+  const datacenters = [{ clusterId: "c-1", datacenter: "dc1" }];
   const subject = {
     action: "snapshot.pin",
     caller,
     request: { requestId: "req-bench", address: "10.1.1.1", userAgent: "bench", door: "route" as const },
-    target: { id: "s-bench", label: "bench", places },
+    target: { id: "s-bench", label: "bench", scopes: datacenters },
     reason: null,
     correlationId: "x-bench",
     changes: { before: { pinned: false }, after: { pinned: true } },
@@ -174,7 +174,7 @@ async function writing() {
   for (let round = 0; round < 300; round += 1) {
     alone.push(
       await timed(async () => {
-        evaluate(caller, "snapshot.pin", places);
+        evaluate(caller, "snapshot.pin", datacenters);
         await audit.write(subject, "ok");
       }),
     );
@@ -184,7 +184,7 @@ async function writing() {
     });
   }
   const checks = await timed(() => {
-    for (let round = 0; round < 100_000; round += 1) evaluate(caller, "snapshot.pin", places);
+    for (let round = 0; round < 100_000; round += 1) evaluate(caller, "snapshot.pin", datacenters);
   });
   return {
     aloneMs: summary(alone),

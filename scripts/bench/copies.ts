@@ -7,8 +7,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { placeConfig } from "#core/storage/contract.ts";
-import { createSealedPlace, openPlace, sealedSuffix } from "#core/storage/index.ts";
+import { driverConfig } from "#core/storage/contract.ts";
+import { createEncryptingDriver, openDriver, sealedSuffix } from "#core/storage/index.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startS3Server } from "#testing/s3-server.ts";
 
@@ -33,14 +33,14 @@ await pipeline(Readable.from(noise()), createWriteStream(file));
 const s3 = await startS3Server();
 await s3.createBucket(bucket);
 const { endpoint, accessKeyId, secretAccessKey } = s3;
-const place = await openPlace(
-  placeConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey }),
+const driver = await openDriver(
+  driverConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey }),
   { targets: createTargetPolicy(true), signal: new AbortController().signal },
 );
 const identity = await generateX25519Identity();
 const keys = { recipients: [await identityToRecipient(identity)], identities: [identity] };
-const sealed = createSealedPlace(place, keys);
-const put = (to: typeof place, name: string) =>
+const sealed = createEncryptingDriver(driver, keys);
+const put = (to: typeof driver, name: string) =>
   to.put(name, createReadStream(file, { highWaterMark: 1024 * 1024 }), { bytes: megabytes * 1_000_000 });
 const rclone = async (name: string) =>
   execFileSync(
@@ -70,11 +70,11 @@ const rclone = async (name: string) =>
 
 const found = { plain: [] as number[], sealed: [] as number[], rival: [] as number[] };
 for (let run = 0; run < runs; run += 1) {
-  found.plain.push(await timed(() => put(place, `plain-${run}`)));
+  found.plain.push(await timed(() => put(driver, `plain-${run}`)));
   found.rival.push(await timed(() => rclone(`rival-${run}`)));
   found.sealed.push(await timed(() => put(sealed, `sealed-${run}${sealedSuffix}`)));
 }
-place.close();
+driver.close();
 s3.stop();
 removeTempFolder(folder);
 process.stdout.write(`${JSON.stringify({ ...found, peakBytes: process.resourceUsage().maxRSS * 1024 })}\n`);

@@ -87,10 +87,10 @@ async function missing() {
   const [before, latest] = [await openIndex(first), await indexOfKeys(0)];
   const all = { keyId: "", text: "", isUtf8: true, isFolder: true };
   const cpuBefore = process.cpuUsage();
-  const { places } = await findMissingKeys(latest, [
+  const { places: keyPaths } = await findMissingKeys(latest, [
     { source: first, places: [all], open: async () => before },
   ]);
-  return { ok: true, findings: [], keys: places[0]?.keys, cpuMs: cpuSince(cpuBefore) };
+  return { ok: true, findings: [], keys: keyPaths[0]?.keys, cpuMs: cpuSince(cpuBefore) };
 }
 
 /** Writes the index of a snapshot with this many keys of 500 kB. An index contains no values, so none are created. */
@@ -106,8 +106,8 @@ async function indexOfKeys(count: number) {
   const common = { type: 2, value: null, flags: 0n, lockIndex: 0, session: "", namespace: "", partition: "" };
   for (let at = 0; at < count; at++) {
     const key = Buffer.from(`large/key-${String(at).padStart(6, "0")}`);
-    const place = { offset: 12 + at * 500_100, bytes: 500_100, valueBytes: 500_000 };
-    writer.kv({ ...common, ...place, key, createIndex: at + 1, modifyIndex: at + 1 });
+    const range = { offset: 12 + at * 500_100, bytes: 500_100, valueBytes: 500_000 };
+    writer.kv({ ...common, ...range, key, createIndex: at + 1, modifyIndex: at + 1 });
   }
   writer.finish({ stateSha256: "00".repeat(32), lastIndex: count });
   const index = Buffer.concat(pieces);

@@ -10,7 +10,7 @@ import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 const keys = 100_000;
 const kvsType = 2;
 /** The datacenter of the snapshots with an index. All others are only rows. */
-export const indexedPlace = { clusterId: "c-indexed", datacenter: "dc1" };
+export const indexedDatacenter = { clusterId: "c-indexed", datacenter: "dc1" };
 
 /** Adds snapshots of the same state with 100,000 keys, each with the index of its contents. */
 export async function addIndexedSnapshots(db: Sqlite.Database, folder: string, count: number): Promise<void> {
@@ -45,7 +45,7 @@ export async function addIndexedSnapshots(db: Sqlite.Database, folder: string, c
       linkSync(whole, path.join(archives, `${id}.snap`));
       linkSync(index, path.join(archives, `${id}.contents`));
       const takenAt = new Date(Date.now() - (count - at) * 3_600_000).toISOString().replace("Z", "+00:00");
-      const { clusterId, datacenter } = indexedPlace;
+      const { clusterId, datacenter } = indexedDatacenter;
       insert.run(id, takenAt, takenAt, clusterId, datacenter, `x-${id}`, stateSha256, archive.length);
     }
   })();

@@ -11,7 +11,7 @@ import type { Person } from "#core/kernel/operation.ts";
 import { buildRuntime, moveRecords } from "#core/runtime/index.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { createDatabase, hasPostgres, startPostgres } from "#testing/postgres.ts";
-import { addIndexedSnapshots, indexedPlace } from "./indexed-snapshots.ts";
+import { addIndexedSnapshots, indexedDatacenter } from "./indexed-snapshots.ts";
 
 const snapshots = Number(process.argv[2] ?? 100_000);
 const folder = process.argv[3] ?? makeTempFolder("snapkeep-bench-snapshots-");
@@ -155,7 +155,7 @@ const result = {
   overview: await median(() => execute("snapshots.summary", caller, {}, request)),
   searches: found,
   keyHistory: await median(() =>
-    execute("contents.history", caller, { ...indexedPlace, name: "apps/team-0500/key-500" }, request),
+    execute("contents.history", caller, { ...indexedDatacenter, name: "apps/team-0500/key-500" }, request),
   ),
   sqlite: await measureRecords(runtime),
 };

@@ -21,7 +21,7 @@ async function measureClock() {
   const saved = new Date();
   // Late enough to measure the cost of waiting.
   const dueAt = Math.ceil((Date.now() + 15_000) / 60_000) * 60_000;
-  const places = Array.from({ length: schedules }, (_, index) => ({
+  const datacenters = Array.from({ length: schedules }, (_, index) => ({
     clusterId: "c-1",
     clusterName: "one",
     datacenter: `dc${index}`,
@@ -44,7 +44,7 @@ async function measureClock() {
   const begun: number[] = [];
   const clock = createScheduleClock({
     store,
-    schedules: { places: async () => places },
+    schedules: { datacenters: async () => datacenters },
     take: async ({ datacenter }) => {
       begun.push(Date.now());
       return { id: datacenter };
@@ -54,7 +54,7 @@ async function measureClock() {
         ({ id, state: "verified", failureCode: null, failureText: null }) as SnapshotDetail,
       takenBy: async () => null,
     },
-    restoringPlaces: async () => new Set<string>(),
+    restoringDatacenters: async () => new Set<string>(),
     clock: { ...systemClock, seenMs: systemClock.nowMs },
     log: createLogger("silent"),
   });

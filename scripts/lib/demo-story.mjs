@@ -50,7 +50,7 @@ const days = [
  */
 export async function tellStory({ api, consul, dataFolder }, tell) {
   const { clusters } = await api.get("/api/v1/clusters");
-  const place = { clusterId: clusters[0].id, datacenter: "dc1" };
+  const dc = { clusterId: clusters[0].id, datacenter: "dc1" };
   const write = (keys) => Promise.all(keys.map(([key, value]) => askConsul(consul, "PUT", key, value)));
 
   tell("snapshots with changes");
@@ -58,26 +58,26 @@ export async function tellStory({ api, consul, dataFolder }, tell) {
   mkdirSync(config.path, { recursive: true });
   await api.put("/api/v1/destinations", { name: "second disk", config });
   await write([...routes, ...Object.entries(gateway).map(([key, value]) => [`${folder}${key}`, value])]);
-  await take(api, place, "New payment gateway");
+  await take(api, dc, "New payment gateway");
   for (const keys of days) {
     await write(Object.entries(keys));
-    await take(api, place, "");
+    await take(api, dc, "");
   }
-  const last = await take(api, place, "Before the clean-up");
+  const last = await take(api, dc, "Before the clean-up");
   tell("a restore drill");
   await prove(api, last);
   tell("a deleted folder, and its restore");
   await askConsul(consul, "DELETE", `${folder}?recurse`);
-  await take(api, place, "After the clean-up");
-  await restoreFolder(api, place, last);
-  await take(api, place, "");
-  await api.put("/api/v1/retention", { ...place, last: 20, hourly: 24, daily: 7 });
-  await api.put("/api/v1/schedules", { ...place, cron: "* * * * *" });
+  await take(api, dc, "After the clean-up");
+  await restoreFolder(api, dc, last);
+  await take(api, dc, "");
+  await api.put("/api/v1/retention", { ...dc, last: 20, hourly: 24, daily: 7 });
+  await api.put("/api/v1/schedules", { ...dc, cron: "* * * * *" });
 }
 
-async function restoreFolder(api, place, { id: snapshotId }) {
+async function restoreFolder(api, dc, { id: snapshotId }) {
   const selections = [{ prefix: folder, onlyMissing: true }];
-  const { id } = await api.post("/api/v1/recoveries", { ...place, snapshotId, selections });
+  const { id } = await api.post("/api/v1/recoveries", { ...dc, snapshotId, selections });
   await ended(api, `/api/v1/recoveries/${id}`, ["planning"]);
   await api.post(`/api/v1/recoveries/${id}/apply`, { reason: "The clean-up removed too much" });
   const { state, outcomeText } = await ended(api, `/api/v1/recoveries/${id}`, ["planned", "applying"]);
@@ -94,8 +94,8 @@ async function askConsul({ address, token }, method, key, body) {
   if (!response.ok) throw new Trouble(`Consul answered ${response.status} for ${key}.`);
 }
 
-async function take(api, place, note) {
-  const { id } = await api.post("/api/v1/snapshots", { ...place, note });
+async function take(api, dc, note) {
+  const { id } = await api.post("/api/v1/snapshots", { ...dc, note });
   return ended(api, `/api/v1/snapshots/${id}`, ["taking"]);
 }
 

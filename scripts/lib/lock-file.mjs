@@ -7,9 +7,9 @@ const systems = ["android", "darwin", "freebsd", "linux", "openharmony", "win32"
 const processors = ["arm", "arm64", "ia32", "loong64", "ppc64", "riscv64", "s390x", "wasm32", "x64"];
 
 /** Where Node would find `name` from the package at `place`: there, or in a parent folder. */
-function placeOf(packages, place, name) {
+function folderOf(packages, location, name) {
   for (
-    let folder = place;
+    let folder = location;
     ;
     folder = folder.slice(0, folder.lastIndexOf("node_modules/")).replace(/\/$/, "")
   ) {
@@ -22,14 +22,14 @@ function placeOf(packages, place, name) {
 /** A lock file for one package and its dependencies, with the versions of the complete one. */
 export function lockOf({ packages, lockfileVersion }, name) {
   const wanted = new Set([`node_modules/${name}`]);
-  for (const place of wanted)
-    for (const needed of Object.keys(packages[place].dependencies ?? {})) {
-      const found = placeOf(packages, place, needed);
+  for (const folder of wanted)
+    for (const needed of Object.keys(packages[folder].dependencies ?? {})) {
+      const found = folderOf(packages, folder, needed);
       if (found !== null) wanted.add(found);
     }
-  const entries = [...wanted].map((place) => {
-    const { dev: _, ...entry } = packages[place];
-    return [place, entry];
+  const entries = [...wanted].map((folder) => {
+    const { dev: _, ...entry } = packages[folder];
+    return [folder, entry];
   });
   const root = { dependencies: { [name]: packages[`node_modules/${name}`].version } };
   return { lockfileVersion, requires: true, packages: { "": root, ...Object.fromEntries(entries) } };
@@ -37,9 +37,9 @@ export function lockOf({ packages, lockfileVersion }, name) {
 
 /** Every optional dependency that the lock file doesn't name, as `{ name, version, by }`. */
 export function missingOptionals(lock) {
-  return Object.entries(lock.packages).flatMap(([place, entry]) =>
+  return Object.entries(lock.packages).flatMap(([folder, entry]) =>
     Object.entries(entry.optionalDependencies ?? {})
-      .filter(([name]) => placeOf(lock.packages, place, name) === null)
+      .filter(([name]) => folderOf(lock.packages, folder, name) === null)
       .map(([name, version]) => ({ name, version, by: entry })),
   );
 }

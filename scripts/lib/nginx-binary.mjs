@@ -18,8 +18,8 @@ const cached = path.join(folder, "usr", "sbin", "nginx");
  * @returns {Promise<string | null>} null if there is none. The tests that need it are skipped by name then.
  */
 export async function findNginx({ say = () => {} } = {}) {
-  const places = [process.env.NGINX_BIN, await findOnPath(["nginx"]), "/usr/sbin/nginx", cached];
-  for (const file of places) if (file && (await runs(file))) return file;
+  const candidates = [process.env.NGINX_BIN, await findOnPath(["nginx"]), "/usr/sbin/nginx", cached];
+  for (const file of candidates) if (file && (await runs(file))) return file;
   try {
     say("Fetching Debian's nginx package (0.5 MB) for the tests behind a proxy");
     await unpackFromDebian(["nginx"], folder);

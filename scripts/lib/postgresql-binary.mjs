@@ -21,7 +21,7 @@ const debian = "/usr/lib/postgresql";
 export async function findPostgresql({ say = () => {} } = {}) {
   const versions = await readdir(debian).catch(() => []);
   const onPath = await findOnPath(["postgres"]);
-  const places = [
+  const candidates = [
     process.env.POSTGRESQL_BIN,
     onPath === null ? null : path.dirname(await realpath(onPath)),
     ...versions
@@ -29,7 +29,7 @@ export async function findPostgresql({ say = () => {} } = {}) {
       .map((name) => path.join(debian, name, "bin")),
     path.join(cached, "bin"),
   ];
-  for (const folder of places) if (folder && (await isUsable(folder))) return folder;
+  for (const folder of candidates) if (folder && (await isUsable(folder))) return folder;
   const micromamba = await findOnPath(["micromamba"]);
   if (micromamba === null) {
     say("PostgreSQL isn't installed. On Debian or Ubuntu: apt-get install postgresql");

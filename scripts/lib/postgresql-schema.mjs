@@ -14,8 +14,8 @@ export const toPostgresqlSchema = (schema) =>
  */
 export function writePostgresqlClient() {
   const made = readFileSync(`${clientFolder}/class.ts`, "utf8");
-  const places = /(?<="activeProvider": "|provider = \\"|query_compiler_small_bg\.)sqlite/g;
-  const found = made.match(places)?.length;
+  const pattern = /(?<="activeProvider": "|provider = \\"|query_compiler_small_bg\.)sqlite/g;
+  const found = made.match(pattern)?.length;
   if (found !== 4) throw new Trouble(`Prisma's client names its database ${found} times, not 4 times.`);
-  writeFileSync(`${clientFolder}/postgresql-class.ts`, made.replace(places, "postgresql"));
+  writeFileSync(`${clientFolder}/postgresql-class.ts`, made.replace(pattern, "postgresql"));
 }

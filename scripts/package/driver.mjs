@@ -54,28 +54,28 @@ export const driverFile = "better_sqlite3.node";
  */
 export function installDriver(folder) {
   const { name, version } = JSON.parse(readFileSync(path.join(folder, "package.json"), "utf8"));
-  const place = mkdtempSync(path.join(folder, "install-"));
+  const location = mkdtempSync(path.join(folder, "install-"));
   try {
     const wanted = { private: true, allowScripts: { [name]: true }, dependencies: { [name]: version } };
-    writeFileSync(path.join(place, "package.json"), JSON.stringify(wanted));
-    cpSync(path.join(folder, lockName), path.join(place, "package-lock.json"));
+    writeFileSync(path.join(location, "package.json"), JSON.stringify(wanted));
+    cpSync(path.join(folder, lockName), path.join(location, "package-lock.json"));
     const args = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
     const { status } = spawnSync("npm", args, {
-      cwd: place,
+      cwd: location,
       stdio: ["ignore", 2, 2],
       env: { ...process.env, ...compilerEnvironment },
     });
     if (status !== 0) throw new Error("npm could not install it.");
     // A new process, because this one doesn't search a module again after a failure.
     const look = ["-e", `new (require(${JSON.stringify(name)}))(":memory:")`];
-    if (spawnSync(process.execPath, look, { cwd: place }).status !== 0)
+    if (spawnSync(process.execPath, look, { cwd: location }).status !== 0)
       throw new Error("The driver was installed but can't be loaded.");
     const target = path.join(folder, bindingOf(process.versions.modules));
     mkdirSync(target, { recursive: true });
-    const built = path.join(place, "node_modules", name, "build", "Release", driverFile);
+    const built = path.join(location, "node_modules", name, "build", "Release", driverFile);
     cpSync(built, path.join(target, driverFile));
   } finally {
-    rmSync(place, { recursive: true, force: true });
+    rmSync(location, { recursive: true, force: true });
   }
 }
 

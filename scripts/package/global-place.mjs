@@ -14,9 +14,9 @@ export function leaveGlobalInstall(clone) {
   if (process.env.npm_config_global !== "true") return;
   const packages = execFileSync("npm", ["root", "--global"], { encoding: "utf8" }).trim();
   process.env.npm_config_global = "false";
-  const place = path.join(packages, "snapkeep");
-  const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
-  if (!isLink || realpathSync(place) !== realpathSync(clone)) return;
-  unlinkSync(place);
-  mkdirSync(place);
+  const folder = path.join(packages, "snapkeep");
+  const isLink = lstatSync(folder, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
+  if (!isLink || realpathSync(folder) !== realpathSync(clone)) return;
+  unlinkSync(folder);
+  mkdirSync(folder);
 }

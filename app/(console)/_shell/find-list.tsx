@@ -55,14 +55,14 @@ export function FindList({ id, typed, at, onFinds, onChoose }: Props) {
   return (
     <div className={css.finds}>
       <div id={id} role="listbox" aria-label="Search results">
-        {finds.map((find, place) => (
+        {finds.map((find, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
           // biome-ignore lint/a11y/useFocusableInteractive: the field keeps the focus
           <div
             key={find.id}
-            id={optionId(id, place)}
+            id={optionId(id, index)}
             role="option"
-            aria-selected={place === at}
+            aria-selected={index === at}
             className={`${popup.item} ${css.find}`}
             // Prevents the field from losing the focus, which would close the list.
             onMouseDown={(event) => event.preventDefault()}

@@ -1,6 +1,6 @@
 import { keyOf } from "#core/kernel/permission.ts";
 import { timelineHref } from "#app/_client/datacenter-url.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { withQuery } from "#app/_client/with-query.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
@@ -71,7 +71,7 @@ export function findsOf(
       .map(({ name, href }) => ({ id: `page ${href}`, label: name, hint: "page", href })),
     ...near.slice(0, perKind).map((one) => ({
       id: `datacenter ${keyOf(one)}`,
-      label: placeName(one),
+      label: datacenterLabel(one),
       hint: "datacenter",
       href: datacenterHref(one),
     })),
@@ -81,7 +81,7 @@ export function findsOf(
     ...(/[/*]/.test(words) ? [...held, ...named] : [...named, ...held]),
     ...acts.slice(0, perKind).map((one) => ({
       id: `take ${keyOf(one)}`,
-      label: `Take snapshot of ${placeName(one)}…`,
+      label: `Take snapshot of ${datacenterLabel(one)}…`,
       hint: "action",
       href: "/snapshots",
       take: { clusterId: one.clusterId, datacenter: one.datacenter },
@@ -149,7 +149,7 @@ function historyFinds({ q, among }: KeySearch): Find[] {
     ];
   return among.map((one) => ({
     id: `key ${keyOf(one)}`,
-    label: `History of ${q} in ${placeName(one)}`,
+    label: `History of ${q} in ${datacenterLabel(one)}`,
     hint: "key, in all snapshots",
     isFallback: true,
     href: timelineHref(one, { key: q }),
@@ -159,10 +159,10 @@ function historyFinds({ q, among }: KeySearch): Find[] {
 function keyFind(key: FoundKey, datacenters: readonly DatacenterHealth[], now: number): Find {
   const { clusterId, datacenter, text, isFolder } = key;
   const health = datacenters.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
-  const place = health === undefined ? datacenter : placeName(health);
+  const label = health === undefined ? datacenter : datacenterLabel(health);
   return {
     id: `found ${keyOf({ clusterId, datacenter })}/${key.keyId}`,
-    label: `${keyWords(text, 60)} in ${place}`,
+    label: `${keyWords(text, 60)} in ${label}`,
     hint: missingHint(key, now) ?? (isFolder ? "folder" : "key"),
     href: timelineHref(key, { key: text }),
   };

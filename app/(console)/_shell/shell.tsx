@@ -4,7 +4,7 @@ import { usePathname } from "next/navigation";
 import { type ReactNode, useEffect } from "react";
 import { followChanges, reloadMissedChanges } from "#app/_client/changes.ts";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { noteDatacenters } from "#app/_client/place-name.ts";
+import { noteDatacenters } from "#app/_client/datacenter-label.ts";
 import { AfterUpgrade } from "./after-upgrade.tsx";
 import { BottomTabs } from "./bottom-tabs.tsx";
 import { JobWatcher } from "./job-watcher.tsx";
@@ -16,7 +16,7 @@ import { TopBar } from "./top-bar.tsx";
 import { useReturnToLink } from "./use-return-to-link.ts";
 
 /** Must be rendered before all components that show a datacenter. */
-function PlaceNames(): null {
+function DatacenterLabels(): null {
   const { data } = useQuery(datacentersQuery);
   if (data !== undefined) noteDatacenters(data.datacenters);
   return null;
@@ -34,7 +34,7 @@ export function Shell({ children }: { children: ReactNode }) {
   useReturnToLink();
   return (
     <>
-      <PlaceNames />
+      <DatacenterLabels />
       <a href="#page" className={css.skip}>
         Skip to content
       </a>

@@ -64,9 +64,9 @@ export function ShortcutList({ opened, onClose }: { opened: boolean; onClose: ()
 function Keys({ shortcut }: { shortcut: Shortcut }) {
   return (
     <span className="row" style={{ justifyContent: "flex-end", gap: 4 }}>
-      {shortcut.keys.map((key, place) => (
+      {shortcut.keys.map((key, index) => (
         <span key={key} className="row" style={{ gap: 4 }}>
-          {place > 0 && shortcut.join !== undefined && <span className="t3 fs12">{shortcut.join}</span>}
+          {index > 0 && shortcut.join !== undefined && <span className="t3 fs12">{shortcut.join}</span>}
           <kbd>{key}</kbd>
         </span>
       ))}

@@ -46,10 +46,10 @@ function Trail() {
   return (
     <nav aria-label="Breadcrumb" className="grow">
       <ol className={css.crumbs}>
-        {items.map((item, place) => (
+        {items.map((item, index) => (
           <li key={`${item.label} ${item.href ?? ""}`}>
-            {place > 0 && <IconChevronRight size={12} className="from-768" aria-hidden />}
-            <CrumbText item={item} last={place === items.length - 1} />
+            {index > 0 && <IconChevronRight size={12} className="from-768" aria-hidden />}
+            <CrumbText item={item} last={index === items.length - 1} />
           </li>
         ))}
       </ol>

@@ -44,7 +44,7 @@ export function UserMenu() {
         </span>
         <IconSettings className="t3" aria-hidden />
       </button>
-      <Popup id={id} anchor={button} place="top-start" role="menu" label={viewer.name} width={220}>
+      <Popup id={id} anchor={button} placement="top-start" role="menu" label={viewer.name} width={220}>
         {(close) => <Items close={close} />}
       </Popup>
     </div>

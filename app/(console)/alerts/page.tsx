@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { listPlace } from "#app/_client/list-place.ts";
+import { listParams } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
@@ -11,7 +11,7 @@ import { channelsQuery, silencesQuery } from "./queries.ts";
 export const metadata: Metadata = { title: "Alerts" };
 
 export default async function AlertsPage(props: Search) {
-  const { cursor } = await readUrl(listPlace, props);
+  const { cursor } = await readUrl(listParams, props);
   // Old links: the notifications were on this page before they had their own.
   if (cursor !== null) redirect(`/alerts/history?${new URLSearchParams({ cursor })}`);
   return (

@@ -7,8 +7,8 @@ import { pickedIdOf } from "./_lib/picked-id.ts";
 import { pageQuery, pickQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
-export async function datacenterQueries(place: Datacenter, url: DatacenterUrl) {
-  const [page, timeline] = [pageQuery(place), timelineQuery(place, url)];
+export async function datacenterQueries(dc: Datacenter, url: DatacenterUrl) {
+  const [page, timeline] = [pageQuery(dc), timelineQuery(dc, url)];
   const id = pickedIdOf(url, ...(await Promise.all([prefetched(page), prefetchedPage(timeline)])));
-  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(place, id, url.key)])];
+  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url.key)])];
 }

@@ -8,16 +8,16 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 const pathOf = ({ clusterId, datacenter }: Datacenter): string =>
   apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;
 
-export const pageQuery = (place: Datacenter) => apiQuery<DatacenterPage>("verdicts", pathOf(place));
+export const pageQuery = (dc: Datacenter) => apiQuery<DatacenterPage>("verdicts", pathOf(dc));
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
-  place: Datacenter,
+  dc: Datacenter,
   { since, key }: Omit<DatacenterUrl, "snapshot">,
   cursor?: string,
 ) =>
   infiniteQueryOptions({
-    ...apiPagesQuery<Timeline>("verdicts", `${pathOf(place)}/timeline`, {
+    ...apiPagesQuery<Timeline>("verdicts", `${pathOf(dc)}/timeline`, {
       since: since ?? periods[0],
       key,
       cursor,
@@ -27,7 +27,7 @@ export const timelineQuery = (
     placeholderData: keepPreviousData,
   });
 
-export const pickQuery = (place: Datacenter, snapshotId: string, key: string) =>
-  apiListQuery<PickedSnapshot>("verdicts", `${pathOf(place)}${apiPath`/snapshots/${snapshotId}`}`, {
+export const pickQuery = (dc: Datacenter, snapshotId: string, key: string) =>
+  apiListQuery<PickedSnapshot>("verdicts", `${pathOf(dc)}${apiPath`/snapshots/${snapshotId}`}`, {
     input: { key },
   });

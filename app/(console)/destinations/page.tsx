@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
-import { listPlace } from "#app/_client/list-place.ts";
+import { listParams } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { approvalsQuery } from "../schedules/index.ts";
@@ -10,9 +10,9 @@ import { coverageQuery, destinationsQuery } from "./queries.ts";
 export const metadata: Metadata = { title: "Destinations" };
 
 export default async function DestinationsPage(props: Search) {
-  const place = Object.entries(await readUrl(listPlace, props)).filter(([, value]) => value !== null);
+  const params = Object.entries(await readUrl(listParams, props)).filter(([, value]) => value !== null);
   // Old links: the copies were on this page before they had their own.
-  if (place.length > 0) redirect(`/destinations/copies?${new URLSearchParams(place as [string, string][])}`);
+  if (params.length > 0) redirect(`/destinations/copies?${new URLSearchParams(params as [string, string][])}`);
   return (
     <Prefetch queries={[coverageQuery, destinationsQuery, approvalsQuery]}>
       <DestinationsView />

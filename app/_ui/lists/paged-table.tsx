@@ -3,13 +3,13 @@ import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { Panel, PanelFooter } from "../panel.tsx";
 import { DataTable, type TableProps } from "../table/data-table.tsx";
 
-type Place = {
+type Paging = {
   /** Null on the first page. */
   cursor: string | null;
   onCursor: (cursor: string | null) => void;
 };
 
-type Props<Row> = Place &
+type Props<Row> = Paging &
   Omit<TableProps<Row>, "rows" | "rowKey"> & { page: { rows: readonly Row[]; nextCursor: string | null } };
 
 /** One page of a list that the server sorts, newest first. `empty` replaces the whole panel. */
@@ -40,7 +40,7 @@ function OlderFooter({
   nextCursor,
   cursor,
   onCursor,
-}: Place & { what: string; nextCursor: string | null }) {
+}: Paging & { what: string; nextCursor: string | null }) {
   if (nextCursor === null && cursor === null) return null;
   return (
     <PanelFooter>

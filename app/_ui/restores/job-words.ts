@@ -1,4 +1,4 @@
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import type { RestoreRow } from "#core/restore/contract.ts";
 import { formatAge } from "../format.ts";
@@ -16,16 +16,16 @@ type JobFacts = Pick<
 
 /** For the top bar: `Monitoring dc1, 8 min left`. */
 export function jobWords(row: JobFacts, now: number, percent: number | null): string {
-  if (row.state === "interrupted") return `Verifying ${placeName(row)}`;
+  if (row.state === "interrupted") return `Verifying ${datacenterLabel(row)}`;
   if (isWatched(row)) {
-    return [`Monitoring ${placeName(row)}`, timeLeft(row.watchUntil, now)].filter(Boolean).join(", ");
+    return [`Monitoring ${datacenterLabel(row)}`, timeLeft(row.watchUntil, now)].filter(Boolean).join(", ");
   }
-  const doing = `${row.returnOf === null ? "Restoring" : "Rolling back"} ${placeName(row)}`;
+  const doing = `${row.returnOf === null ? "Restoring" : "Rolling back"} ${datacenterLabel(row)}`;
   switch (row.phase) {
     case "sending":
       return `${doing}${percent === null ? "" : `, ${percent}%`}`;
     case "comparing":
-      return `Verifying ${placeName(row)}`;
+      return `Verifying ${datacenterLabel(row)}`;
     case "waiting":
     case "checking":
     case "safety":

@@ -6,7 +6,7 @@ export type Direction = "ascending" | "descending";
  * Where a cell goes when its row becomes a card. `title` and `side` share the first line. A `fact` follows its heading,
  * a `value` needs none, and a `line` has the whole width.
  */
-export type PhonePlace = "title" | "side" | "fact" | "value" | "line" | "hidden";
+export type PhoneSlot = "title" | "side" | "fact" | "value" | "line" | "hidden";
 
 export type Column<Row> = {
   head: string;
@@ -29,7 +29,7 @@ export type Column<Row> = {
   /** The class of the heading and the cells, such as a width. */
   columnClass?: string | undefined;
   /** By default the first column is the `title`, and each other one is a `fact`. */
-  phone?: PhonePlace;
+  phone?: PhoneSlot;
   /** The number of columns that the cell takes in this row. */
   span?: (row: Row) => number;
   /** The cell in a last row of totals. */

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { Column } from "./column.ts";
 import css from "./table.module.css";
 import { TableFrame } from "./table-frame.tsx";
-import { classes, phonePlace, type RowLook, TableRow } from "./table-row.tsx";
+import { classes, phoneSlot, type RowLook, TableRow } from "./table-row.tsx";
 
 export type TableProps<Row> = {
   /** The accessible name: "API tokens". */
@@ -78,7 +78,7 @@ export function DataTable<Row>(props: Props<Row>) {
 
 const edgeProps = <Row,>(column: Column<Row>, at: number) => ({
   className: classes(column.numeric && css.num, column.columnClass),
-  "data-phone": phonePlace(column, at),
+  "data-phone": phoneSlot(column, at),
 });
 
 function Head<Row>({ columns, hasActions }: { columns: readonly Column<Row>[]; hasActions: boolean }) {

@@ -13,7 +13,7 @@ export type RowLook = {
 export const classes = (...names: (string | false | undefined)[]): string | undefined =>
   names.filter(Boolean).join(" ") || undefined;
 
-export const phonePlace = <Row,>({ phone }: Column<Row>, at: number) =>
+export const phoneSlot = <Row,>({ phone }: Column<Row>, at: number) =>
   phone ?? (at === 0 ? "title" : "fact");
 
 type Props<Row> = RowLook & {
@@ -32,7 +32,7 @@ function Cells<Row>({ row, columns }: Pick<Props<Row>, "row" | "columns">) {
     next = at + span;
     const Cell = column.rowHead ? "th" : "td";
     const content = column.cell(row);
-    const phone = span > 1 && at > 0 ? "line" : phonePlace(column, at);
+    const phone = span > 1 && at > 0 ? "line" : phoneSlot(column, at);
     return (
       <Cell
         key={column.id ?? column.head}

@@ -3,12 +3,12 @@ import { isUtf8 } from "node:buffer";
 import { keyBytesOfId } from "../contents-index/key-bytes.ts";
 import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import type { KeyPlace, PlaceChanges } from "./contract.ts";
+import type { KeyPath, PathChanges } from "./contract.ts";
 import { createNameSet, type NameSet } from "./name-set.ts";
-import { createPlaceTally } from "./place-tally.ts";
+import { createPathTally } from "./path-tally.ts";
 
 /** The folder that contains all keys. */
-export const rootFolder: KeyPlace = { keyId: "", text: "", isUtf8: true, isFolder: true };
+export const rootFolder: KeyPath = { keyId: "", text: "", isUtf8: true, isFolder: true };
 
 const namesShown = 20;
 const defaultScope = /^(default)?\/(default)?$/;
@@ -17,9 +17,9 @@ const replacement = Buffer.from("\ufffd");
 type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean, modifyIndex: number) => void;
 
 /** Leaves out the keys of Enterprise's other namespaces and partitions, which a list of names doesn't show. */
-async function eachKey({ kv }: ContentsIndex, place: KeyPlace, onKey: OnKey): Promise<void> {
-  const bytes = keyBytesOfId(place.keyId);
-  for await (const { block, start, end } of kv.slices(place.isFolder ? keysBelow(bytes) : keyAlone(bytes))) {
+async function eachKey({ kv }: ContentsIndex, keyPath: KeyPath, onKey: OnKey): Promise<void> {
+  const bytes = keyBytesOfId(keyPath.keyId);
+  for await (const { block, start, end } of kv.slices(keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes))) {
     const { locks, modifyIndexes, scopes } = block.marks();
     for (let at = start; at < end; at += 1) {
       if (scopes.size > 0 && !defaultScope.test(scopes.get(at) ?? "/")) continue;
@@ -54,9 +54,9 @@ export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.l
 }
 
 /** The names of a snapshot's keys in a folder, or of one key. */
-export async function keyNamesIn(index: ContentsIndex, place: KeyPlace): Promise<NameSet> {
+export async function keyNamesIn(index: ContentsIndex, keyPath: KeyPath): Promise<NameSet> {
   const names = createNameSet();
-  await eachKey(index, place, (keys, start, end) => void names.add(keys, start, end));
+  await eachKey(index, keyPath, (keys, start, end) => void names.add(keys, start, end));
   return names;
 }
 
@@ -74,12 +74,12 @@ export async function countNewerKeys(index: ContentsIndex, names: NameSet): Prom
 export type KeyNames = { present: NameSet; counted: NameSet };
 
 /** The folders or keys that cover the absent keys of a folder, like `removedFrom` of a summary. Locks don't count. */
-export async function findAbsentPlaces(
+export async function findAbsentPaths(
   index: ContentsIndex,
-  folder: KeyPlace,
+  folder: KeyPath,
   { present, counted }: KeyNames,
-): Promise<PlaceChanges[]> {
-  const tally = createPlaceTally();
+): Promise<PathChanges[]> {
+  const tally = createPathTally();
   await eachKey(index, folder, (keys, start, end, isLock) => {
     if (!isLock && !hasKey(present, keys, start, end) && !counted.has(keys, start, end))
       tally.add("removed", keys, start, end);
@@ -88,9 +88,9 @@ export async function findAbsentPlaces(
 }
 
 /** Counts the absent keys of a folder or one key, and adds them to `counted`. Locks don't count. */
-export async function countAbsentKeys(index: ContentsIndex, place: KeyPlace, { present, counted }: KeyNames) {
+export async function countAbsentKeys(index: ContentsIndex, keyPath: KeyPath, { present, counted }: KeyNames) {
   const found = { count: 0, of: 0, names: [] as string[], modifyIndex: 0 };
-  await eachKey(index, place, (keys, start, end, isLock, modifyIndex) => {
+  await eachKey(index, keyPath, (keys, start, end, isLock, modifyIndex) => {
     if (isLock) return;
     found.of += 1;
     if (hasKey(present, keys, start, end) || !counted.add(keys, start, end)) return;

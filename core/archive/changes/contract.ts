@@ -17,11 +17,11 @@ export type KindChanges = ChangeCounts & {
 };
 
 /** A key, or a folder with its "/". The folder with an empty name contains all keys. */
-export type KeyPlace = KeyName & { readonly isFolder: boolean };
-export type PlaceChanges = KeyPlace & Readonly<Record<Change, number>>;
+export type KeyPath = KeyName & { readonly isFolder: boolean };
+export type PathChanges = KeyPath & Readonly<Record<Change, number>>;
 
 /** Keys below a folder or key name that exist in an earlier snapshot and are missing in the latest one. */
-export type MissingKeys<Source> = KeyPlace & {
+export type MissingKeys<Source> = KeyPath & {
   readonly keys: number;
   /** How many keys the folder had. */
   readonly of: number;
@@ -41,7 +41,7 @@ export type ChangeSummary = {
   /** The types that exist in either snapshot. */
   readonly kinds: readonly KindChanges[];
   /** The folders or keys with the most changes: at most three. */
-  readonly mostlyIn: readonly PlaceChanges[];
+  readonly mostlyIn: readonly PathChanges[];
   /** The folders or keys with removals: at most 20, which cover all of them. */
-  readonly removedFrom: readonly PlaceChanges[];
+  readonly removedFrom: readonly PathChanges[];
 };

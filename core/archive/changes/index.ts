@@ -1,12 +1,12 @@
 export {
   countAbsentKeys,
   countNewerKeys,
-  findAbsentPlaces,
+  findAbsentPaths,
   hasKey,
   keyNamesIn,
   rootFolder,
 } from "./absent-keys.ts";
-export { type ChangedKeys, type ChangedPlace, findChangedKeys } from "./changed-keys.ts";
+export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
 export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";

@@ -22,13 +22,13 @@ async function missingIn(states: readonly State[]) {
   const earlier = [];
   for (const [at, index] of indexes.slice(0, -1).entries()) {
     const { removedFrom } = await summarizeChanges(index, indexes[at + 1] ?? latest);
-    const places = removedFrom.map(({ keyId, text, isUtf8, isFolder }) => ({
+    const keyPaths = removedFrom.map(({ keyId, text, isUtf8, isFolder }) => ({
       keyId,
       text,
       isUtf8,
       isFolder,
     }));
-    earlier.unshift({ source: at, places, open: async () => index });
+    earlier.unshift({ source: at, places: keyPaths, open: async () => index });
   }
   return findMissingKeys(latest, earlier);
 }
@@ -41,12 +41,12 @@ it("counts every key that any snapshot had and the latest lacks, once", async ()
   const states = fc.array(fc.uniqueArray(name, { maxLength: 40 }), { minLength: 2, maxLength: 5 });
   await fc.assert(
     fc.asyncProperty(states, async (all) => {
-      const { places, isWhole } = await missingIn(
+      const { places: keyPaths, isWhole } = await missingIn(
         all.map((names, at) => Object.fromEntries(names.map((one) => [one, at]))),
       );
       const latest = new Set(all.at(-1));
       const gone = new Set(all.flat().filter((one) => !latest.has(one)));
-      expect(places.reduce((sum, { keys }) => sum + keys, 0)).toBe(gone.size);
+      expect(keyPaths.reduce((sum, { keys }) => sum + keys, 0)).toBe(gone.size);
       expect(isWhole).toBe(true);
     }),
     { numRuns: 200 },
@@ -57,18 +57,18 @@ const folder = (count: number, writtenAt = 0): State =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [`locks/${at}`, writtenAt]));
 
 it("counts the removed keys of a folder, and finds the snapshot with all of them", async () => {
-  const { places } = await missingIn([
+  const { places: keyPaths } = await missingIn([
     { ...folder(15), other: 0 },
     { ...folder(10), other: 0 },
     { other: 0 },
   ]);
-  expect(places).toMatchObject([{ text: "locks/", keys: 15, of: 15, source: 0 }]);
+  expect(keyPaths).toMatchObject([{ text: "locks/", keys: 15, of: 15, source: 0 }]);
 });
 
 it("names the folder of a few keys, and a key that is alone", async () => {
   const few = { "few/1": 0, "few/2": 0, "few/3": 0, "one/1": 0, "one/2": 0, other: 0 };
-  const { places } = await missingIn([few, { "few/3": 0, "one/2": 0, other: 0 }]);
-  expect(places.map(({ text, keys, of }) => [text, keys, of])).toEqual([
+  const { places: keyPaths } = await missingIn([few, { "few/3": 0, "one/2": 0, other: 0 }]);
+  expect(keyPaths.map(({ text, keys, of }) => [text, keys, of])).toEqual([
     ["few/", 2, 3],
     ["one/1", 1, 1],
   ]);
@@ -83,19 +83,19 @@ it("lists a removed folder once, with all its subfolders", async () => {
     "pay/gw/us/key": 0,
   };
   const kept = { "pay/other": 0 };
-  const { places } = await missingIn([{ ...gateway, ...kept }, kept]);
-  expect(places.map(({ text, keys, of }) => [text, keys, of])).toEqual([["pay/gw/", 5, 5]]);
+  const { places: keyPaths } = await missingIn([{ ...gateway, ...kept }, kept]);
+  expect(keyPaths.map(({ text, keys, of }) => [text, keys, of])).toEqual([["pay/gw/", 5, 5]]);
   const alone = await missingIn([{ ...gateway, other: 0 }, { other: 0 }]);
   expect(alone.places.map(({ text }) => text)).toEqual(["pay/gw/"]);
 });
 
 it("keeps steps apart when keys were written between them: the older snapshot has other values", async () => {
-  const { places } = await missingIn([
+  const { places: keyPaths } = await missingIn([
     { ...folder(15), other: 0 },
     { ...folder(10, 1), other: 0 },
     { other: 0 },
   ]);
-  expect(places.map(({ keys, of, source }) => [keys, of, source])).toEqual([
+  expect(keyPaths.map(({ keys, of, source }) => [keys, of, source])).toEqual([
     [10, 10, 1],
     [5, 15, 0],
   ]);
@@ -103,10 +103,10 @@ it("keeps steps apart when keys were written between them: the older snapshot ha
 
 it("treats a single key separately, and reports an unreadable snapshot", async () => {
   const [latest, before] = [await open({ ab: 0 }, 1), await open({ a: 0, ab: 0 }, 0)];
-  const place = { keyId: Buffer.from("a").toString("base64url"), text: "a", isUtf8: true, isFolder: false };
+  const keyPath = { keyId: Buffer.from("a").toString("base64url"), text: "a", isUtf8: true, isFolder: false };
   const found = await findMissingKeys(latest, [
-    { source: "unread", places: [place], open: async () => null },
-    { source: "read", places: [place], open: async () => before },
+    { source: "unread", places: [keyPath], open: async () => null },
+    { source: "read", places: [keyPath], open: async () => before },
   ]);
   expect(found).toMatchObject({ isWhole: false, places: [{ text: "a", keys: 1, of: 1, source: "read" }] });
 });
@@ -116,8 +116,8 @@ it("a long key in the index of an earlier version is only missing if its shorten
   const records = [kept, ...deleted].map((key) => kvRecord(key));
   const before = await openContentsIndex(sourceOf(makeIndex(records, { keepsLongKeys: true })));
   const latest = await open({ [kept]: 10 }, 1);
-  const { removedFrom: places } = await summarizeChanges(before, latest);
-  expect(places.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
-  const found = await findMissingKeys(latest, [{ source: 0, places, open: async () => before }]);
+  const { removedFrom: keyPaths } = await summarizeChanges(before, latest);
+  expect(keyPaths.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
+  const found = await findMissingKeys(latest, [{ source: 0, places: keyPaths, open: async () => before }]);
   expect(found.places.map(({ keys }) => keys)).toEqual([2]);
 });

@@ -1,13 +1,13 @@
 import { keyBytesOfId, sharedFolder, startsWith, toKeyName } from "../contents-index/key-bytes.ts";
 import { keyAlone, keysBelow } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
-import type { KeyPlace, MissingKeys } from "./contract.ts";
+import type { KeyPath, MissingKeys } from "./contract.ts";
 import { compareKeys } from "./key-changes.ts";
 
 /** An earlier snapshot, and the folders or keys that were removed after it. */
 export type Earlier<Source> = {
   readonly source: Source;
-  readonly places: readonly KeyPlace[];
+  readonly places: readonly KeyPath[];
   /** Null where its index can't be read. */
   readonly open: () => Promise<ContentsIndex | null>;
 };
@@ -37,19 +37,19 @@ export async function findMissingKeys<Source>(
   const counted = new Set<string>();
   let compared = 0;
   let isWhole = true;
-  for (const { source, places, open } of earlier) {
+  for (const { source, places: keyPaths, open } of earlier) {
     const before = compared > comparedMax || counted.size > namesMax ? null : await open();
     if (before === null) {
       isWhole = false;
       continue;
     }
     const here: Writable<MissingKeys<Source>>[] = [];
-    for (const place of inFolders(places)) {
-      const bytes = keyBytesOfId(place.keyId);
-      const range = place.isFolder ? keysBelow(bytes) : keyAlone(bytes);
-      const of = place.isFolder ? (await before.kv.stats(bytes)).keys : 1;
+    for (const keyPath of inFolders(keyPaths)) {
+      const bytes = keyBytesOfId(keyPath.keyId);
+      const range = keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes);
+      const of = keyPath.isFolder ? (await before.kv.stats(bytes)).keys : 1;
       const { lastIndex } = before.facts;
-      const missing = { ...place, keys: 0, of, modifyIndex: 0, source, lastIndex };
+      const missing = { ...keyPath, keys: 0, of, modifyIndex: 0, source, lastIndex };
       const onChange: Parameters<typeof compareKeys>[2] = (change, keys, start, end, modifyIndex) => {
         if (change !== "removed") return;
         const { size } = counted;
@@ -58,7 +58,7 @@ export async function findMissingKeys<Source>(
         missing.modifyIndex = Math.max(missing.modifyIndex, modifyIndex);
       };
       await compareKeys(before.kv, latest.kv, onChange, range);
-      compared += of + (place.isFolder ? (await latest.kv.stats(bytes)).keys : 1);
+      compared += of + (keyPath.isFolder ? (await latest.kv.stats(bytes)).keys : 1);
       if (missing.keys > 0) here.push(missing);
     }
     found.push(...(await asWholeFolders(here, before)));
@@ -67,13 +67,13 @@ export async function findMissingKeys<Source>(
 }
 
 /** Groups several keys of a folder into the folder. Keys inside another listed folder count there. */
-function inFolders(places: readonly KeyPlace[]): KeyPlace[] {
-  const folders = new Map<string, KeyPlace[]>();
-  for (const place of places) {
-    const bytes = keyBytesOfId(place.keyId);
-    const folder = place.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
+function inFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
+  const folders = new Map<string, KeyPath[]>();
+  for (const keyPath of keyPaths) {
+    const bytes = keyBytesOfId(keyPath.keyId);
+    const folder = keyPath.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
     const id = folder.toString("base64url");
-    folders.set(id, [...(folders.get(id) ?? []), place]);
+    folders.set(id, [...(folders.get(id) ?? []), keyPath]);
   }
   return [...folders]
     .flatMap(([id, inside]) =>
@@ -87,18 +87,18 @@ async function asWholeFolders<Source>(
   here: readonly Writable<MissingKeys<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeys<Source>>[]> {
-  let left = here.map((place) => ({ place, name: keyBytesOfId(place.keyId) }));
+  let left = here.map((keyPath) => ({ place: keyPath, name: keyBytesOfId(keyPath.keyId) }));
   for (const folder of sharedFolders(left.map(({ name }) => name))) {
-    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ place }) => place);
+    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ place: keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
     const keys = inside.reduce((sum, one) => sum + one.keys, 0);
     if (keys !== (await before.kv.stats(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [...left.filter(({ place }) => !inside.includes(place)), { place: whole, name: folder }];
+    left = [...left.filter(({ place: keyPath }) => !inside.includes(keyPath)), { place: whole, name: folder }];
   }
-  return left.map(({ place }) => place);
+  return left.map(({ place: keyPath }) => keyPath);
 }
 
 /**

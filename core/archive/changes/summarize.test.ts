@@ -123,7 +123,7 @@ it("counts any changes of keys as the full comparison does, and finds each remov
       const removed = all.filter(([, step]) => step.before !== null && step.after === null && !step.isLock);
       const { removedFrom } = summary;
       expect(removedFrom.length).toBeLessThanOrEqual(20);
-      expect(removedFrom.reduce((total, place) => total + place.removed, 0)).toBe(removed.length);
+      expect(removedFrom.reduce((total, keyPath) => total + keyPath.removed, 0)).toBe(removed.length);
       for (const { text, isFolder, removed: count } of removedFrom)
         expect(removed.filter(([name]) => (isFolder ? name.startsWith(text) : name === text))).toHaveLength(
           count,

@@ -3,7 +3,7 @@ import type { ContentsIndex } from "../contents-index/open.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
 import { compareKeys } from "./key-changes.ts";
-import { createPlaceTally } from "./place-tally.ts";
+import { createPathTally } from "./path-tally.ts";
 import { compareRecords } from "./record-changes.ts";
 
 const none: ChangeCounts = { added: 0, changed: 0, removed: 0, churn: 0 };
@@ -18,8 +18,8 @@ export async function summarizeChanges(
   before: ContentsIndex | null,
   after: ContentsIndex,
 ): Promise<ChangeSummary> {
-  const all = createPlaceTally();
-  const removed = createPlaceTally();
+  const all = createPathTally();
+  const removed = createPathTally();
   const countsOf = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
     if (before === null || churnOfKind(kind) !== "none") return none;

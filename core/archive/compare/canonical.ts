@@ -11,7 +11,7 @@ export type CanonicalRecord = {
 };
 
 /** The position of a value: the steps from the record's fields, and who chose the names next to it. */
-export type Place = { readonly path: readonly (string | number)[]; readonly names: Names };
+export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: Names };
 
 /** The canonical text of a record's fields, without those that belong to another record (see `isForeignField`). */
 export function canonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
@@ -30,7 +30,7 @@ export function canonicalRecord(fields: RecordFields, owner: FieldOwner): Canoni
  * matter.
  * @param owner null: the text also includes what Consul writes automatically
  */
-export function canonicalField(value: FieldValue, { path, names }: Place, owner: FieldOwner | null): string {
+export function canonicalField(value: FieldValue, { path, names }: FieldPosition, owner: FieldOwner | null): string {
   const name = path[path.length - 1];
   const write: Writer = { owner, path: path.slice(0, -1), churn: "" };
   if (typeof name === "string") {

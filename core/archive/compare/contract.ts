@@ -59,9 +59,9 @@ export function churnOfKind(kind: RecordKind): "always" | "often" | "none" {
 export type DifferenceChange = "added" | "changed" | "removed" | "touched";
 
 /** The position of a record in state.bin in bytes, to read it again later. */
-type RecordPlace = { readonly type: number; readonly offset: number; readonly bytes: number };
+type RecordRange = { readonly type: number; readonly offset: number; readonly bytes: number };
 
-export type KvSide = RecordPlace & {
+export type KvSide = RecordRange & {
   /** Bytes of the value; 0 also for nil. */
   readonly valueBytes: number;
   readonly flags: bigint;
@@ -90,7 +90,7 @@ export type KvDifference = {
   readonly after: KvSide | null;
 };
 
-export type RecordSide = RecordPlace & {
+export type RecordSide = RecordRange & {
   /** Null where the record has none. */
   readonly modifyIndex: number | null;
 };

@@ -2,7 +2,7 @@
 import { diffArrays } from "diff";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
-import { canonicalField, isPairs, type Place } from "./canonical.ts";
+import { canonicalField, isPairs, type FieldPosition } from "./canonical.ts";
 import type { FieldDifference } from "./contract.ts";
 import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
 import { namesBelow } from "./names.ts";
@@ -33,7 +33,7 @@ export function diffFields(
 type Walk = { readonly owner: FieldOwner; readonly found: FieldDifference[] };
 
 /** @param inside the position of the fields; `names` says who chose their names */
-function diffMaps(walk: Walk, inside: Place, before: RecordFields, after: RecordFields): void {
+function diffMaps(walk: Walk, inside: FieldPosition, before: RecordFields, after: RecordFields): void {
   for (const name of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()) {
     diffValues(walk, { ...inside, path: [...inside.path, name] }, own(before, name), own(after, name));
   }
@@ -46,15 +46,15 @@ function own(fields: RecordFields, name: string): FieldValue | undefined {
 
 function diffValues(
   walk: Walk,
-  place: Place,
+  position: FieldPosition,
   before: FieldValue | undefined,
   after: FieldValue | undefined,
 ): void {
-  if (sameValue(place, before, after, null)) {
+  if (sameValue(position, before, after, null)) {
     return;
   }
   const foundBefore = walk.found.length;
-  const below = placeBelow(place);
+  const below = positionBelow(position);
   if (isMap(before) && isMap(after) && !isRedactedValue(before) && !isRedactedValue(after)) {
     diffMaps(walk, below, before, after);
   } else if (isPlainList(before) && isPlainList(after)) {
@@ -62,32 +62,32 @@ function diffValues(
   }
   // An entry with only empty fields differs from a missing one, although none of its fields does.
   if (walk.found.length === foundBefore) {
-    tell(walk, place, before, after);
+    tell(walk, position, before, after);
   }
 }
 
 /** The same path, with the `names` that apply inside the value. Items of a list inherit them. */
-function placeBelow({ path, names }: Place): Place {
+function positionBelow({ path, names }: FieldPosition): FieldPosition {
   const name = path[path.length - 1];
   return { path, names: typeof name === "string" ? namesBelow(names, name, path[path.length - 2]) : names };
 }
 
-function tell(walk: Walk, place: Place, before: FieldValue | undefined, after: FieldValue | undefined): void {
+function tell(walk: Walk, position: FieldPosition, before: FieldValue | undefined, after: FieldValue | undefined): void {
   // An item of a list exists or doesn't. In a block, all differences can come from Consul.
-  const isItem = typeof place.path[place.path.length - 1] === "number";
+  const isItem = typeof position.path[position.path.length - 1] === "number";
   const churn =
-    isDerivedField(walk.owner, place.path, after ?? before) ||
-    (!isItem && sameValue(place, before, after, walk.owner));
-  walk.found.push({ path: place.path, before, after, churn });
+    isDerivedField(walk.owner, position.path, after ?? before) ||
+    (!isItem && sameValue(position, before, after, walk.owner));
+  walk.found.push({ path: position.path, before, after, churn });
 }
 
 function sameValue(
-  place: Place,
+  position: FieldPosition,
   before: FieldValue | undefined,
   after: FieldValue | undefined,
   owner: FieldOwner | null,
 ): boolean {
-  return canonicalField(before ?? null, place, owner) === canonicalField(after ?? null, place, owner);
+  return canonicalField(before ?? null, position, owner) === canonicalField(after ?? null, position, owner);
 }
 
 function isPlainList(value: FieldValue | undefined): value is readonly FieldValue[] {
@@ -97,14 +97,14 @@ function isPlainList(value: FieldValue | undefined): value is readonly FieldValu
 /** Finds items that were added, removed or changed in place. Finds none if there are too many. */
 function diffLists(
   walk: Walk,
-  place: Place,
+  position: FieldPosition,
   before: readonly FieldValue[],
   after: readonly FieldValue[],
 ): void {
   if (Math.max(before.length, after.length) > listItemsMax) {
     return;
   }
-  const at = (item: number): Place => ({ ...place, path: [...place.path, item] });
+  const at = (item: number): FieldPosition => ({ ...position, path: [...position.path, item] });
   const texts = (list: readonly FieldValue[]) => list.map((item) => canonicalField(item, at(0), null));
   const runs = diffArrays(texts(before), texts(after), { maxEditLength: listEditsMax });
   if (runs === undefined) {

@@ -33,12 +33,12 @@ function archiveOf(keys: readonly Key[], batchSize: number, ok = true): Archive 
 }
 
 function toRecord({ key, value, flags, session, index }: Key): KvRecord {
-  const place = { type: 2, offset: index, bytes: key.length + (value?.length ?? 0) };
+  const range = { type: 2, offset: index, bytes: key.length + (value?.length ?? 0) };
   const enterprise = { namespace: "", partition: "" };
   const indexes = { lockIndex: 0, createIndex: 1, modifyIndex: index };
   // Changes the bytes after the call, as the decoder does.
   return {
-    ...place,
+    ...range,
     ...enterprise,
     ...indexes,
     key: new Uint8Array(key),
@@ -123,9 +123,9 @@ function expected(a: readonly Key[], b: readonly Key[]): Told[] {
   return [...new Set([...mapA.keys(), ...mapB.keys()])].sort().flatMap((key): Told[] => {
     const before = mapA.get(key);
     const after = mapB.get(key);
-    const places = { key, before: before?.index ?? null, after: after?.index ?? null };
+    const ranges = { key, before: before?.index ?? null, after: after?.index ?? null };
     if (before === undefined || after === undefined) {
-      return [{ ...places, change: before === undefined ? "added" : "removed", parts: [] }];
+      return [{ ...ranges, change: before === undefined ? "added" : "removed", parts: [] }];
     }
     const parts = [
       hex(before.value) === hex(after.value) ? [] : ["value" as const],
@@ -133,9 +133,9 @@ function expected(a: readonly Key[], b: readonly Key[]): Told[] {
       before.session === after.session ? [] : ["session" as const],
     ].flat();
     if (parts.length > 0) {
-      return [{ ...places, change: "changed", parts }];
+      return [{ ...ranges, change: "changed", parts }];
     }
-    return before.index === after.index ? [] : [{ ...places, change: "touched", parts: [] }];
+    return before.index === after.index ? [] : [{ ...ranges, change: "touched", parts: [] }];
   });
 }
 

@@ -17,11 +17,11 @@ export function matchLines(before: readonly string[], after: readonly string[]):
   const idsBefore = before.map((line) => idOf(ids, line));
   const idsAfter = after.map((line) => idOf(ids, line));
   // A line that is missing in the other text can't stay. Without such lines, little is left to search.
-  const placesBefore = sharedPlaces(idsBefore, new Set(idsAfter));
-  const placesAfter = sharedPlaces(idsAfter, new Set(idsBefore));
+  const positionsBefore = sharedPositions(idsBefore, new Set(idsAfter));
+  const positionsAfter = sharedPositions(idsAfter, new Set(idsBefore));
   const runs = diffArrays(
-    placesBefore.map((place) => idsBefore[place]),
-    placesAfter.map((place) => idsAfter[place]),
+    positionsBefore.map((position) => idsBefore[position]),
+    positionsAfter.map((position) => idsAfter[position]),
     { maxEditLength: editsMax, timeout: timeMsMax },
   );
   if (runs === undefined) {
@@ -32,7 +32,7 @@ export function matchLines(before: readonly string[], after: readonly string[]):
   let b = 0;
   for (const { added, removed, count } of runs) {
     for (let at = 0; at < count && !added && !removed; at++) {
-      pairs.push([placesBefore[a + at] ?? 0, placesAfter[b + at] ?? 0]);
+      pairs.push([positionsBefore[a + at] ?? 0, positionsAfter[b + at] ?? 0]);
     }
     a += added ? 0 : count;
     b += removed ? 0 : count;
@@ -50,6 +50,6 @@ function idOf(ids: Map<string, number>, line: string): number {
   return ids.size - 1;
 }
 
-function sharedPlaces(ids: readonly number[], others: ReadonlySet<number>): number[] {
-  return ids.flatMap((id, place) => (others.has(id) ? [place] : []));
+function sharedPositions(ids: readonly number[], others: ReadonlySet<number>): number[] {
+  return ids.flatMap((id, position) => (others.has(id) ? [position] : []));
 }

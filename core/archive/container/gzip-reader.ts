@@ -152,12 +152,12 @@ class SingleMemberReader implements GzipReader {
   }
 
   #conclude(): ArchiveFormatError | null {
-    const place = { offset: this.#receivedBytes };
+    const location = { offset: this.#receivedBytes };
     switch (this.#phase) {
       case "header":
         return concludeGzipHeader(this.#header);
       case "deflate":
-        return new ArchiveFormatError("GZIP_TRUNCATED", "unexpected EOF", place);
+        return new ArchiveFormatError("GZIP_TRUNCATED", "unexpected EOF", location);
       case "tail":
         return this.#tail.conclude(this.#crc, this.#outputBytes, this.usedBytes());
       case "failed":

@@ -17,13 +17,13 @@ async function* pieces(size: number, bytes = archive): AsyncGenerator<Buffer> {
 
 describe("bytes of state.bin, read out of an archive", () => {
   it.each([1, 100, archive.length])("are each record's own, in pieces of %i bytes", async (size) => {
-    const places: Pick<KvRecord, "offset" | "bytes">[] = [];
+    const ranges: Pick<KvRecord, "offset" | "bytes">[] = [];
     await verifyArchive(pieces(archive.length), {
-      visitor: { kv: ({ offset, bytes }) => void places.push({ offset, bytes }) },
+      visitor: { kv: ({ offset, bytes }) => void ranges.push({ offset, bytes }) },
     });
     const read: string[] = [];
-    for (const place of places) {
-      const record = decodeRecord(await readStateRange(pieces(size), place));
+    for (const range of ranges) {
+      const record = decodeRecord(await readStateRange(pieces(size), range));
       if (isKvRecord(record)) read.push(Buffer.from(record.value ?? []).toString());
     }
     expect(read).toEqual(values);

@@ -5,7 +5,7 @@ import { ContentsIndexError, damaged } from "./errors.ts";
 import { blockRawBytesMax } from "./limits.ts";
 
 /** The position of a compressed block in the index, and its checksum. */
-export type BlockPlace = {
+export type BlockRange = {
   readonly position: number;
   readonly storedBytes: number;
   readonly rawBytes: number;
@@ -18,7 +18,7 @@ export type BlockPlace = {
 
 export type BlockSink = {
   /** Compresses a block and passes it on. Doesn't keep the bytes. */
-  readonly write: (raw: Uint8Array) => BlockPlace;
+  readonly write: (raw: Uint8Array) => BlockRange;
   /** Passes on bytes that aren't a block. */
   readonly raw: (bytes: Uint8Array) => void;
   /** Bytes handed on so far. */
@@ -39,9 +39,9 @@ export function createBlockSink(onBytes: (chunk: Uint8Array) => void): BlockSink
   return {
     write: (bytes) => {
       const stored = deflateRawSync(bytes, deflateOptions);
-      const place = { position, storedBytes: stored.length, rawBytes: bytes.length, crc: crc32(stored) };
+      const range = { position, storedBytes: stored.length, rawBytes: bytes.length, crc: crc32(stored) };
       raw(stored);
-      return place;
+      return range;
     },
     raw,
     position: () => position,
@@ -62,10 +62,10 @@ export async function readExactly(source: IndexSource, offset: number, length: n
 }
 
 /** @throws ContentsIndexError DAMAGED, CUT */
-export async function readBlock(source: IndexSource, place: BlockPlace): Promise<Buffer> {
-  const stored = await readExactly(source, place.position, place.storedBytes);
-  if (crc32(stored) !== place.crc) throw damaged(`the checksum of the block at ${place.position} is wrong`);
-  return inflateExactly(stored, place.rawBytes, blockWindowBits);
+export async function readBlock(source: IndexSource, range: BlockRange): Promise<Buffer> {
+  const stored = await readExactly(source, range.position, range.storedBytes);
+  if (crc32(stored) !== range.crc) throw damaged(`the checksum of the block at ${range.position} is wrong`);
+  return inflateExactly(stored, range.rawBytes, blockWindowBits);
 }
 
 /** Never inflates more than the expected length. */
@@ -83,16 +83,16 @@ export function inflateExactly(stored: Uint8Array, rawBytes: number, windowBits 
 }
 
 /** Blocks mostly follow each other, so only the gap between them is written, which is usually 0. */
-export function writePlace(to: ByteWriter, place: BlockPlace, expectedPosition: number): number {
-  to.signed(place.position - expectedPosition);
-  to.varint(place.storedBytes);
-  to.varint(place.rawBytes);
-  to.u32(place.crc);
-  return place.position + place.storedBytes;
+export function writeBlockRange(to: ByteWriter, range: BlockRange, expectedPosition: number): number {
+  to.signed(range.position - expectedPosition);
+  to.varint(range.storedBytes);
+  to.varint(range.rawBytes);
+  to.u32(range.crc);
+  return range.position + range.storedBytes;
 }
 
 /** @param end the end of all blocks in the index; no block can reach beyond it */
-export function readPlace(from: ByteReader, expectedPosition: number, end: number): BlockPlace {
+export function readBlockRange(from: ByteReader, expectedPosition: number, end: number): BlockRange {
   const position = expectedPosition + from.signed();
   const storedBytes = from.upTo(end, "the length of a block");
   const rawBytes = from.upTo(blockRawBytesMax, "the inflated length of a block");

@@ -3,7 +3,7 @@ export * from "./contract.ts";
 export { ContentsIndexError, ContentsQueryError } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
 export { keyBytesOfId, sharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
-export { isSamePlace, keyIdIn, parseKeyId, type WantedKey } from "./key-places.ts";
+export { isSameNamespace, keyIdIn, parseKeyId, type WantedKey } from "./key-namespaces.ts";
 export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
 export { isCutValue } from "./record-json.ts";

@@ -2,7 +2,7 @@ import type { KvChild, KvChildrenPage, KvEntry } from "./contract.ts";
 import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { ContentsQueryError, damaged } from "./errors.ts";
 import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes, toKeyName } from "./key-bytes.ts";
-import type { KvPlace, KvSequence } from "./kv-sequence.ts";
+import type { KvCursor, KvSequence } from "./kv-sequence.ts";
 import { pageKeyBytesFull } from "./limits.ts";
 
 export type ChildrenQuery = {
@@ -23,7 +23,7 @@ export type ChildrenQuery = {
  */
 export async function listChildren(
   keys: KvSequence,
-  entriesIn: (from: KvPlace, to: KvPlace) => Promise<readonly KvEntry[]>,
+  entriesIn: (from: KvCursor, to: KvCursor) => Promise<readonly KvEntry[]>,
   prefixInput: KeyInput,
   query: ChildrenQuery,
 ): Promise<KvChildrenPage> {
@@ -49,7 +49,7 @@ export async function listChildren(
     if (key === undefined || !startsWith(key, prefix)) throw damaged("its keys are out of order");
     const { path, isFolder } = toChild(key, prefix, separator);
     resume = isFolder ? afterPrefix(path) : afterKey(path);
-    const to: KvPlace = await keys.locate(resume);
+    const to: KvCursor = await keys.locate(resume);
     if (to.keysBefore <= at.keysBefore) throw damaged("its keys are out of order");
     const name = toKeyName(path.subarray(prefix.length)).text;
     const entries = isFolder ? [] : await entriesIn(at, to);

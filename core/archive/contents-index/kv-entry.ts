@@ -1,8 +1,8 @@
 import type { KvEntry, KvNumbers } from "./contract.ts";
 import { damaged } from "./errors.ts";
 import { toKeyName } from "./key-bytes.ts";
-import { byPlace } from "./key-places.ts";
-import type { KvPlace, KvSequence } from "./kv-sequence.ts";
+import { byNamespace } from "./key-namespaces.ts";
+import type { KvCursor, KvSequence } from "./kv-sequence.ts";
 import { pageItemsMax } from "./limits.ts";
 
 /** Field by field: two spreads cost ten times as much, which a listing of a million keys feels. */
@@ -27,7 +27,7 @@ export function toKvEntry(key: Uint8Array, numbers: KvNumbers): KvEntry {
 }
 
 /** The last of several records with the same key, which is what a restore leaves. */
-export async function lastEntryIn(keys: KvSequence, from: KvPlace, to: KvPlace): Promise<KvEntry> {
+export async function lastEntryIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry> {
   let left = to.keysBefore - from.keysBefore;
   for await (const { block, start, end } of keys.slices(from)) {
     const count = end - start;
@@ -41,13 +41,13 @@ export async function lastEntryIn(keys: KvSequence, from: KvPlace, to: KvPlace):
 }
 
 /** A key, once for each partition and namespace that has it. */
-export async function placesIn(keys: KvSequence, from: KvPlace, to: KvPlace): Promise<KvEntry[]> {
-  const places = byPlace(await entriesIn(keys, from, to));
-  return places.length > 1 ? places : [await lastEntryIn(keys, from, to)];
+export async function namespacesIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
+  const entries = byNamespace(await entriesIn(keys, from, to));
+  return entries.length > 1 ? entries : [await lastEntryIn(keys, from, to)];
 }
 
 /** The records between two positions, at most 1,000. */
-async function entriesIn(keys: KvSequence, from: KvPlace, to: KvPlace): Promise<KvEntry[]> {
+async function entriesIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
   const entries: KvEntry[] = [];
   const count = Math.min(to.keysBefore - from.keysBefore, pageItemsMax);
   for await (const { block, start, end } of keys.slices(from)) {

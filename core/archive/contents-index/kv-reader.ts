@@ -4,7 +4,7 @@ import type { KvChildrenPage, KvEntry, KvScanEntry, KvSearchPage, KvTotals } fro
 import { afterKey, afterPrefix, type KeyInput, toKeyBytes } from "./key-bytes.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { type ChildrenQuery, listChildren } from "./kv-children.ts";
-import { lastEntryIn, placesIn } from "./kv-entry.ts";
+import { lastEntryIn, namespacesIn } from "./kv-entry.ts";
 import { createKvRunReader } from "./kv-run-reader.ts";
 import { type SearchQuery, searchKeys } from "./kv-search.ts";
 import { createKvSequence, type KvSlice } from "./kv-sequence.ts";
@@ -21,7 +21,7 @@ export type KvReader = {
   readonly stats: (prefix: KeyInput) => Promise<KvTotals>;
   /** Returns the last record of a key, or null if the key doesn't exist. */
   readonly find: (key: KeyInput) => Promise<KvEntry | null>;
-  /** A key in each partition and namespace that has it, up to 1,000. See `byPlace`. [] if the key doesn't exist. */
+  /** A key in each partition and namespace that has it, up to 1,000. See `byNamespace`. [] if the key doesn't exist. */
   readonly findAll: (key: KeyInput) => Promise<readonly KvEntry[]>;
   readonly search: (query: SearchQuery) => Promise<KvSearchPage>;
   /**
@@ -54,7 +54,7 @@ export function createKvReader(
     return { start, end, count: end.keysBefore - start.keysBefore };
   };
   return {
-    children: (prefix, query) => listChildren(keys, (from, to) => placesIn(keys, from, to), prefix, query),
+    children: (prefix, query) => listChildren(keys, (from, to) => namespacesIn(keys, from, to), prefix, query),
     stats: async (prefixInput) => {
       const prefix = toKeyBytes(prefixInput);
       const { start, end, count } = await between(prefix, afterPrefix(prefix));
@@ -68,7 +68,7 @@ export function createKvReader(
     findAll: async (keyInput) => {
       const key = toKeyBytes(keyInput);
       const { start, end, count } = await between(key, afterKey(key));
-      return count > 0 ? placesIn(keys, start, end) : [];
+      return count > 0 ? namespacesIn(keys, start, end) : [];
     },
     search: (query) => searchKeys(keys, query),
     scan: async function* (from = "") {
@@ -79,10 +79,10 @@ export function createKvReader(
       }
     },
     slices: async function* ({ from, to } = allKeys) {
-      const { start: place, count } = await between(from, to);
+      const { start: cursor, count } = await between(from, to);
       let left = count;
       if (left === 0) return;
-      for await (const { block, start, end } of keys.slices(place)) {
+      for await (const { block, start, end } of keys.slices(cursor)) {
         yield { block, start, end: Math.min(end, start + left) };
         left -= end - start;
         if (left <= 0) return;

@@ -5,7 +5,7 @@ import { decodeKvBlock, type KvBlock } from "./kv-block.ts";
 import type { RunDirectory } from "./tail-reader.ts";
 
 /** A position between two keys of a run. At the end of the run, `block` is the number of blocks. */
-export type RunPlace = {
+export type RunCursor = {
   readonly block: number;
   readonly index: number;
   readonly keysBefore: number;
@@ -14,7 +14,7 @@ export type RunPlace = {
 
 export type KvRunReader = {
   /** The position of the first key that isn't less than `key`. null means the end. */
-  readonly locate: (key: Uint8Array | null) => Promise<RunPlace>;
+  readonly locate: (key: Uint8Array | null) => Promise<RunCursor>;
   /** Block number `block`; undefined beyond the last. */
   readonly block: (block: number) => Promise<KvBlock | undefined>;
 };
@@ -25,35 +25,35 @@ export function createKvRunReader(
   run: RunDirectory,
   cache: BlockCache<KvBlock>,
 ): KvRunReader {
-  const blocks = run.places.length;
+  const blocks = run.ranges.length;
   const load = async (number: number): Promise<KvBlock | undefined> => {
-    const place = run.places[number];
-    if (place === undefined) return undefined;
-    const held = cache.get(place.position);
+    const range = run.ranges[number];
+    if (range === undefined) return undefined;
+    const held = cache.get(range.position);
     if (held !== undefined) return held;
-    const block = decodeKvBlock(await readBlock(source, place));
+    const block = decodeKvBlock(await readBlock(source, range));
     if (block.count !== sizeAt(run.keysBefore, number))
       throw damaged("a block has other keys than announced");
     if (block.valueBytesBefore(block.count) !== sizeAt(run.valueBytesBefore, number)) {
       throw damaged("the values of a block have other lengths than announced");
     }
-    cache.set(place.position, block, block.weightBytes);
+    cache.set(range.position, block, block.weightBytes);
     return block;
   };
-  const placeAt = (block: number, index: number, valueBytes: number): RunPlace => ({
+  const cursorAt = (block: number, index: number, valueBytes: number): RunCursor => ({
     block,
     index,
     keysBefore: (run.keysBefore[block] ?? 0) + index,
     valueBytesBefore: (run.valueBytesBefore[block] ?? 0) + valueBytes,
   });
-  const locate = async (key: Uint8Array | null): Promise<RunPlace> => {
-    if (key === null || blocks === 0) return placeAt(blocks, 0, 0);
+  const locate = async (key: Uint8Array | null): Promise<RunCursor> => {
+    if (key === null || blocks === 0) return cursorAt(blocks, 0, 0);
     const number = lastBlockBefore(run, key);
     const block = await load(number);
     const index = block?.rank(key) ?? 0;
     // Past the last key of a block is before the first of the next.
-    if (block === undefined || index === block.count) return placeAt(number + 1, 0, 0);
-    return placeAt(number, index, block.valueBytesBefore(index));
+    if (block === undefined || index === block.count) return cursorAt(number + 1, 0, 0);
+    return cursorAt(number, index, block.valueBytesBefore(index));
   };
   return { locate, block: load };
 }
@@ -61,7 +61,7 @@ export function createKvRunReader(
 /** The last block whose separator comes before `key`, or the first block. Only there can the key's position begin. */
 function lastBlockBefore(run: RunDirectory, key: Uint8Array): number {
   let low = 0;
-  let high = run.places.length - 1;
+  let high = run.ranges.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
     const start = run.separatorEnds[middle] ?? 0;

@@ -1,5 +1,5 @@
 import type { KvRecord } from "../records/visitor.ts";
-import { type BlockPlace, type BlockSink, writePlace } from "./blocks.ts";
+import { type BlockRange, type BlockSink, writeBlockRange } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { ContentsIndexError } from "./errors.ts";
 import { KvBlockEncoder } from "./kv-block-encoder.ts";
@@ -70,14 +70,14 @@ class Run {
 
   private endBlock(): void {
     const { count, valueBytes } = this.encoder;
-    const place: BlockPlace = this.sink.write(this.encoder.take());
+    const range: BlockRange = this.sink.write(this.encoder.take());
     const { rows, separator, lastSeparator } = this;
     let shared = 0;
     while (shared < separator.length && separator[shared] === lastSeparator[shared]) shared += 1;
     rows.varint(shared);
     rows.varint(separator.length - shared);
     rows.raw(separator, shared);
-    this.nextPosition = writePlace(rows, place, this.nextPosition);
+    this.nextPosition = writeBlockRange(rows, range, this.nextPosition);
     rows.varint(count);
     rows.varint(valueBytes);
     this.blocks += 1;

@@ -3,9 +3,9 @@ import type { KvEntry, KvSearchPage } from "./contract.ts";
 import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
 import { type Glob, parseGlob } from "./glob.ts";
 import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes } from "./key-bytes.ts";
-import { byPlace } from "./key-places.ts";
+import { byNamespace } from "./key-namespaces.ts";
 import type { KvBlock } from "./kv-block.ts";
-import { placesIn, toKvEntry } from "./kv-entry.ts";
+import { namespacesIn, toKvEntry } from "./kv-entry.ts";
 import type { KvSequence } from "./kv-sequence.ts";
 import { pageKeyBytesFull } from "./limits.ts";
 
@@ -24,7 +24,7 @@ export type SearchQuery = {
 const slicesPerLook = 8;
 
 /**
- * Finds matching keys in byte order, once for each partition and namespace that has them. See `byPlace`.
+ * Finds matching keys in byte order, once for each partition and namespace that has them. See `byNamespace`.
  *
  * @throws ContentsQueryError; ContentsIndexError
  */
@@ -115,7 +115,7 @@ class Page {
 
   /** Merges the records of the last key after all of them have come. */
   private settle(): void {
-    if (this.items.length - this.lastFrom > 1) this.putLast(byPlace(this.items.slice(this.lastFrom)));
+    if (this.items.length - this.lastFrom > 1) this.putLast(byNamespace(this.items.slice(this.lastFrom)));
     this.lastFrom = this.items.length;
   }
 
@@ -127,7 +127,7 @@ class Page {
   async settleLast(keys: KvSequence): Promise<void> {
     if (!this.lastMatched) return;
     const [from, to] = [await keys.locate(this.lastKey), await keys.locate(afterKey(this.lastKey))];
-    if (to.keysBefore - from.keysBefore > 1) this.putLast(await placesIn(keys, from, to));
+    if (to.keysBefore - from.keysBefore > 1) this.putLast(await namespacesIn(keys, from, to));
     this.lastFrom = this.items.length;
   }
 

@@ -1,11 +1,11 @@
 import type { KvNumbers } from "./contract.ts";
 import { damaged } from "./errors.ts";
 import type { KvBlock } from "./kv-block.ts";
-import type { KvRunReader, RunPlace } from "./kv-run-reader.ts";
+import type { KvRunReader, RunCursor } from "./kv-run-reader.ts";
 
 /** A position between two keys of the whole index: one position in each run, and the totals before it. */
-export type KvPlace = {
-  readonly runs: readonly RunPlace[];
+export type KvCursor = {
+  readonly runs: readonly RunCursor[];
   readonly keysBefore: number;
   readonly valueBytesBefore: number;
 };
@@ -15,40 +15,40 @@ export type KvSlice = { readonly block: KvBlock; readonly start: number; readonl
 
 /** All runs as one sequence in byte order. Repeated keys are sorted by their offset in state.bin. */
 export type KvSequence = {
-  readonly locate: (key: Uint8Array | null) => Promise<KvPlace>;
+  readonly locate: (key: Uint8Array | null) => Promise<KvCursor>;
   /** The key at a position, or undefined at the end. It is a view into the cache: copy it to keep it. */
-  readonly keyAt: (place: KvPlace) => Promise<Uint8Array | undefined>;
+  readonly keyAt: (cursor: KvCursor) => Promise<Uint8Array | undefined>;
   /** All keys from a position on, in order. Stopping early costs nothing. */
-  readonly slices: (from: KvPlace) => AsyncGenerator<KvSlice, void, undefined>;
+  readonly slices: (from: KvCursor) => AsyncGenerator<KvSlice, void, undefined>;
 };
 
 /** @param runs at least one. Only archives that no Consul server wrote have more. */
 export function createKvSequence(runs: readonly KvRunReader[]): KvSequence {
-  const locate = async (key: Uint8Array | null): Promise<KvPlace> => {
-    const places: RunPlace[] = [];
+  const locate = async (key: Uint8Array | null): Promise<KvCursor> => {
+    const runCursors: RunCursor[] = [];
     let keysBefore = 0;
     let valueBytesBefore = 0;
     for (const run of runs) {
-      const place = await run.locate(key);
-      places.push(place);
-      keysBefore += place.keysBefore;
-      valueBytesBefore += place.valueBytesBefore;
+      const runCursor = await run.locate(key);
+      runCursors.push(runCursor);
+      keysBefore += runCursor.keysBefore;
+      valueBytesBefore += runCursor.valueBytesBefore;
     }
-    return { runs: places, keysBefore, valueBytesBefore };
+    return { runs: runCursors, keysBefore, valueBytesBefore };
   };
-  const heads = async (place: KvPlace): Promise<Head[]> => {
+  const heads = async (cursor: KvCursor): Promise<Head[]> => {
     const all: Head[] = [];
     for (const [number, run] of runs.entries()) {
-      const head = await toHead(run, place.runs[number]);
+      const head = await toHead(run, cursor.runs[number]);
       if (head !== undefined) all.push(head);
     }
     return all;
   };
-  const keyAt = async (place: KvPlace) => {
-    const head = first(await heads(place));
+  const keyAt = async (cursor: KvCursor) => {
+    const head = first(await heads(cursor));
     return head?.block.key(head.index);
   };
-  const slices = async function* (from: KvPlace) {
+  const slices = async function* (from: KvCursor) {
     const open = await heads(from);
     while (open.length > 1) {
       const head = first(open);
@@ -68,12 +68,12 @@ export function createKvSequence(runs: readonly KvRunReader[]): KvSequence {
 /** The reading position in one run. */
 type Head = { readonly run: KvRunReader; number: number; block: KvBlock; index: number };
 
-async function toHead(run: KvRunReader, place: RunPlace | undefined): Promise<Head | undefined> {
-  if (place === undefined) return undefined;
-  const block = await run.block(place.block);
+async function toHead(run: KvRunReader, runCursor: RunCursor | undefined): Promise<Head | undefined> {
+  if (runCursor === undefined) return undefined;
+  const block = await run.block(runCursor.block);
   if (block === undefined) return undefined;
-  if (place.index >= block.count) throw damaged("a block is empty");
-  return { run, number: place.block, block, index: place.index };
+  if (runCursor.index >= block.count) throw damaged("a block is empty");
+  return { run, number: runCursor.block, block, index: runCursor.index };
 }
 
 /** False at the run's end. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ContentsQueryError } from "./errors.ts";
 import { kvRecord, makeIndex, sourceOf, testFacts, testSeal } from "./index-for-tests.ts";
 import { keyBytesOfId } from "./key-bytes.ts";
-import { parseKeyId } from "./key-places.ts";
+import { parseKeyId } from "./key-namespaces.ts";
 import { openContentsIndex } from "./open.ts";
 import { createContentsIndexWriter } from "./writer.ts";
 
@@ -181,9 +181,9 @@ describe("an index of keys", () => {
 
 describe("keys out of order", () => {
   it("keeps the same key in several namespaces apart", async () => {
-    const places = [{ namespace: "a" }, { namespace: "b", partition: "p" }, {}];
+    const namespaces = [{ namespace: "a" }, { namespace: "b", partition: "p" }, {}];
     const index = await openContentsIndex(
-      sourceOf(makeIndex(places.map((place, i) => kvRecord("key", { ...place, valueBytes: i })))),
+      sourceOf(makeIndex(namespaces.map((ns, i) => kvRecord("key", { ...ns, valueBytes: i })))),
     );
     const found = await index.kv.findAll("key");
     expect(found.map((entry) => [entry.namespace, entry.partition, entry.valueBytes])).toEqual([
@@ -192,7 +192,7 @@ describe("keys out of order", () => {
       ["default", "default", 2],
     ]);
     expect(found.map(({ keyId }) => parseKeyId(keyId))).toEqual(
-      found.map(({ partition, namespace }) => ({ key: Buffer.from("key"), place: { partition, namespace } })),
+      found.map(({ partition, namespace }) => ({ key: Buffer.from("key"), ns: { partition, namespace } })),
     );
     expect(await index.kv.findAll("ke")).toEqual([]);
     const { items, totals } = await index.kv.children("", { limit: 1 });

@@ -50,7 +50,7 @@ export async function openContentsIndex(
     records: createRecordsReader(ahead, directory.kinds, cacheBytes),
     lines: async function* (wanted) {
       const found = directory.kinds.find(({ kind }) => kind === wanted);
-      for (let at = 0; at < (found?.places.length ?? 0); at += 1)
+      for (let at = 0; at < (found?.ranges.length ?? 0); at += 1)
         if (found !== undefined) yield await readLines(ahead, found, at);
     },
   };

@@ -1,7 +1,7 @@
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
 import type { Seal } from "../redaction/redacted-value.ts";
-import { type BlockSink, writePlace } from "./blocks.ts";
+import { type BlockSink, writeBlockRange } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { fieldBytesMax, recordBlockCharsFull, recordBlockRecordsMax } from "./limits.ts";
 import { encodeFields } from "./record-json.ts";
@@ -24,7 +24,7 @@ export function createKindWriter(kind: RecordKind, sink: BlockSink, seal: Seal):
   let nextPosition = 0;
   const endBlock = () => {
     if (lines.length === 0) return;
-    nextPosition = writePlace(rows, sink.write(Buffer.from(lines.join("\n"), "utf8")), nextPosition);
+    nextPosition = writeBlockRange(rows, sink.write(Buffer.from(lines.join("\n"), "utf8")), nextPosition);
     rows.varint(lines.length);
     blocks += 1;
     lines = [];

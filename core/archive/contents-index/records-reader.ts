@@ -30,12 +30,12 @@ export function createRecordsReader(
 ): RecordsReader {
   const cache = createBlockCache<readonly string[]>(cacheBytes);
   const load = async (directory: KindDirectory, block: number): Promise<readonly string[]> => {
-    const place = directory.places[block];
-    if (place === undefined) return [];
-    const held = cache.get(place.position);
+    const range = directory.ranges[block];
+    if (range === undefined) return [];
+    const held = cache.get(range.position);
     if (held !== undefined) return held;
     const lines = await readLines(source, directory, block);
-    cache.set(place.position, lines, place.rawBytes * 2 + 200);
+    cache.set(range.position, lines, range.rawBytes * 2 + 200);
     return lines;
   };
   return async (kind, query) => {
@@ -53,7 +53,7 @@ export function createRecordsReader(
       const next = ended === "end" ? null : encodeCursor(question, Buffer.from(String(at)));
       return { items, next, ended, scanned: at - first };
     };
-    for (let block = blockOf(directory, first); block < directory.places.length; block += 1) {
+    for (let block = blockOf(directory, first); block < directory.ranges.length; block += 1) {
       const lines = await load(directory, block);
       const start = directory.countBefore[block] ?? 0;
       for (const line of lines.slice(at - start)) {
@@ -77,9 +77,9 @@ export async function readLines(
   directory: KindDirectory,
   block: number,
 ): Promise<readonly string[]> {
-  const place = directory.places[block];
-  if (place === undefined) return [];
-  const lines = (await readBlock(source, place)).toString("utf8").split("\n");
+  const range = directory.ranges[block];
+  if (range === undefined) return [];
+  const lines = (await readBlock(source, range)).toString("utf8").split("\n");
   const count = (directory.countBefore[block + 1] ?? 0) - (directory.countBefore[block] ?? 0);
   if (lines.length !== count) throw damaged("a block has other records than announced");
   return lines;
@@ -93,5 +93,5 @@ function decodeOrdinal(bytes: Buffer): number {
 
 function blockOf(directory: KindDirectory, ordinal: number): number {
   const next = directory.countBefore.findIndex((before) => before > ordinal);
-  return next < 0 ? directory.places.length : next - 1;
+  return next < 0 ? directory.ranges.length : next - 1;
 }

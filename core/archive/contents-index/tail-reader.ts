@@ -1,5 +1,5 @@
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
-import { type BlockPlace, readPlace } from "./blocks.ts";
+import { type BlockRange, readBlockRange } from "./blocks.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import type { ContentsFacts } from "./contract.ts";
@@ -9,7 +9,7 @@ import { blockKeysMax, recordBlockRecordsMax, separatorBytesMax, tailRawBytesMax
 
 /** A run of keys in byte order. For each block: its position, and the totals before it. */
 export type RunDirectory = {
-  readonly places: readonly BlockPlace[];
+  readonly ranges: readonly BlockRange[];
   /** Separator i: the bytes between the last key of block i - 1 and the first key of block i, all in a row. */
   readonly separators: Buffer;
   readonly separatorEnds: readonly number[];
@@ -22,7 +22,7 @@ export type KindDirectory = {
   readonly kind: RecordKind;
   readonly count: number;
   readonly bytes: number;
-  readonly places: readonly BlockPlace[];
+  readonly ranges: readonly BlockRange[];
   readonly countBefore: readonly number[];
 };
 
@@ -49,7 +49,7 @@ export function decodeTail(tail: Tail): IndexDirectory {
 
 function decodeRun(from: ByteReader, end: number): RunDirectory {
   const separators = new ByteWriter();
-  const [places, separatorEnds, keysBefore, valueBytesBefore]: [BlockPlace[], number[], number[], number[]] =
+  const [ranges, separatorEnds, keysBefore, valueBytesBefore]: [BlockRange[], number[], number[], number[]] =
     [[], [0], [0], [0]];
   let expected = 0;
   times(from.upTo(from.left, "the number of blocks"), (block) => {
@@ -60,13 +60,13 @@ function decodeRun(from: ByteReader, end: number): RunDirectory {
     separators.take(from, suffixBytes);
     if (separators.length > separatorBytesMax) throw damaged("the separators are too long");
     separatorEnds.push(separators.length);
-    const place = readPlace(from, expected, end);
-    expected = place.position + place.storedBytes;
-    places.push(place);
+    const range = readBlockRange(from, expected, end);
+    expected = range.position + range.storedBytes;
+    ranges.push(range);
     keysBefore.push((keysBefore[block] ?? 0) + from.upTo(blockKeysMax, "the keys of a block"));
     valueBytesBefore.push((valueBytesBefore[block] ?? 0) + from.varint());
   });
-  return { places, separators: separators.view(), separatorEnds, keysBefore, valueBytesBefore };
+  return { ranges, separators: separators.view(), separatorEnds, keysBefore, valueBytesBefore };
 }
 
 function decodeKind(from: ByteReader, end: number): KindDirectory {
@@ -77,14 +77,14 @@ function decodeKind(from: ByteReader, end: number): KindDirectory {
   const bytes = from.varint();
   const countBefore = [0];
   let expected = 0;
-  const places = times(from.upTo(from.left, "the number of blocks"), (block) => {
-    const place = readPlace(from, expected, end);
-    expected = place.position + place.storedBytes;
+  const ranges = times(from.upTo(from.left, "the number of blocks"), (block) => {
+    const range = readBlockRange(from, expected, end);
+    expected = range.position + range.storedBytes;
     countBefore.push((countBefore[block] ?? 0) + from.upTo(recordBlockRecordsMax, "the records of a block"));
-    return place;
+    return range;
   });
   if (countBefore.at(-1) !== count) throw damaged("the records of a kind do not add up");
-  return { kind, count, bytes, places, countBefore };
+  return { kind, count, bytes, ranges, countBefore };
 }
 
 function decodeFacts(text: string): ContentsFacts {

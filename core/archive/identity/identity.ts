@@ -174,13 +174,13 @@ function createJudge(
         line.kind === "kv" &&
         line.change === "removed" &&
         sinceIndex !== null &&
-        line.place === "" &&
+        line.ns === "" &&
         removedKeys.size < heldKeysMax
       )
         removedKeys.add(line.id);
       else {
-        const place = line.place === "" ? "" : ` (${line.place})`;
-        unexplained(line, line.kind === "kv" ? `${keyText(line.id)}${place}` : line.id);
+        const ns = line.ns === "" ? "" : ` (${line.ns})`;
+        unexplained(line, line.kind === "kv" ? `${keyText(line.id)}${ns}` : line.id);
       }
     },
 

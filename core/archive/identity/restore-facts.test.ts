@@ -29,10 +29,10 @@ describe("the sampled keys", () => {
   it.each([0, 1, 49, 50, 51, 99, 100, 1_000, 12_345])("of %i are spread over all of them", async (count) => {
     const { sample } = await facts(numbered(count));
     expect(sample).toHaveLength(Math.min(count, 50));
-    const places = sample.map((one) => Number(one.key.slice(2)));
-    expect(new Set(places).size).toBe(sample.length);
+    const positions = sample.map((one) => Number(one.key.slice(2)));
+    expect(new Set(positions).size).toBe(sample.length);
     // Every tenth of the list has a sample.
-    const tenths = new Set(places.map((place) => Math.floor((place * 10) / Math.max(count, 1))));
+    const tenths = new Set(positions.map((position) => Math.floor((position * 10) / Math.max(count, 1))));
     expect(tenths.size).toBe(Math.min(count, 10));
   });
 

@@ -92,7 +92,7 @@ export class ClusterFacts {
 
 function hasTenancy(fields: RecordFields): boolean {
   return [fields, fieldsOf(fields, "Service"), fieldsOf(fields, "Entry")].some(
-    (place) => textOf(place, "Namespace") !== "" || textOf(place, "Partition") !== "",
+    (ns) => textOf(ns, "Namespace") !== "" || textOf(ns, "Partition") !== "",
   );
 }
 

@@ -24,7 +24,7 @@ export function listIn(fields: RecordFields | null, name: string): readonly Fiel
  * The name of a record: its parts, after its partition, namespace and peer. `places` are searched in turn for them.
  * Default values are left out.
  */
-export function toIdentity(parts: readonly string[], ...places: readonly (RecordFields | null)[]): string {
+export function toIdentity(parts: readonly string[], ...namespaces: readonly (RecordFields | null)[]): string {
   let name = "";
   for (let at = 0; at < parts.length; at++) {
     const part = parts[at] ?? "";
@@ -32,7 +32,7 @@ export function toIdentity(parts: readonly string[], ...places: readonly (Record
   }
   let qualifiers = "";
   for (const { key, field, common } of qualifierFields) {
-    const text = firstText(places, field);
+    const text = firstText(namespaces, field);
     if (text !== "" && text !== common) {
       qualifiers += `${qualifiers === "" ? "" : " "}${key}=${percentEncode(text, /[% \]]/g)}`;
     }
@@ -49,9 +49,9 @@ const qualifierFields = [
   { key: "peer", field: "PeerName", common: "" },
 ];
 
-function firstText(places: readonly (RecordFields | null)[], field: string): string {
-  for (const place of places) {
-    const text = textOf(place, field);
+function firstText(namespaces: readonly (RecordFields | null)[], field: string): string {
+  for (const ns of namespaces) {
+    const text = textOf(ns, field);
     if (text !== "") {
       return text;
     }

@@ -28,10 +28,10 @@ export function createRecordDecoder(
   const reader = new KvReader();
   const showKv = visitor?.kv;
   const showOther = visitor?.other;
-  const finishKv = (source: Uint8Array, place: Place, hasHole: boolean): void => {
-    counter.add(kvsType, place.bytes);
+  const finishKv = (source: Uint8Array, range: RecordRange, hasHole: boolean): void => {
+    counter.add(kvsType, range.bytes);
     if (showKv !== undefined) {
-      callVisitor(showKv, toKvRecord(reader, source, place, values && !hasHole));
+      callVisitor(showKv, toKvRecord(reader, source, range, values && !hasHole));
     }
   };
 
@@ -65,13 +65,13 @@ export function createRecordDecoder(
   };
 }
 
-type Place = { readonly type: number; readonly offset: number; readonly bytes: number };
+type RecordRange = { readonly type: number; readonly offset: number; readonly bytes: number };
 
-function toKvRecord(reader: KvReader, source: Uint8Array, place: Place, withValue: boolean): KvRecord {
+function toKvRecord(reader: KvReader, source: Uint8Array, range: RecordRange, withValue: boolean): KvRecord {
   return {
     type: kvsType,
-    offset: place.offset,
-    bytes: place.bytes,
+    offset: range.offset,
+    bytes: range.bytes,
     key: source.subarray(reader.keyFrom, reader.keyTo),
     valueBytes: reader.valueBytes,
     value:
@@ -100,7 +100,7 @@ function bytesOf({ source, from, to }: WalkedRecord): Buffer {
   return Buffer.from(source.buffer, source.byteOffset + from, to - from);
 }
 
-function decode(bytes: Buffer, { type, offset }: Place, valuesMax: number): OtherRecord {
+function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number): OtherRecord {
   try {
     return decodeOther(bytes, offset, valuesMax);
   } catch (error) {
@@ -120,16 +120,16 @@ export function decodeRecord(bytes: Uint8Array, offset = 0): KvRecord | OtherRec
   if (type === undefined) {
     throw undecodableRecord(0, offset, new Undecodable("it is empty."));
   }
-  const place = { type, offset, bytes: bytes.length };
+  const range = { type, offset, bytes: bytes.length };
   if (type !== kvsType) {
     const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-    return decode(whole, place, defaultArchiveLimits.recordValuesMax);
+    return decode(whole, range, defaultArchiveLimits.recordValuesMax);
   }
   const reader = new KvReader();
   if (reader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
     throw undecodableRecord(type, offset, new Undecodable(kvReason));
   }
-  return toKvRecord(reader, bytes, place, true);
+  return toKvRecord(reader, bytes, range, true);
 }
 
 export function isKvRecord(record: KvRecord | OtherRecord): record is KvRecord {

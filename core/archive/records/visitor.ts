@@ -60,10 +60,10 @@ export type RecordFields = { readonly [name: string]: FieldValue };
 export const zeroTime = "0001-01-01T00:00:00Z";
 
 /** The position of a record in state.bin. Its type byte is at `offset` and included in `bytes`. */
-type RecordPlace = { readonly type: number; readonly offset: number; readonly bytes: number };
+type RecordRange = { readonly type: number; readonly offset: number; readonly bytes: number };
 
 /** A KVS record. The object and its buffers are only valid during the call. */
-export type KvRecord = RecordPlace & {
+export type KvRecord = RecordRange & {
   readonly key: Uint8Array;
   readonly valueBytes: number;
   /** null if Consul wrote nil, if values were not requested, or beyond the limit `recordBytesMax`. */
@@ -80,7 +80,7 @@ export type KvRecord = RecordPlace & {
 };
 
 /** Any other record. The visitor can keep its contents. */
-export type OtherRecord = RecordPlace & {
+export type OtherRecord = RecordRange & {
   /** Consul's name of the type, or `Unknown(N)`. */
   readonly typeName: string;
   readonly kind: RecordKind;

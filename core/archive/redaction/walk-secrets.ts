@@ -58,8 +58,8 @@ function walkValue(walk: Walk, value: FieldValue, state: Verdict): FieldValue {
     return isSecret(walk, value, state) ? walk.replace(value, [...walk.path]) : value;
   }
   if (!isList(value)) return walkObject(walk, value, state);
-  return value.map((one, place) => {
-    walk.path.push(String(place));
+  return value.map((one, position) => {
+    walk.path.push(String(position));
     const copy = walkValue(walk, one, state);
     walk.path.pop();
     return copy;

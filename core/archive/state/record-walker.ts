@@ -189,8 +189,8 @@ function isFirstKvValue(walk: Walk, chunk: Uint8Array, at: number): boolean {
   }
   const from = at - valueName.length;
   return valueName.every((byte, index) => {
-    const place = from + index - walk.keepsFrom;
-    return (place >= 0 ? chunk[from + index] : walk.kept.byteAt(walk.kept.length + place)) === byte;
+    const position = from + index - walk.keepsFrom;
+    return (position >= 0 ? chunk[from + index] : walk.kept.byteAt(walk.kept.length + position)) === byte;
   });
 }
 

@@ -20,7 +20,7 @@ export type DifferenceLine = {
   /** The key's bytes in base64url for keys, else the record's identity. */
   readonly id: string;
   /** `partition/namespace` of an Enterprise key, else empty. */
-  readonly place: string;
+  readonly ns: string;
   readonly change: DifferenceChange;
   readonly churn: boolean;
   readonly parts: readonly string[];
@@ -37,7 +37,7 @@ function toDifferenceLine(difference: Difference): DifferenceLine {
       kind,
       typeName: "KVS",
       id: Buffer.from(difference.key).toString("base64url"),
-      place: partition === "" && namespace === "" ? "" : `${partition}/${namespace}`,
+      ns: partition === "" && namespace === "" ? "" : `${partition}/${namespace}`,
       change,
       churn,
       parts: difference.parts,
@@ -49,7 +49,7 @@ function toDifferenceLine(difference: Difference): DifferenceLine {
     kind,
     typeName: difference.typeName,
     id: difference.identity,
-    place: "",
+    ns: "",
     change,
     churn,
     parts: [],

@@ -19,12 +19,12 @@ export function createFollower(job: Job) {
 
   async function readOn(from: number): Promise<void> {
     while (at < written) {
-      const place = at % ringBytes;
-      const wanted = Math.min(pieceBytes, written - at, ringBytes - place);
-      const bytes = readSync(from, ring, place, wanted, at);
+      const position = at % ringBytes;
+      const wanted = Math.min(pieceBytes, written - at, ringBytes - position);
+      const bytes = readSync(from, ring, position, wanted, at);
       if (bytes === 0) throw new Error("The file has fewer bytes than were written.");
       at += bytes;
-      await job.write(0, ring.subarray(place, place + bytes));
+      await job.write(0, ring.subarray(position, position + bytes));
     }
   }
 

@@ -48,8 +48,8 @@ describe("a visitor", () => {
     expect(report.findings).toEqual([]);
     expect(events.map((event) => JSON.parse(event).type)).toEqual(recordSamples.map(({ type }) => type));
     expect(events).toHaveLength(report.records.total);
-    const places = events.map((event) => JSON.parse(event) as { offset: number; bytes: number });
-    const end = places.reduce(
+    const ranges = events.map((event) => JSON.parse(event) as { offset: number; bytes: number });
+    const end = ranges.reduce(
       (next, { offset, bytes }) => (offset === next ? next + bytes : -1),
       report.records.headerBytes,
     );

@@ -115,18 +115,18 @@ class ThreeMembers implements TarContents {
     this.#members.push(member);
     const quoted = JSON.stringify(member.name);
     const name = archiveMemberNames.find((wanted) => wanted === member.name);
-    const place = { offset, member: member.name };
+    const location = { offset, member: member.name };
     if (name === undefined) {
       this.#onFault(
-        new ArchiveFormatError("MEMBER_UNEXPECTED", `unexpected file ${quoted} in snapshot`, place),
+        new ArchiveFormatError("MEMBER_UNEXPECTED", `unexpected file ${quoted} in snapshot`, location),
       );
       return null;
     }
     if (member.kind !== "file") {
-      throw new ArchiveFormatError("TAR_HEADER", `${quoted} isn't a regular file.`, place);
+      throw new ArchiveFormatError("TAR_HEADER", `${quoted} isn't a regular file.`, location);
     }
     if (this.#begun.has(name)) {
-      this.#onFault(new ArchiveFormatError("MEMBER_DUPLICATE", `${quoted} appears twice.`, place));
+      this.#onFault(new ArchiveFormatError("MEMBER_DUPLICATE", `${quoted} appears twice.`, location));
       return null;
     }
     this.#begun.add(name);

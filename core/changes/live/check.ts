@@ -15,7 +15,7 @@ import { type Listings, readNames } from "./read-names.ts";
 
 export type CheckDeps = JudgeDeps &
   SourceDeps & { removalStore: RemovalStore; clusters: Pick<ClusterService, "client" | "get"> };
-export type CheckedPlace = Datacenter & Pick<DatacenterHealth, "state">;
+export type CheckedDatacenter = Datacenter & Pick<DatacenterHealth, "state">;
 
 /** What the process remembers of a datacenter from one check to the next. */
 export type Memory = {
@@ -71,40 +71,40 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     }
   }
 
-  async function basisOf(place: Datacenter, cluster: ClusterView, known: Memory["basis"]) {
+  async function basisOf(dc: Datacenter, cluster: ClusterView, known: Memory["basis"]) {
     const now = new Date(clock.nowMs());
-    const latest = await store.takenUntil(place, now);
+    const latest = await store.takenUntil(dc, now);
     if (latest === null) return null;
-    const { clusterId, datacenter } = place;
+    const { clusterId, datacenter } = dc;
     const standing = await removalStore.standing({ clusterId, datacenter, reach: null });
     const removal = cluster.removalPercent === 0 ? null : (standing[0] ?? null);
     const facts = [
       latest.id,
-      await store.takenCount(place),
+      await store.takenCount(dc),
       cluster.liveCheck,
       removal?.id,
       removal?.lostJson,
     ];
     const key = JSON.stringify(facts);
     if (known?.key === key) return known;
-    const sources = await findSources(place, latest, removal, now);
+    const sources = await findSources(dc, latest, removal, now);
     return { key, latestId: latest.id, sources, ...(await findWanted(indexesOf(latest.id, sources))) };
   }
 
   /** @throws AppError if Consul or the latest snapshot can't be read */
-  return async (place: CheckedPlace, memory: Memory, occasion: Occasion): Promise<Outcome> => {
-    const cluster = await clusters.get(place.clusterId);
-    const basis = await basisOf(place, cluster, occasion === "restored" ? null : memory.basis);
+  return async (dc: CheckedDatacenter, memory: Memory, occasion: Occasion): Promise<Outcome> => {
+    const cluster = await clusters.get(dc.clusterId);
+    const basis = await basisOf(dc, cluster, occasion === "restored" ? null : memory.basis);
     if (basis !== memory.basis) memory.judged = null;
     memory.basis = basis;
     if (basis === null) return { check: { ...fine, state: "waiting" }, update: null };
     if (!cluster.liveCheck) Object.assign(memory, { listings: new Map(), listedAfter: null });
     const asks = cluster.liveCheck && occasion !== "snapshots";
     if (asks) {
-      if (troubleOf(place) !== null) throw inTrouble(place);
+      if (troubleOf(dc) !== null) throw inTrouble(dc);
       memory.listings = await readNames({
-        ...{ datacenter: place.datacenter, wanted: basis.wanted, before: memory.listings, signal },
-        client: await clusters.client(place.clusterId),
+        ...{ datacenter: dc.datacenter, wanted: basis.wanted, before: memory.listings, signal },
+        client: await clusters.client(dc.clusterId),
         needsNames: occasion === "watched" || !memory.judged,
         asksLeader: occasion === "restored",
       });
@@ -114,7 +114,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const isJudged = memory.judged !== null && (memory.judged === seen || !asks);
     const update = isJudged
       ? null
-      : await judge(place, basis, cluster.liveCheck ? liveNamesOf(memory) : null);
+      : await judge(dc, basis, cluster.liveCheck ? liveNamesOf(memory) : null);
     if (!isJudged) memory.judged = seen;
     if (!asks) return { check: cluster.liveCheck ? null : { ...fine, state: "off" }, update };
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
@@ -125,7 +125,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
   };
 }
 
-const inTrouble = ({ state }: CheckedPlace): AppError =>
+const inTrouble = ({ state }: CheckedDatacenter): AppError =>
   state === "no_leader"
     ? new AppError({ code: "consul_no_leader", userMessage: "The datacenter has no leader." })
     : new AppError({ code: "consul_unreachable", userMessage: "The datacenter is unreachable." });

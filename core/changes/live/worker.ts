@@ -6,7 +6,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import type { StoredCheck } from "../losses/store.ts";
 import {
   type CheckDeps,
-  type CheckedPlace,
+  type CheckedDatacenter,
   createCheck,
   emptyMemory,
   type Memory,
@@ -18,9 +18,9 @@ import { afterCheck, firstPace, isDue, nextMs, type Pace, watchedForMs } from ".
 
 export type LiveDeps = CheckDeps & {
   /** All known datacenters with their health, without asking Consul. */
-  places: () => readonly CheckedPlace[];
+  datacenters: () => readonly CheckedDatacenter[];
   /** Datacenters that Snapkeep is writing to, by `keyOf`. */
-  restoringPlaces: () => Promise<ReadonlySet<string>>;
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** The losses or the state of a check have changed. */
   onNews: () => void;
   /** How often to look for checks that are due. */
@@ -58,23 +58,23 @@ export function createLiveChecks(deps: LiveDeps) {
   }
 
   /** A check that failed still compares the snapshots, which can show a loss, too. */
-  async function checkOrFail(place: CheckedPlace, memory: Memory, occasion: Occasion): Promise<Outcome> {
+  async function checkOrFail(dc: CheckedDatacenter, memory: Memory, occasion: Occasion): Promise<Outcome> {
     try {
-      return await check(place, memory, occasion);
+      return await check(dc, memory, occasion);
     } catch (error) {
       if (!isAppError(error) && !stopping.signal.aborted)
-        log.warn({ err: error, ...place }, "live check failed");
+        log.warn({ err: error, ...dc }, "live check failed");
       memory.listedAfter = null;
       const problem = isAppError(error) ? sentence(error.userMessage) : "Snapkeep's log says why.";
-      const { update } = await check(place, memory, "snapshots").catch(() => ({ update: null }));
+      const { update } = await check(dc, memory, "snapshots").catch(() => ({ update: null }));
       const notChecked = [...(memory.basis?.wanted.keys() ?? listedKinds)];
       return { check: { state: "failed", keys: null, problem, notChecked }, update };
     }
   }
 
-  async function run(place: CheckedPlace, one: Known, occasion: Occasion): Promise<void> {
+  async function run(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
-    const outcome = await checkOrFail(place, one.memory, occasion);
+    const outcome = await checkOrFail(dc, one.memory, occasion);
     const nowMs = clock.monotonicMs();
     if (occasion !== "snapshots")
       one.pace = afterCheck(one.pace, nowMs, {
@@ -83,19 +83,19 @@ export function createLiveChecks(deps: LiveDeps) {
         outcome: outcome.check?.state === "failed" ? "failed" : "done",
       });
     // A restore that began in the meantime may have changed the lists while they were read.
-    if (stopping.signal.aborted || restoring.has(keyOf(place)) || one.news === "restored")
+    if (stopping.signal.aborted || restoring.has(keyOf(dc)) || one.news === "restored")
       one.memory.judged = null;
-    else await save(place, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
+    else await save(dc, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
   }
 
   async function save(
-    place: Datacenter,
+    dc: Datacenter,
     { check: result, update }: Outcome,
     nextInMs: number,
   ): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
-      const before = await store.report(place, tx);
+      const before = await store.report(dc, tx);
       const isRead = result?.state === "checked" || result?.state === "partial";
       const checkedAt = isRead ? new Date(nowMs).toISOString() : (before.check?.checkedAt ?? null);
       const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
@@ -128,13 +128,13 @@ export function createLiveChecks(deps: LiveDeps) {
     }
   }
 
-  function begin(place: CheckedPlace, one: Known, occasion: Occasion): Promise<void> {
+  function begin(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<void> {
     if (one.news !== null) one.memory.basis = null;
     one.news = null;
-    one.running = run(place, one, occasion)
+    one.running = run(dc, one, occasion)
       .catch((error: unknown) => {
         one.memory.judged = null;
-        log.warn({ err: error, ...place }, "result of the live check could not be saved");
+        log.warn({ err: error, ...dc }, "result of the live check could not be saved");
       })
       .finally(() => {
         one.running = null;
@@ -155,47 +155,47 @@ export function createLiveChecks(deps: LiveDeps) {
     if (stopping.signal.aborted) return;
     if (restoring.size > 0) onRestores();
     const nowMs = clock.monotonicMs();
-    const places = new Map(deps.places().map((place) => [keyOf(place), place]));
-    for (const [key, { running }] of known) if (running === null && !places.has(key)) known.delete(key);
+    const datacenters = new Map(deps.datacenters().map((dc) => [keyOf(dc), dc]));
+    for (const [key, { running }] of known) if (running === null && !datacenters.has(key)) known.delete(key);
     const free = atOnce - [...known.values()].filter(({ running }) => running !== null).length;
-    const due = [...places].flatMap(([key, place]) => {
+    const due = [...datacenters].flatMap(([key, dc]) => {
       const one = knownOf(key);
       const occasion = one.running !== null || restoring.has(key) ? null : occasionOf(one, nowMs);
-      return occasion === null ? [] : [{ place, one, occasion, rank: occasion === "due" ? 1 : 0 }];
+      return occasion === null ? [] : [{ dc, one, occasion, rank: occasion === "due" ? 1 : 0 }];
     });
     due.sort((a, b) => a.rank - b.rank || Math.sign(a.one.pace.checkedMs - b.one.pace.checkedMs) || 0);
-    for (const { place, one, occasion } of due.slice(0, Math.max(0, free)))
-      void begin(place, one, occasion).then(() => due.length > free && beginDue());
+    for (const { dc, one, occasion } of due.slice(0, Math.max(0, free)))
+      void begin(dc, one, occasion).then(() => due.length > free && beginDue());
   }
 
   /** A datacenter isn't checked while Snapkeep writes to it, and at once afterwards. */
   async function noteRestores(): Promise<void> {
-    restoring = await deps.restoringPlaces();
+    restoring = await deps.restoringDatacenters();
     for (const key of restoring) knownOf(key).news = "restored";
   }
   const onRestores = (): void =>
     void noteRestores().catch((error: unknown) => log.warn({ err: error }, "restores could not be read"));
 
   return {
-    memoryOf: (place: Datacenter): Memory => known.get(keyOf(place))?.memory ?? emptyMemory(),
+    memoryOf: (dc: Datacenter): Memory => known.get(keyOf(dc))?.memory ?? emptyMemory(),
     /** The datacenter's page is open. */
-    watch(place: Datacenter): void {
-      const one = knownOf(keyOf(place));
+    watch(dc: Datacenter): void {
+      const one = knownOf(keyOf(dc));
       one.pace = { ...one.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
     },
     /** A snapshot was compared with the one before it. */
-    onSnapshot(place: Datacenter): void {
-      knownOf(keyOf(place)).news ??= "snapshots";
+    onSnapshot(dc: Datacenter): void {
+      knownOf(keyOf(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
     onRestores,
     /** Checks every datacenter now, whatever its pause. */
     async checkAll(): Promise<void> {
       await noteRestores();
-      for (const place of deps.places()) {
-        const one = knownOf(keyOf(place));
+      for (const dc of deps.datacenters()) {
+        const one = knownOf(keyOf(dc));
         while (one.running !== null) await one.running;
-        if (!restoring.has(keyOf(place))) await begin(place, one, one.news === "restored" ? one.news : "due");
+        if (!restoring.has(keyOf(dc))) await begin(dc, one, one.news === "restored" ? one.news : "due");
       }
     },
     start(): void {

@@ -2,7 +2,7 @@ import { countNewerKeys, rootFolder } from "#core/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/archive/contents-index/index.ts";
 import type { ComingBack, Loss } from "../contract.ts";
 import { lossKinds } from "../names.ts";
-import { type CountedPart, createPartFinder, joinPlaces, type LiveNames } from "./missing-parts.ts";
+import { type CountedPart, createPartFinder, joinPaths, type LiveNames } from "./missing-parts.ts";
 import { byKindAndSize } from "./to-losses.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
@@ -23,14 +23,14 @@ export async function findComingBack(
   for (const { id, snapshot, parts: lost } of losses) {
     const found = await finder.keys(
       picked,
-      lost.flatMap(({ place }) => place ?? []),
+      lost.flatMap(({ place: keyPath }) => keyPath ?? []),
     );
     for (const { kind } of lost) if (kind !== "kv") found.push(...(await finder.records(picked, kind)));
     // The loss has the counts that all screens show, also while there are no live names.
     const isOwn = snapshot.snapshotId === snapshotId;
     parts.push(...(isOwn ? lost.map((part) => ({ ...part, lossId: id })) : of(id, found)));
   }
-  const others = await finder.keys(picked, joinPlaces(await finder.places(picked, rootFolder)));
+  const others = await finder.keys(picked, joinPaths(await finder.keyPaths(picked, rootFolder)));
   for (const kind of lossKinds) if (kind !== "kv") others.push(...(await finder.records(picked, kind)));
   parts.push(...of(null, others));
   const count = parts.reduce((sum, part) => sum + part.count, 0);

@@ -1,12 +1,12 @@
-import type { KeyPlace } from "#core/archive/changes/index.ts";
+import type { KeyPath } from "#core/archive/changes/index.ts";
 import { type ContentsIndex, ContentsIndexError } from "#core/archive/contents-index/index.ts";
-import type { ChangePlace } from "../contract.ts";
+import type { PathChange } from "../contract.ts";
 import type { LossKind } from "../names.ts";
 import type { Summary, Unusual } from "../routine.ts";
 import {
   type CountedPart,
   createPartFinder,
-  joinPlaces,
+  joinPaths,
   type LiveNames,
   overlap,
   type PartFinder,
@@ -55,8 +55,8 @@ export async function findPieces(search: Search): Promise<{ pieces: NewPiece[]; 
 }
 
 async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder, search: Search) {
-  const partsIn = async (places: readonly KeyPlace[], kinds: readonly LossKind[]) => {
-    const parts = await finder.keys(index, joinPlaces(places));
+  const partsIn = async (keyPaths: readonly KeyPath[], kinds: readonly LossKind[]) => {
+    const parts = await finder.keys(index, joinPaths(keyPaths));
     for (const kind of kinds) if (kind !== "kv") parts.push(...(await finder.records(index, kind)));
     return parts;
   };
@@ -68,9 +68,9 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
     );
   // Only live names can show what was removed after the latest snapshot.
   const kinds = source.kinds.filter((kind) => missingIn !== null || search.live.has(kind));
-  const removedFrom: ChangePlace[] = [];
+  const removedFrom: PathChange[] = [];
   for (const folder of kinds.includes("kv") ? source.folders : [])
-    removedFrom.push(...(await finder.places(index, folder)));
+    removedFrom.push(...(await finder.keyPaths(index, folder)));
   if (removalId !== null) return partsIn(removedFrom, kinds);
   const records = await partsIn([], kinds);
   if (removedFrom.length + records.length === 0) return [];
@@ -83,8 +83,8 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
 }
 
 /** A queue that lost two keys has soon lost all others of that snapshot, too. That doesn't make the two a large loss. */
-function weightOf({ kind, place, count }: CountedPart, { lost }: Source): number {
+function weightOf({ kind, place: keyPath, count }: CountedPart, { lost }: Source): number {
   if (lost === null) return count;
-  const inside = lost.places.filter((one) => overlap(one, place)).reduce((sum, one) => sum + one.removed, 0);
+  const inside = lost.places.filter((one) => overlap(one, keyPath)).reduce((sum, one) => sum + one.removed, 0);
   return Math.min(count, kind === "kv" ? inside : (lost.kinds.find((one) => one.kind === kind)?.count ?? 0));
 }

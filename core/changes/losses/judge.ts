@@ -37,14 +37,14 @@ export function createJudge(deps: JudgeDeps, signal: AbortSignal) {
   const { store, removals, clock } = deps;
 
   /** @param keysLeft with none, the loss of the last keys is large, also before any number is usual */
-  async function withSizes(place: Datacenter, pieces: NewPiece[], keysLeft: number): Promise<NewPiece[]> {
+  async function withSizes(dc: Datacenter, pieces: NewPiece[], keysLeft: number): Promise<NewPiece[]> {
     const recent = pieces.filter(({ missingIn }) => missingIn === null);
     const fewer: Record<string, number> = {};
     for (const { kind, count } of recent) {
       const name = countedAs(kind);
       if (name !== null) fewer[name] = (fewer[name] ?? 0) + count;
     }
-    const large = isLeading(recent) ? await removals.wouldRaise(place, fewer) : [];
+    const large = isLeading(recent) ? await removals.wouldRaise(dc, fewer) : [];
     const lastKeys = keysLeft === 0 ? pieces.find(({ kind }) => kind === "kv") : undefined;
     const isLarge = (piece: NewPiece) =>
       piece.afterId === lastKeys?.afterId ||
@@ -56,12 +56,12 @@ export function createJudge(deps: JudgeDeps, signal: AbortSignal) {
    * @param live null: the live check is off
    * @throws AppError if the index of the latest snapshot can't be read
    */
-  return async (place: Datacenter, { latestId, sources }: Basis, live: LiveNames | null): Promise<Update> => {
+  return async (dc: Datacenter, { latestId, sources }: Basis, live: LiveNames | null): Promise<Update> => {
     const latest = await openIndex(deps, latestId);
     if (latest === null) throw unreadableIndex();
     const nowMs = clock.nowMs();
     // A restore of Snapkeep brings back no indexes, and an open loss can't end without that of its snapshot.
-    const open = (await store.report(place)).found?.pieces.filter((piece) => !hasEnded(piece, nowMs)) ?? [];
+    const open = (await store.report(dc)).found?.pieces.filter((piece) => !hasEnded(piece, nowMs)) ?? [];
     const makingOf = (id: string) =>
       open.some(({ snapshot }) => snapshot.snapshotId === id) ? signal : null;
     let routine: ReturnType<typeof createRoutine> | undefined;
@@ -71,13 +71,13 @@ export function createJudge(deps: JudgeDeps, signal: AbortSignal) {
       live: live ?? new Map(),
       open: async (id) => (id === latestId ? latest : openIndex(deps, id, makingOf(id))),
       lostIn: async (removed, takenAt = new Date(nowMs + 1).toISOString()) => {
-        routine ??= createRoutine(await historyOf(store, place, new Date(nowMs - dayMs - routineMs)));
+        routine ??= createRoutine(await historyOf(store, dc, new Date(nowMs - dayMs - routineMs)));
         return routine.lostIn({ ...removed, takenAt });
       },
     });
     if (unread.includes(latestId)) throw unreadableIndex();
     const keysLeft = live?.get("kv")?.size() ?? latest.kinds().find(({ kind }) => kind === "kv")?.count ?? 0;
-    const pieces = await withSizes(place, found, keysLeft);
+    const pieces = await withSizes(dc, found, keysLeft);
     const removal = sources.find(({ removalId, afterId }) => removalId !== null && !unread.includes(afterId));
     return (before) => {
       // What an earlier check saw is newer than the snapshot, so a failed check changes nothing about it.

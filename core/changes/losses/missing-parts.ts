@@ -1,8 +1,8 @@
 import {
   countAbsentKeys,
   createNameSet,
-  findAbsentPlaces,
-  type KeyPlace,
+  findAbsentPaths,
+  type KeyPath,
   keyNamesIn,
   type NameSet,
 } from "#core/archive/changes/index.ts";
@@ -38,23 +38,23 @@ export function createPartFinder(live: LiveNames, latest: ContentsIndex) {
   const counted = createNameSet();
   const countedRecords = new Set<string>();
   const records = new Map<LossKind, NameSet>(live);
-  const keysAt = async (place: KeyPlace) => ({
-    present: live.get("kv") ?? (await keyNamesIn(latest, place)),
+  const keysAt = async (keyPath: KeyPath) => ({
+    present: live.get("kv") ?? (await keyNamesIn(latest, keyPath)),
     counted,
   });
 
   return {
     /** The folders or keys below a folder that lack something. */
-    places: async (index: ContentsIndex, folder: KeyPlace) =>
-      findAbsentPlaces(index, folder, await keysAt(folder)),
+    keyPaths: async (index: ContentsIndex, folder: KeyPath) =>
+      findAbsentPaths(index, folder, await keysAt(folder)),
 
-    async keys(index: ContentsIndex, places: readonly KeyPlace[]): Promise<CountedPart[]> {
+    async keys(index: ContentsIndex, keyPaths: readonly KeyPath[]): Promise<CountedPart[]> {
       const parts: CountedPart[] = [];
-      for (const place of places) {
-        const found = await countAbsentKeys(index, place, await keysAt(place));
-        const selection = place.isFolder ? { prefix: place.text } : { keyId: place.keyId };
+      for (const keyPath of keyPaths) {
+        const found = await countAbsentKeys(index, keyPath, await keysAt(keyPath));
+        const selection = keyPath.isFolder ? { prefix: keyPath.text } : { keyId: keyPath.keyId };
         if (found.count > 0)
-          parts.push({ kind: "kv", place, ...found, selections: [{ ...selection, onlyMissing }] });
+          parts.push({ kind: "kv", place: keyPath, ...found, selections: [{ ...selection, onlyMissing }] });
       }
       return parts;
     },
@@ -89,18 +89,18 @@ function selectionsOf(kind: RecordKind, identities: readonly string[]): MissingP
 }
 
 /** Whether a folder or key includes another one. Parts without keys include each other. */
-export function includes(outer: KeyPlace | null, inner: KeyPlace | null): boolean {
+export function includes(outer: KeyPath | null, inner: KeyPath | null): boolean {
   if (outer === null || inner === null) return outer === inner;
   return outer.isFolder ? inner.text.startsWith(outer.text) : outer.keyId === inner.keyId;
 }
 
-export const overlap = (a: KeyPlace | null, b: KeyPlace | null): boolean => includes(a, b) || includes(b, a);
+export const overlap = (a: KeyPath | null, b: KeyPath | null): boolean => includes(a, b) || includes(b, a);
 
-export const toFolder = (text: string): KeyPlace => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
+export const toFolder = (text: string): KeyPath => ({ ...toKeyName(Buffer.from(text)), isFolder: true });
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
-export function commonFolder(places: readonly KeyPlace[]): KeyPlace {
-  const [first = Buffer.alloc(0), ...others] = places.map(({ keyId }) => keyBytesOfId(keyId));
+export function commonFolder(keyPaths: readonly KeyPath[]): KeyPath {
+  const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => keyBytesOfId(keyId));
   const shared = others.reduce(sharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
   const text = shared.toString("utf8").slice(0, prefixCharsMax);
@@ -108,14 +108,14 @@ export function commonFolder(places: readonly KeyPlace[]): KeyPlace {
 }
 
 /** One place for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
-export function joinPlaces(places: readonly KeyPlace[]): KeyPlace[] {
-  const groups = groupBy(places, ({ text, keyId }) => (/\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`));
-  const joined = [...groups.values()].flatMap(([first, ...others]): KeyPlace[] => {
+export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
+  const groups = groupBy(keyPaths, ({ text, keyId }) => (/\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`));
+  const joined = [...groups.values()].flatMap(([first, ...others]): KeyPath[] => {
     if (first === undefined) return [];
     if (first.isFolder || others.length > 0) return [commonFolder([first, ...others])];
     return [{ keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false }];
   });
   return joined.filter(
-    (place) => !joined.some((other) => other.keyId !== place.keyId && includes(other, place)),
+    (keyPath) => !joined.some((other) => other.keyId !== keyPath.keyId && includes(other, keyPath)),
   );
 }

@@ -18,14 +18,14 @@ export type ReportDeps = {
   removalStore: RemovalStore;
   clusters: Pick<ClusterService, "get" | "list">;
   /** All known datacenters. */
-  places: () => readonly Datacenter[] | Promise<readonly Datacenter[]>;
+  datacenters: () => readonly Datacenter[] | Promise<readonly Datacenter[]>;
   clock: Clock;
 };
 
 const unchecked = { checkedAt: null, keys: null, problem: null, notChecked: [] };
 
 /** Reads what is missing from the database, so that the server and the command line give the same answer. */
-export function createLossReports({ store, removalStore, clusters, places, clock }: ReportDeps) {
+export function createLossReports({ store, removalStore, clusters, datacenters, clock }: ReportDeps) {
   function checkOf({ check }: Report, { liveCheck }: ClusterView): LiveCheck {
     if (!liveCheck) return { ...unchecked, state: "off" };
     if (check === null || check.state === "off") return { ...unchecked, state: "waiting" };
@@ -53,8 +53,8 @@ export function createLossReports({ store, removalStore, clusters, places, clock
     };
   }
 
-  async function mark(place: Datacenter, isMeant: (piece: Piece) => boolean, tx: Tx): Promise<void> {
-    const report = await store.report(place, tx);
+  async function mark(dc: Datacenter, isMeant: (piece: Piece) => boolean, tx: Tx): Promise<void> {
+    const report = await store.report(dc, tx);
     if (report.found === null) return;
     const pieces = report.found.pieces.map((piece) => (isMeant(piece) ? asIntended(piece) : piece));
     await store.put({ ...report, found: { ...report.found, pieces } }, tx);
@@ -76,8 +76,8 @@ export function createLossReports({ store, removalStore, clusters, places, clock
 
     async all(): Promise<LiveState[]> {
       const stored = new Map((await store.reports()).map((report) => [keyOf(report), report]));
-      const reports = (await places()).map(
-        (place) => stored.get(keyOf(place)) ?? { ...place, check: null, found: null },
+      const reports = (await datacenters()).map(
+        (dc) => stored.get(keyOf(dc)) ?? { ...dc, check: null, found: null },
       );
       const standing = await removalStore.standing();
       const all = await withClusters(reports);
@@ -123,7 +123,7 @@ export function createLossReports({ store, removalStore, clusters, places, clock
   };
 }
 
-const pieceKey = ({ afterId, kind, place }: Piece): string => `${afterId} ${kind} ${place?.keyId}`;
+const pieceKey = ({ afterId, kind, place: keyPath }: Piece): string => `${afterId} ${kind} ${keyPath?.keyId}`;
 
 /** Consul lists the keys of a removal again. The removal itself only ends with the next snapshot. */
 function isBack(removal: RemovalRecord, { found }: Report): boolean {

@@ -29,24 +29,24 @@ export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<Clus
     watch: checks.watch,
 
     /** The summaries from which `createRoutine` learns. */
-    history: (place: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
-      historyOf(store, place, since, until),
+    history: (dc: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
+      historyOf(store, dc, since, until),
 
     /** Whether a key existed at the last check. null: there are no live names. */
-    hasKey(place: Datacenter, key: Uint8Array): boolean | null {
-      const names = liveNamesOf(checks.memoryOf(place)).get("kv");
+    hasKey(dc: Datacenter, key: Uint8Array): boolean | null {
+      const names = liveNamesOf(checks.memoryOf(dc)).get("kv");
       return names === undefined ? null : hasKey(names, key);
     },
 
     /** What a snapshot has and the datacenter lacks. null: an index can't be read, or there is nothing to compare with. */
-    async comingBack(place: Datacenter, snapshotId: string): Promise<ComingBack | null> {
-      const latestId = (await store.takenUntil(place, new Date(clock.nowMs())))?.id;
+    async comingBack(dc: Datacenter, snapshotId: string): Promise<ComingBack | null> {
+      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
       if (latestId === undefined) return null;
-      const memory = checks.memoryOf(place);
+      const memory = checks.memoryOf(dc);
       const live = liveNamesOf(memory.listedAfter === latestId ? memory : { ...memory, listings: new Map() });
       // What was missing in this snapshot already says nothing about its keys in the same folder, which may be routine.
       const takenAt = (await store.good(snapshotId))?.takenAt.toISOString() ?? "";
-      const losses = (await reports.of(place)).losses.filter(
+      const losses = (await reports.of(dc)).losses.filter(
         ({ missingIn }) => missingIn === null || missingIn.takenAt > takenAt,
       );
       const key = JSON.stringify([
@@ -77,13 +77,13 @@ export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<Clus
      * The snapshots that retention has to keep: a loss that leads is restored from them, or a newer one hasn't been
      * searched for losses yet.
      */
-    async neededIn(place: Datacenter): Promise<string[]> {
+    async neededIn(dc: Datacenter): Promise<string[]> {
       // Snapshots outlive their cluster.
-      if (!(await deps.clusters.exists(place.clusterId))) return [];
+      if (!(await deps.clusters.exists(dc.clusterId))) return [];
       // Read first, because a check in between replaces it with the losses that it finds.
-      const judgedId = (await store.report(place)).found?.latestId;
-      const latestId = (await store.takenUntil(place, new Date(clock.nowMs())))?.id;
-      const { losses } = await reports.of(place);
+      const judgedId = (await store.report(dc)).found?.latestId;
+      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
+      const { losses } = await reports.of(dc);
       const needed = losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
       return judgedId === undefined || judgedId === latestId ? needed : [...needed, judgedId];
     },

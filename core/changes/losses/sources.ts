@@ -1,4 +1,4 @@
-import { type KeyPlace, rootFolder } from "#core/archive/changes/index.ts";
+import { type KeyPath, rootFolder } from "#core/archive/changes/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { Loss } from "../contract.ts";
@@ -16,14 +16,14 @@ export type Source = Pick<Loss, "snapshot" | "missingIn" | "removalId"> & {
   /** What its summary calls a loss. null: there is no summary, or routine is no excuse. */
   lost: Unusual | null;
   /** Where to search without a summary. */
-  folders: readonly KeyPlace[];
+  folders: readonly KeyPath[];
   kinds: readonly LossKind[];
 };
 
 export type SourceDeps = {
   store: LossStore;
   /** The latest restore between two times that may have replaced all data. */
-  restoredIn: (place: Datacenter, since: Date, until: Date) => Promise<{ snapshotId: string } | null>;
+  restoredIn: (dc: Datacenter, since: Date, until: Date) => Promise<{ snapshotId: string } | null>;
 };
 
 /** Each costs a look into an index in every check that finds other names. */
@@ -42,15 +42,15 @@ export function countedAs(kind: LossKind): string | null {
 const toHeld = ({ id, takenAt }: Taken) => ({ snapshotId: id, takenAt: takenAt.toISOString() });
 
 /** Accidents and restores say nothing about what is routine. */
-export const historyOf = async (store: LossStore, place: Datacenter, since: Date, until?: Date) =>
-  (await store.summaries(place, since, until)).filter(({ removalId }) => removalId === null);
+export const historyOf = async (store: LossStore, dc: Datacenter, since: Date, until?: Date) =>
+  (await store.summaries(dc, since, until)).filter(({ removalId }) => removalId === null);
 
 /** Finds the snapshots to compare with the present: that of a removal first, then the others, newest first. */
 export function createSources({ store, restoredIn }: SourceDeps) {
   /** After a restore, the datacenter is meant to have what the restored snapshot has. */
-  async function between(place: Datacenter, before: Taken | null, until: Date) {
+  async function between(dc: Datacenter, before: Taken | null, until: Date) {
     if (before === null) return null;
-    const restored = await restoredIn(place, before.takenAt, until);
+    const restored = await restoredIn(dc, before.takenAt, until);
     const found = restored === null ? before : await store.good(restored.snapshotId);
     return found === null ? null : { snapshot: toHeld(found), afterId: before.id };
   }
@@ -67,20 +67,20 @@ export function createSources({ store, restoredIn }: SourceDeps) {
     return [{ snapshot, afterId: full.id, missingIn, removalId: removal.id, lost: null, folders, kinds }];
   }
 
-  async function ofSummaries(place: Datacenter, since: Date, now: Date): Promise<Source[]> {
-    const recent = (await store.summaries(place, since)).filter(
+  async function ofSummaries(dc: Datacenter, since: Date, now: Date): Promise<Source[]> {
+    const recent = (await store.summaries(dc, since)).filter(
       ({ takenAt, kinds }) => new Date(takenAt) <= now && kinds.some(({ removed }) => removed > 0),
     );
     if (recent.length === 0) return [];
-    const { lostIn } = createRoutine(await historyOf(store, place, new Date(since.getTime() - routineMs)));
+    const { lostIn } = createRoutine(await historyOf(store, dc, new Date(since.getTime() - routineMs)));
     const largest = recent
       .map((summary) => ({ ...summary, lost: lostIn(summary) }))
       .filter(({ lost }) => lost.count > 0)
       .sort((a, b) => Number(b.lost.leads) - Number(a.lost.leads) || b.lost.count - a.lost.count);
     const sources: Source[] = [];
     for (const { id, takenAt, beforeId, beforeAt, lost } of largest.slice(0, summariesMax)) {
-      const before = await store.takenUntil(place, beforeAt ?? since, id);
-      const found = await between(place, before, new Date(takenAt));
+      const before = await store.takenUntil(dc, beforeAt ?? since, id);
+      const found = await between(dc, before, new Date(takenAt));
       const missingIn = { snapshotId: id, takenAt };
       if (found !== null) sources.push({ ...everything, ...found, afterId: beforeId ?? "", missingIn, lost });
     }
@@ -88,19 +88,19 @@ export function createSources({ store, restoredIn }: SourceDeps) {
   }
 
   return async (
-    place: Datacenter,
+    dc: Datacenter,
     latest: Taken,
     removal: RemovalRecord | null,
     now: Date,
   ): Promise<Source[]> => {
     const since = new Date(now.getTime() - dayMs);
-    const earlier = await ofSummaries(place, since, now);
-    for (const one of await store.uncompared(place, since, now, uncomparedMax)) {
-      const found = await between(place, await store.takenUntil(place, one.takenAt, one.id), one.takenAt);
+    const earlier = await ofSummaries(dc, since, now);
+    for (const one of await store.uncompared(dc, since, now, uncomparedMax)) {
+      const found = await between(dc, await store.takenUntil(dc, one.takenAt, one.id), one.takenAt);
       if (found !== null) earlier.push({ ...everything, ...found, missingIn: toHeld(one) });
     }
     earlier.sort((a, b) => (b.missingIn?.takenAt ?? "").localeCompare(a.missingIn?.takenAt ?? ""));
-    const last = await between(place, latest, now);
+    const last = await between(dc, latest, now);
     const sinceLatest = last === null ? [] : [{ ...everything, ...last, missingIn: null }];
     return [...(await ofRemoval(removal)), ...sinceLatest, ...earlier];
   };

@@ -28,42 +28,42 @@ export function createLossStore({ prisma, transaction }: Database) {
 
   return {
     transaction,
-    async report(place: Datacenter, tx: Tx = prisma): Promise<Report> {
-      const row = await tx.lossReport.findUnique({ where: { clusterId_datacenter: at(place) } });
-      return row === null ? { ...at(place), check: null, found: null } : toReport(row);
+    async report(dc: Datacenter, tx: Tx = prisma): Promise<Report> {
+      const row = await tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
+      return row === null ? { ...at(dc), check: null, found: null } : toReport(row);
     },
     reports: async (): Promise<Report[]> => (await prisma.lossReport.findMany()).map(toReport),
-    async put({ check, found, ...place }: Report, tx: Tx): Promise<void> {
+    async put({ check, found, ...dc }: Report, tx: Tx): Promise<void> {
       const update = { checkJson: JSON.stringify(check), foundJson: JSON.stringify(found) };
-      const create = { ...at(place), ...update };
-      await tx.lossReport.upsert({ where: { clusterId_datacenter: at(place) }, create, update });
+      const create = { ...at(dc), ...update };
+      await tx.lossReport.upsert({ where: { clusterId_datacenter: at(dc) }, create, update });
     },
 
     /** The latest snapshot that Snapkeep took up to a time. */
-    takenUntil: (place: Datacenter, until: Date, except = ""): Promise<Taken | null> =>
+    takenUntil: (dc: Datacenter, until: Date, except = ""): Promise<Taken | null> =>
       prisma.snapshot.findFirst({
-        where: { ...at(place), ...taken, takenAt: { lte: until }, id: { not: except } },
+        where: { ...at(dc), ...taken, takenAt: { lte: until }, id: { not: except } },
         orderBy: newestFirst,
         select: idAndTime,
       }),
-    takenCount: (place: Datacenter) => prisma.snapshot.count({ where: { ...at(place), ...taken } }),
+    takenCount: (dc: Datacenter) => prisma.snapshot.count({ where: { ...at(dc), ...taken } }),
     /** A snapshot of any origin, if its archive is good. */
     good: (id: string): Promise<Taken | null> =>
       prisma.snapshot.findFirst({ where: { id, state: { in: ["verified", "stale"] } }, select: idAndTime }),
     /** The snapshots that have no summary yet, newest first. */
-    uncompared: (place: Datacenter, since: Date, until: Date, limit: number): Promise<Taken[]> =>
+    uncompared: (dc: Datacenter, since: Date, until: Date, limit: number): Promise<Taken[]> =>
       prisma.snapshot.findMany({
-        where: { ...at(place), ...taken, recordChangesJson: null, takenAt: { gte: since, lte: until } },
+        where: { ...at(dc), ...taken, recordChangesJson: null, takenAt: { gte: since, lte: until } },
         orderBy: newestFirst,
         take: limit,
         select: idAndTime,
       }),
 
     /** The summaries of Snapkeep's own snapshots, newest first. */
-    async summaries(place: Datacenter, since: Date, until?: Date) {
+    async summaries(dc: Datacenter, since: Date, until?: Date) {
       const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
       const rows = await prisma.snapshotChange.findMany({
-        where: { ...at(place), isTaken: true, takenAt, beforeAt: { not: null } },
+        where: { ...at(dc), isTaken: true, takenAt, beforeAt: { not: null } },
         orderBy: newestFirst,
         select: {
           ...{ ...idAndTime, beforeId: true, beforeAt: true, removalId: true },

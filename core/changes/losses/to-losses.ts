@@ -49,8 +49,8 @@ function holderOf(piece: Piece, pieces: readonly Piece[]): Piece {
   const [older] = pieces
     .filter(({ snapshot }) => snapshot.takenAt < piece.snapshot.takenAt)
     .filter(
-      ({ place, lastIndex }) =>
-        place !== null && overlap(place, piece.place) && lastIndex >= piece.modifyIndex,
+      ({ place: keyPath, lastIndex }) =>
+        keyPath !== null && overlap(keyPath, piece.place) && lastIndex >= piece.modifyIndex,
     )
     .sort((a, b) => a.snapshot.takenAt.localeCompare(b.snapshot.takenAt));
   return older === undefined ? piece : holderOf(older, pieces);
@@ -60,10 +60,10 @@ function toLoss(pieces: readonly Piece[], now: Now, isOfRemoval: boolean): Loss 
   const first = pieces.reduce((a, b) => (b.snapshot.takenAt < a.snapshot.takenAt ? b : a));
   const seenAtMs = Math.min(...pieces.map((piece) => piece.seenAtMs));
   const parts = toParts(pieces);
-  const places = parts.flatMap(({ place }) => place ?? []);
+  const keyPaths = parts.flatMap(({ place: keyPath }) => keyPath ?? []);
   const leads = isOfRemoval || isLeading(pieces.map(({ kind, weight }) => ({ kind, count: weight })));
   const isWatched = now.watchedFolders.some((folder) =>
-    places.some((place) => overlap(toFolder(folder), place)),
+    keyPaths.some((keyPath) => overlap(toFolder(folder), keyPath)),
   );
   return {
     id: `${first.snapshot.snapshotId}-${seenAtMs.toString(36)}`,
@@ -71,7 +71,7 @@ function toLoss(pieces: readonly Piece[], now: Now, isOfRemoval: boolean): Loss 
     datacenter: now.datacenter,
     count: parts.reduce((sum, { count }) => sum + count, 0),
     parts,
-    folder: commonFolder(places).text || null,
+    folder: commonFolder(keyPaths).text || null,
     snapshot: first.snapshot,
     selections: parts.flatMap(({ selections }) => selections),
     firstSeenAt: new Date(seenAtMs).toISOString(),
@@ -86,9 +86,9 @@ function toLoss(pieces: readonly Piece[], now: Now, isOfRemoval: boolean): Loss 
 function toParts(pieces: readonly Piece[]): MissingPart[] {
   const parts: MissingPart[] = [];
   const outerFirst = pieces.toSorted((a, b) => (a.place?.text.length ?? 0) - (b.place?.text.length ?? 0));
-  for (const { kind, place, count, of, names, selections } of outerFirst) {
-    const outer = parts.find((part) => place !== null && includes(part.place, place));
-    if (outer === undefined) parts.push({ kind, place, count, of, names, selections });
+  for (const { kind, place: keyPath, count, of, names, selections } of outerFirst) {
+    const outer = parts.find((part) => keyPath !== null && includes(part.place, keyPath));
+    if (outer === undefined) parts.push({ kind, place: keyPath, count, of, names, selections });
     else
       Object.assign(outer, { count: outer.count + count, of: Math.max(outer.of, of, outer.count + count) });
   }

@@ -7,13 +7,13 @@ import { readSecretFile } from "#core/kernel/secret-file.ts";
 import { countOf } from "#core/kernel/words.ts";
 import {
   type BackupOptions,
-  type PlaceRestore,
+  type DestinationRestore,
   restoreBackup,
-  restoreFromPlace,
+  restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import type { PlaceConfig } from "#core/storage/contract.ts";
-import { placeOfAddress } from "#core/storage/index.ts";
+import type { DriverConfig } from "#core/storage/contract.ts";
+import { configOfAddress } from "#core/storage/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";
@@ -44,15 +44,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   try {
     const identities = keysIn(values["recovery-key"]);
     const choice = parseChoice(values);
-    const place = values.restore === true ? placeNamed(file) : null;
-    if (place === null && (choice.installation ?? choice.until) !== undefined)
+    const config = values.restore === true ? destinationNamed(file) : null;
+    if (config === null && (choice.installation ?? choice.until) !== undefined)
       throw new UsageError("--installation and --at only work with --restore and a destination.");
     if (values.restore !== true) return await write(options, format, io);
     const done =
-      place === null
+      config === null
         ? await restoreBackup(options)
-        : await restoreFromPlace({ env, config: place, identities, onBytes, ...choice });
-    const lines = "laterCopies" in done ? placeLines(done, hasSecret) : restoredLines(done, options);
+        : await restoreFromDestination({ env, config, identities, onBytes, ...choice });
+    const lines = "laterCopies" in done ? destinationLines(done, hasSecret) : restoredLines(done, options);
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await writeResult(io, format, done, lines);
@@ -65,8 +65,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 /** Returns null for a file. */
-function placeNamed(name: string): PlaceConfig | null {
-  const found = placeOfAddress(name, process.env);
+function destinationNamed(name: string): DriverConfig | null {
+  const found = configOfAddress(name, process.env);
   if (found !== null || !statSync(name, { throwIfNoEntry: false })?.isDirectory()) return found;
   return { kind: "folder", path: path.resolve(name) };
 }
@@ -81,7 +81,7 @@ function keysIn(file: string | undefined): string[] {
   return keys;
 }
 
-function placeLines(done: PlaceRestore, hasSecret: boolean): string[] {
+function destinationLines(done: DestinationRestore, hasSecret: boolean): string[] {
   const utc = (at: string | Date) => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
   return [
     ...done.lines.map((line) => visible(line)),

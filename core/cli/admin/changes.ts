@@ -1,5 +1,5 @@
 import { keyOf } from "#core/kernel/permission.ts";
-import type { LiveState, Loss, MissingPlace, SnapshotChange } from "#core/changes/contract.ts";
+import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/changes/contract.ts";
 import { lossWords } from "#core/changes/names.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
@@ -26,13 +26,13 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       waiting = page.waiting;
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
-    const places = new Map(
+    const keyPaths = new Map(
       rows.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
     );
     const missing: Missing[] = [];
-    for (const place of places.values()) {
-      const found = (await local.execute("changes.list", { ...place, since, limit: 1 })).missing;
-      missing.push(...(found?.places ?? []).map((one) => ({ datacenter: place.datacenter, ...one })));
+    for (const dc of keyPaths.values()) {
+      const found = (await local.execute("changes.list", { ...dc, since, limit: 1 })).missing;
+      missing.push(...(found?.places ?? []).map((one) => ({ datacenter: dc.datacenter, ...one })));
     }
     const { datacenters } = await local.execute("losses.list", { datacenter });
     const losses = datacenters.flatMap((one) => one.losses);
@@ -65,25 +65,25 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 const columns = ["Taken, UTC", "Since", "Datacenter", "Added", "Changed", "Removed", "Keys removed from"];
-type Missing = MissingPlace & { datacenter: string };
+type Missing = MissingPath & { datacenter: string };
 const missingColumns = ["Datacenter", "Keys", "Last in", "Taken, UTC", "Folder or key"];
 const timeOf = (iso: string): string => iso.slice(0, 16).replace("T", " ");
 
 function cellsOf({ takenAt, before, datacenter, added, changed, removed, removedFrom }: SnapshotChange) {
   const counts = [added, changed, removed].map(String);
-  const places = removedFrom.map(({ text }) => (text === "" ? "all keys" : visible(text)));
+  const keyPaths = removedFrom.map(({ text }) => (text === "" ? "all keys" : visible(text)));
   return [
     timeOf(takenAt),
     before === null ? "first" : timeOf(before.takenAt),
     datacenter,
     ...counts,
-    places.join(", "),
+    keyPaths.join(", "),
   ];
 }
 
 function missingCellsOf({ datacenter, keys, of, last, text }: Missing) {
-  const place = text === "" ? "all keys" : visible(text);
-  return [datacenter, `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), place];
+  const keyPath = text === "" ? "all keys" : visible(text);
+  return [datacenter, `${keys} of ${of}`, last.snapshotId, timeOf(last.takenAt), keyPath];
 }
 
 const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Folder, key or names"];

@@ -148,7 +148,7 @@ describe("snapkeep changes", () => {
     expect(await run("changes", "--exit-code")).toMatchObject({ code: 0, errors: "" });
     const records = new Sqlite(path.join(server.dataFolder, "snapkeep.db"), { timeout: 10_000 });
     const kinds = [{ kind: "kv", before: 9, after: 2, added: 1, changed: 0, removed: 8, churn: 0 }];
-    const place = {
+    const keyPath = {
       keyId: "YS8",
       text: "a/\u001b",
       isUtf8: true,
@@ -161,7 +161,7 @@ describe("snapkeep changes", () => {
     records
       .prepare(`INSERT INTO "SnapshotChange" ("id", "clusterId", "datacenter", "takenAt", "beforeId", "beforeAt", "kindsJson",
           "mostlyInJson", "removedFromJson") VALUES ('s-b', 'c-1', 'dc1', ?, 's-a', ?, ?, '[]', ?)`)
-      .run(now, before, JSON.stringify(kinds), JSON.stringify([place]));
+      .run(now, before, JSON.stringify(kinds), JSON.stringify([keyPath]));
     records.close();
     const { code, out } = await run("changes", "--since", "2h", "--exit-code");
     expect(out).toMatch(/dc1 +1 +0 +8 +a\/\\e$/m);

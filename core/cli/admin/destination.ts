@@ -19,9 +19,9 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
     const { destinations } = await local.plan("copies.destinations", {});
     if (format === "json") await io.out.write(`${JSON.stringify(destinations)}\n`);
     else {
-      const rows = destinations.map(({ name, place, enabled, hold, counts }) => [
+      const rows = destinations.map(({ name, place: location, enabled, hold, counts }) => [
         name,
-        place,
+        location,
         String(counts.good),
         hold === null ? (enabled ? "in use" : "disabled") : `on hold: ${hold.text}`,
       ]);

@@ -98,9 +98,9 @@ describe("snapkeep restore", () => {
       /^dc1: restored\n {2}Consul responded with 200, and a new snapshot confirms that dc1 has the restored data: /,
     );
     const steps = ["Verifying a.snap…", "Verified: ", "dc1 at http", "Saved to ", "Sending ", "Comparing "];
-    const places = steps.map((step) => errors.indexOf(step));
-    expect(places).toEqual([...places].sort((a, b) => a - b));
-    expect(places).not.toContain(-1);
+    const positions = steps.map((step) => errors.indexOf(step));
+    expect(positions).toEqual([...positions].sort((a, b) => a - b));
+    expect(positions).not.toContain(-1);
     expect(errors).toMatch(/Warning: Vault stores .* Under safe\/\..* Seal or stop Vault.*Saved to /s);
     expect(await isReplaced("marked-whole")).toBe(true);
     const safety = path.join(room.folder, kept);

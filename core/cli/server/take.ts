@@ -20,12 +20,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   names(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = formatOf(values, take.flags);
   const api = connect(values);
-  const place = choose(await api<DatacenterList>("/datacenters"), values);
-  if (!("datacenter" in place)) {
-    await complain(io, visible(`Snapkeep can't reach ${place.clusterName}. ${sentence(place.problem)}`));
+  const cluster = choose(await api<DatacenterList>("/datacenters"), values);
+  if (!("datacenter" in cluster)) {
+    await complain(io, visible(`Snapkeep can't reach ${cluster.clusterName}. ${sentence(cluster.problem)}`));
     return exitCodes.found;
   }
-  const { clusterId, datacenter } = place;
+  const { clusterId, datacenter } = cluster;
   const { note, pin } = values;
   const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, note, pin });
   const snapshot = await waitForEnd(api, id, io);

@@ -42,7 +42,7 @@ async function foldersOfDestinations(env: Env): Promise<string[]> {
     env,
     mayMigrate: false,
   });
-  return destinations.flatMap(({ kind, place }) => (kind === "folder" ? [place] : []));
+  return destinations.flatMap(({ kind, place: location }) => (kind === "folder" ? [location] : []));
 }
 
 /** The file with the setup token stays until the next start, so only the database knows this. */

@@ -35,14 +35,14 @@ export async function migratePostgresql(
     assertKey?: ((known: string | null) => void) | undefined;
   },
 ): Promise<string[]> {
-  const place = shownAddress(options.url);
-  await assertServer(client, place);
+  const address = shownAddress(options.url);
+  await assertServer(client, address);
   const known = readMigrations(options.folder);
   await client.query("BEGIN");
   try {
     await client.query(`SET LOCAL search_path = ${quoted(client.schema)}; SET LOCAL statement_timeout = 0`);
     const applied = await appliedIn(client);
-    assertKnown(applied, known, place);
+    assertKnown(applied, known, address);
     const done = new Set(applied.map((row) => row.migration_name));
     const pending = known.filter((migration) => !done.has(migration.name));
     if (pending.length > 0 && !options.mayMigrate)
@@ -50,8 +50,8 @@ export async function migratePostgresql(
         code: "conflict",
         userMessage:
           applied.length === 0
-            ? `No Snapkeep data in ${place}. Start the server once.`
-            : `The data in ${place} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
+            ? `No Snapkeep data in ${address}. Start the server once.`
+            : `The data in ${address} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
       });
     if (pending.length > 0) {
       options.assertKey?.(applied.length === 0 ? null : await keyMarkOf(client));
@@ -63,7 +63,7 @@ export async function migratePostgresql(
         if (applied.length === 0 && [deniedCode, readOnlyCode].includes(codeOf(cause))) throw cause;
         throw new AppError({
           code: "conflict",
-          userMessage: `Migration ${name} failed: ${cause.message}. The database ${place} was not changed.`,
+          userMessage: `Migration ${name} failed: ${cause.message}. The database ${address} was not changed.`,
           cause,
         });
       });
@@ -91,7 +91,7 @@ export async function assertUsable(
   if (applied.length > 0) options.assertKey(await keyMarkOf(client));
 }
 
-export async function assertServer(client: Pick<Connection, "query">, place: string): Promise<void> {
+export async function assertServer(client: Pick<Connection, "query">, address: string): Promise<void> {
   const { rows } = await client.query<{ version: string; number: string; encoding: string }>(
     `SELECT current_setting('server_version') AS "version", current_setting('server_version_num') AS "number",
       current_setting('server_encoding') AS "encoding"`,
@@ -100,12 +100,12 @@ export async function assertServer(client: Pick<Connection, "query">, place: str
   if (Number(server.number) < oldestVersion)
     throw new AppError({
       code: "conflict",
-      userMessage: `Snapkeep requires PostgreSQL 15 or later. ${place} runs ${server.version}.`,
+      userMessage: `Snapkeep requires PostgreSQL 15 or later. ${address} runs ${server.version}.`,
     });
   if (server.encoding !== "UTF8")
     throw new AppError({
       code: "conflict",
-      userMessage: `The database ${place} has the encoding ${server.encoding}. Create it with ENCODING 'UTF8' TEMPLATE template0.`,
+      userMessage: `The database ${address} has the encoding ${server.encoding}. Create it with ENCODING 'UTF8' TEMPLATE template0.`,
     });
 }
 

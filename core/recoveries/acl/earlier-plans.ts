@@ -18,10 +18,10 @@ export type EarlierPlans = {
 
 export async function readEarlierPlans(
   { store, files, clock }: { store: RecoveryStore; files: RecoveryFiles; clock: Clock },
-  place: Pick<RecoveryRecord, "clusterId" | "datacenter">,
+  dc: Pick<RecoveryRecord, "clusterId" | "datacenter">,
 ): Promise<EarlierPlans> {
   const found: EarlierPlans = { oldIds: new Map(), erased: new Map() };
-  const rows = await store.appliedIn(place, new Date(clock.nowMs() - valuesKeptDays * dayMs));
+  const rows = await store.appliedIn(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
   for (const { id } of rows.filter((row) => selectsAcls(parseSelections(row)))) {
     const results = await loadResults(files, id);
     for await (const { text } of files.lines(id, "items")) {

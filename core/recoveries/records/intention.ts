@@ -2,12 +2,12 @@ import { isHidden, type Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, markOf, type PlainFields, pick, textIn } from "./kind.ts";
 
-const place = ["SourceNS", "SourceName", "DestinationNS", "DestinationName", "SourceType"];
+const endpointFields = ["SourceNS", "SourceName", "DestinationNS", "DestinationName", "SourceType"];
 const toBody = (fields: PlainFields): PlainFields => ({
-  ...pick(fields, [...place, "Description", "Action", "Permissions", "Meta"]),
+  ...pick(fields, [...endpointFields, "Description", "Action", "Permissions", "Meta"]),
 });
-const toPlace = (fields: PlainFields): string =>
-  place.map((name) => textIn(fields, name) || (name.endsWith("NS") ? "default" : "")).join("\n");
+const toEndpoints = (fields: PlainFields): string =>
+  endpointFields.map((name) => textIn(fields, name) || (name.endsWith("NS") ? "default" : "")).join("\n");
 
 /**
  * Intentions, identified by source and destination. Since 1.9, they are config entries of the kind service-intentions.
@@ -20,7 +20,7 @@ export const intention: KindEndpoint = {
   rights: (body) => [{ Resource: "intention", Segment: textIn(body, "DestinationName"), Access: "write" }],
   find: async (reading, body) => {
     const all = await getList(reading, "/v1/connect/intentions");
-    const found = all.find((one) => toPlace(one) === toPlace(body));
+    const found = all.find((one) => toEndpoints(one) === toEndpoints(body));
     if (found === undefined) {
       await assertNotHidden(reading, body);
       return null;

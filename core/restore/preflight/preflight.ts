@@ -43,7 +43,7 @@ export type PreflightDeps = {
   running: (clusterId: string, datacenter: string) => Promise<{ restores: number; recoveries: number }>;
 };
 
-export type Place = { snapshotId: string; clusterId: string; datacenter: string };
+export type PreflightTarget = { snapshotId: string; clusterId: string; datacenter: string };
 export type PreflightContext = {
   token: string | undefined;
   signal: AbortSignal;
@@ -75,17 +75,17 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   /** The checks of the target's current state. */
   async function targetLines(
-    place: Place,
+    target: PreflightTarget,
     token: string | undefined,
     { known, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
-    const { clusterId, datacenter, snapshotId } = place;
+    const { clusterId, datacenter, snapshotId } = target;
     const current = await health.check(clusterId, datacenter);
     const lines = healthLines(current);
-    const primary = current.state === "ok" ? await primaryOf(place) : null;
+    const primary = current.state === "ok" ? await primaryOf(target) : null;
     if (current.state === "ok") {
       const facts = known ?? (await factsOf(snapshotId));
-      lines.push(...(await tokenFacts(place, token, { ...facts, ...current, primary })));
+      lines.push(...(await tokenFacts(target, token, { ...facts, ...current, primary })));
     }
     const { restores, recoveries } = await deps.running(clusterId, datacenter);
     lines.push(
@@ -99,7 +99,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   /** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
-  async function primaryOf({ clusterId, datacenter }: Place): Promise<Primary | null> {
+  async function primaryOf({ clusterId, datacenter }: PreflightTarget): Promise<Primary | null> {
     return readPrimary(await clusters.client(clusterId), datacenter).catch(() => null);
   }
 
@@ -107,9 +107,9 @@ export function createPreflightChecks(deps: PreflightDeps) {
    * @param liveBytes the size of the target's state if it was just read; null: use its last stored snapshot.
    * @param mustBeKnown whether an unknown size matters. Otherwise, the size of the selected archive is assumed.
    */
-  async function room(place: Place, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
-    const { archiveBytes: chosenBytes } = await snapshots.get(place.snapshotId);
-    const last = await snapshots.lastOf(place.clusterId, place.datacenter);
+  async function room(target: PreflightTarget, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
+    const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
+    const last = await snapshots.lastOf(target.clusterId, target.datacenter);
     return roomLine({
       freeBytes: await snapshots.freeBytes(),
       liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),
@@ -118,11 +118,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   async function tokenFacts(
-    place: Place,
+    target: PreflightTarget,
     token: string | undefined,
     facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: Primary | null },
   ) {
-    const { datacenter, clusterId, snapshotId } = place;
+    const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.client(clusterId);
     const inUse = await readTokenInUse(client, datacenter, token);
     const targetVersion = facts.consulVersion;
@@ -148,11 +148,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   async function snapshotLines(
-    place: Place,
+    target: PreflightTarget,
     { snapshot, facts, current }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth },
     { token, signal }: PreflightContext,
   ) {
-    const { clusterId, datacenter } = place;
+    const { clusterId, datacenter } = target;
     const client = await clusters.client(clusterId);
     const index = await contents.indexOf(await snapshots.stored(snapshot.id));
     const lines = await versionLines({
@@ -183,8 +183,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
     return lines;
   }
 
-  async function compareWithLive(place: Place, context: PreflightContext): Promise<Comparison> {
-    const { clusterId, datacenter, snapshotId } = place;
+  async function compareWithLive(target: PreflightTarget, context: PreflightContext): Promise<Comparison> {
+    const { clusterId, datacenter, snapshotId } = target;
     const input = { a: { clusterId, datacenter }, b: { snapshotId } };
     const { id, start } = await comparisons.prepare(input, "preflight", context.token);
     context.onComparison(id);
@@ -193,7 +193,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   /** Compares the number of records in the selected archive and in the live state. */
-  async function fewerThan({ clusterId, datacenter, snapshotId }: Place, archive: StoredArchive) {
+  async function fewerThan({ clusterId, datacenter, snapshotId }: PreflightTarget, archive: StoredArchive) {
     const { removalPercent } = await clusters.get(clusterId);
     const [snapshot, live] = [
       await countRecords(await contents.indexOf(await snapshots.stored(snapshotId))),
@@ -205,7 +205,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   /** Checks the archive, and the changes that a restore would make. */
   async function archiveAndImpact(
-    place: Place,
+    target: PreflightTarget,
     snapshot: SnapshotDetail,
     current: DatacenterHealth,
     context: PreflightContext,
@@ -221,49 +221,49 @@ export function createPreflightChecks(deps: PreflightDeps) {
     let liveBytes: number | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
-      const ready = await compareWithLive(place, context);
+      const ready = await compareWithLive(target, context);
       liveBytes = ready.a.archiveBytes;
       if (ready.state === "ready") {
         const impact = await readImpact(comparisons, ready);
         const [live] = comparisons.archives(ready.id);
         const wayBack = wayBackLine(loadFaultsIn(await contents.indexOf(live)), current.consulVersion);
-        const fewer = await fewerThan(place, live);
+        const fewer = await fewerThan(target, live);
         const compared = pass("impact", "Compared with the live data");
         const lines = [verified, compared, wayBack, ...(fewer === null ? [] : [fewer])];
         return { lines, impact, liveIndex: ready.a.raftIndex, comparisonId: ready.id, liveBytes };
       }
       problem = ready.failureText;
     }
-    const report = await verifyStored(await snapshots.stored(place.snapshotId), context.signal);
-    if (!report.ok) await snapshots.recheckArchive(place.snapshotId);
+    const report = await verifyStored(await snapshots.stored(target.snapshotId), context.signal);
+    if (!report.ok) await snapshots.recheckArchive(target.snapshotId);
     const lines = report.ok
       ? [verified, ...(problem === null ? [] : [unreadableLine(problem)])]
       : [damagedLine(report.findings[0]?.text ?? "The archive has changed since it was stored.")];
     return { lines, ...none, liveBytes };
   }
 
-  async function runAll(place: Place, context: PreflightContext): Promise<Found> {
-    const snapshot = await snapshots.get(place.snapshotId);
+  async function runAll(target: PreflightTarget, context: PreflightContext): Promise<Found> {
+    const snapshot = await snapshots.get(target.snapshotId);
     context.onPhase("target");
-    const facts = await factsOf(place.snapshotId).catch(async (error: unknown) => {
+    const facts = await factsOf(target.snapshotId).catch(async (error: unknown) => {
       const failure = toAppError(error);
       // Only errors about the archive are findings. Other errors are ours.
       if (failure.code !== "archive_invalid" && failure.code !== "not_found") throw error;
-      await snapshots.recheckArchive(place.snapshotId);
+      await snapshots.recheckArchive(target.snapshotId);
       return failure.userMessage;
     });
     if (typeof facts === "string")
       return { lines: [damagedLine(facts)], impact: null, liveIndex: null, comparisonId: null };
-    const { current, lines, primary } = await targetLines(place, context.token, { known: facts });
-    lines.push(...(await snapshotLines(place, { snapshot, facts, current }, context)));
+    const { current, lines, primary } = await targetLines(target, context.token, { known: facts });
+    lines.push(...(await snapshotLines(target, { snapshot, facts, current }, context)));
     context.onLines(inOrder(lines));
     context.signal.throwIfAborted();
-    const { liveBytes, ...found } = await archiveAndImpact(place, snapshot, current, context);
+    const { liveBytes, ...found } = await archiveAndImpact(target, snapshot, current, context);
     // Checked last, because the copy of the live state is on the disk now.
-    lines.push(await room(place, liveBytes, current.state === "ok"));
+    lines.push(await room(target, liveBytes, current.state === "ok"));
     const { impact, liveIndex } = found;
     if (primary !== null)
-      lines.push(primaryLine(place.datacenter, primary, impact === null ? null : impact.replicated));
+      lines.push(primaryLine(target.datacenter, primary, impact === null ? null : impact.replicated));
     const changes = impact?.total ?? null;
     const ageMs = Math.max(0, clock.nowMs() - Date.parse(snapshot.takenAt));
     const index = liveIndex ?? current.raftIndex;
@@ -282,13 +282,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
     runAll,
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
-    async repeatQuickChecks(place: Place, token: string | undefined): Promise<CheckResult[]> {
-      const { current, lines } = await targetLines(place, token, { ownRestores: 1 });
+    async repeatQuickChecks(target: PreflightTarget, token: string | undefined): Promise<CheckResult[]> {
+      const { current, lines } = await targetLines(target, token, { ownRestores: 1 });
       // A rollback has no preflight, and the servers may have another version now.
-      const index = await contents.indexOf(await snapshots.stored(place.snapshotId));
+      const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
       lines.push(loadLine(loadFaultsIn(index), current.consulVersion));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
-      return [...lines, await room(place, null, false)];
+      return [...lines, await room(target, null, false)];
     },
 
     /**

@@ -15,7 +15,7 @@ type Target = {
   kind: string;
   id: string;
   label: string;
-  places: { clusterId: string | null; datacenter: string | null }[];
+  scopes: { clusterId: string | null; datacenter: string | null }[];
 };
 
 export function createRepairOperations(restores: RestoreService, targetOf: (id: string) => Promise<Target>) {
@@ -72,7 +72,7 @@ export function createRepairOperations(restores: RestoreService, targetOf: (id: 
       // The token belongs to the whole cluster, so a role for one datacenter isn't enough.
       target: async (_, input) => {
         const target = await targetOf(input.id);
-        return { ...target, places: target.places.map((place) => ({ ...place, datacenter: null })) };
+        return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
       judge: ({ accessorId }) => ({
         outcome: "ok",

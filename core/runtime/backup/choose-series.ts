@@ -2,7 +2,7 @@ import { readMarker } from "#core/copies/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { createSealedPlace, type Listed, type RemovablePlace } from "#core/storage/index.ts";
+import { createEncryptingDriver, type Listed, type RemovableDriver } from "#core/storage/index.ts";
 import { type Asked, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
 import { databaseName } from "./held.ts";
 import type { Landing } from "./land.ts";
@@ -36,7 +36,7 @@ const refusal = (userMessage: string): AppError => new AppError({ code: "invalid
  * @throws AppError with an explanation if none can be used.
  */
 export async function chooseSeries(
-  { opened, listed, where }: { opened: RemovablePlace; listed: readonly Listed[]; where: string },
+  { opened, listed, where }: { opened: RemovableDriver; listed: readonly Listed[]; where: string },
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
   const all = seriesIn(listed);
@@ -54,7 +54,7 @@ export async function chooseSeries(
     ...{ hasKit: identities.length > 0, hasKey: key !== null },
   };
   const { candidates, wanted, passedOver } = candidatesOf(all, asked);
-  const place = createSealedPlace(opened, { recipients: [], identities });
+  const driver = createEncryptingDriver(opened, { recipients: [], identities });
   const faults: string[] = [];
   const noneFits = (): AppError => {
     const whose = wanted === null ? "" : ` of installation ${wanted}`;
@@ -91,7 +91,7 @@ export async function chooseSeries(
       for (const series of candidates) {
         // The recovery kit authenticates an encrypted series.
         const its = series.isSealed || series.owner === null ? null : key;
-        const reading = { place, series, landing, onBytes, key: its, until: asked.until };
+        const reading = { driver, series, landing, onBytes, key: its, until: asked.until };
         const read = await tryDatabase(reading);
         await landing.drop(changesName);
         if (read === null) {

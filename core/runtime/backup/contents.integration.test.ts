@@ -6,8 +6,8 @@ import { Decrypter } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { parseCopyName } from "#core/copies/index.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { type PlaceConfig, placeConfig } from "#core/storage/contract.ts";
-import { openPlace } from "#core/storage/index.ts";
+import { type DriverConfig, driverConfig } from "#core/storage/contract.ts";
+import { openDriver } from "#core/storage/index.ts";
 import { type AzureServer, hasAzure, startAzureServer } from "#testing/azure-server.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -39,7 +39,7 @@ function listedFor(column: keyof typeof columns): Row[] {
 
 type Watched = {
   name: string;
-  config: PlaceConfig;
+  config: DriverConfig;
   isForAll: boolean;
   kit: string | null;
   /** What was found in each file so far. */
@@ -81,7 +81,7 @@ afterAll(async () => {
 });
 
 /** A location of each kind. */
-async function locations(name: string): Promise<PlaceConfig[]> {
+async function locations(name: string): Promise<DriverConfig[]> {
   mkdirSync(path.join(room, name));
   await s3?.createBucket(name);
   await azure?.createContainer(name);
@@ -90,7 +90,7 @@ async function locations(name: string): Promise<PlaceConfig[]> {
     { kind: "folder", path: path.join(room, name) },
     ...(s3 ? [{ kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey }] : []),
     ...(azure ? [{ kind: "azure", account: azure.endpoint, container: name, key: azure.accountKey }] : []),
-  ].map((config) => placeConfig.parse(config));
+  ].map((config) => driverConfig.parse(config));
 }
 
 async function encrypt(one: Watched, id: string): Promise<void> {
@@ -122,10 +122,10 @@ function rowsIn({ isForAll }: Watched, name: string, packed: Buffer): Row[] {
 
 async function contentsOf(one: Watched): Promise<Row[]> {
   const targets = createTargetPolicy(true);
-  const place = await openPlace(one.config, { targets, signal: new AbortController().signal });
+  const driver = await openDriver(one.config, { targets, signal: new AbortController().signal });
   const found = new Set<Row>();
-  for await (const { name } of place.list()) {
-    const source = one.found.has(name) ? null : await place.open(name);
+  for await (const { name } of driver.list()) {
+    const source = one.found.has(name) ? null : await driver.open(name);
     if (source !== null) {
       const decrypter = new Decrypter();
       if (one.kit !== null) decrypter.addIdentity(one.kit);
@@ -136,7 +136,7 @@ async function contentsOf(one: Watched): Promise<Row[]> {
     if (one.kit !== null) expect(name, one.name).toMatch(/\.age$|^snapkeep-destination\.json$/);
     for (const row of one.found.get(name) ?? []) found.add(row);
   }
-  place.close();
+  driver.close();
   return rows.filter((row) => found.has(row));
 }
 

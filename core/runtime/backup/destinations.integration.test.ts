@@ -46,14 +46,14 @@ const start = (dataFolder: string, env: Record<string, string> = {}) =>
   startRuntime({ consulAddress: consul.server.httpAddress, clock, dataFolder, env });
 
 /** The destination: a folder of this host, or a bucket with the variables for its programs. */
-type Place = { config: SaveDestinationInput["config"]; address: string; env: Record<string, string> };
-const places = {
-  async folder(name: string): Promise<Place> {
+type TestDestination = { config: SaveDestinationInput["config"]; address: string; env: Record<string, string> };
+const destinations = {
+  async folder(name: string): Promise<TestDestination> {
     const disk = path.join(room, `${name}-disk`);
     mkdirSync(disk);
     return { config: { kind: "folder", path: disk }, address: disk, env: {} };
   },
-  async bucket(name: string): Promise<Place> {
+  async bucket(name: string): Promise<TestDestination> {
     await s3.createBucket(name);
     const { endpoint, accessKeyId, secretAccessKey } = s3;
     return {
@@ -85,7 +85,7 @@ async function encrypt(snapkeep: TestRuntime, id: string, file: string): Promise
   writeFileSync(file, `# recovery kit\r\n${recoveryKey.toLowerCase()}\r\n`);
 }
 
-async function restore(dataFolder: string, { address, env }: Place, args: string[] = []) {
+async function restore(dataFolder: string, { address, env }: TestDestination, args: string[] = []) {
   const { ended } = await startRecordsCommand(dataFolder, ["backup", "--restore", address, ...args], env);
   return ended;
 }
@@ -103,12 +103,12 @@ const cases = [
 describe.runIf(hasS3)("the host is lost, and all that is left is a destination", () => {
   it.each(cases)("a $kind that needs the $needs", async ({ kind, isSealed, hasSecret, needs }) => {
     const name = `loss-${needs.replaceAll(" ", "-")}`;
-    const place = await places[kind](name);
+    const destination = await destinations[kind](name);
     const env = hasSecret ? secret : {};
     const lost = path.join(room, `${name}-lost`);
     mkdirSync(lost);
     const snapkeep = await start(lost, env);
-    const { id } = await snapkeep.execute("copies.saveDestination", { name, config: place.config });
+    const { id } = await snapkeep.execute("copies.saveDestination", { name, config: destination.config });
     const kit = path.join(room, `${name}-kit`);
     if (isSealed) await encrypt(snapkeep, id, kit);
     const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
@@ -120,10 +120,10 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
 
     const dataFolder = path.join(room, `${name}-new`, "data");
     if (isSealed)
-      expect((await restore(dataFolder, place)).errors).toContain(
+      expect((await restore(dataFolder, destination)).errors).toContain(
         "are encrypted. Put the key of the recovery kit",
       );
-    const done = await restore(dataFolder, place, isSealed ? ["--recovery-key", kit] : []);
+    const done = await restore(dataFolder, destination, isSealed ? ["--recovery-key", kit] : []);
     expect(done).toMatchObject({ code: 0, errors: "" });
     expect(done.out).toMatch(
       /restored the database as of \d{4}-\d\d-\d\d \d\d:\d\d UTC\. Changes made later are lost\./,
@@ -157,7 +157,7 @@ it.runIf(hasS3 && process.getuid?.() === 0)(
   async () => {
     const user = 12_345;
     const startedBy = ["setpriv", `--reuid=${user}`, `--regid=${user}`, "--clear-groups"];
-    const { config, address, env } = await places.bucket("killed");
+    const { config, address, env } = await destinations.bucket("killed");
     const options = { consulAddress: consul.server.httpAddress, env: secret };
     const lost = await startKillableServer(options);
     await lost.execute("copies.saveDestination", { name: "bucket", config });
@@ -200,18 +200,18 @@ it.runIf(hasS3 && process.getuid?.() === 0)(
 
 describe("backups in a destination", () => {
   let snapkeep: TestRuntime;
-  let place: Place;
+  let destination: TestDestination;
   const parts = () =>
-    readdirSync(place.address, { recursive: true, encoding: "utf8" })
+    readdirSync(destination.address, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".tar.gz"))
       .sort();
 
   beforeAll(async () => {
-    place = await places.folder("parts");
+    destination = await destinations.folder("parts");
     const lived = path.join(room, "parts-lived");
     mkdirSync(lived);
     snapkeep = await start(lived, secret);
-    await snapkeep.execute("copies.saveDestination", { name: "parts", config: place.config });
+    await snapkeep.execute("copies.saveDestination", { name: "parts", config: destination.config });
     for (const value of ["1", "2", "3"]) await liveOn(snapkeep, value);
   });
   afterAll(() => snapkeep?.remove());
@@ -229,8 +229,8 @@ describe("backups in a destination", () => {
   });
 
   it("are restored up to the first damaged part, which is named", async () => {
-    const copy = { ...place, address: path.join(room, "parts-damaged") };
-    cpSync(place.address, copy.address, { recursive: true });
+    const copy = { ...destination, address: path.join(room, "parts-damaged") };
+    cpSync(destination.address, copy.address, { recursive: true });
     const last = path.join(copy.address, parts().at(-1) ?? "");
     truncateSync(last, 200);
     const dataFolder = path.join(room, "parts-damaged-data");
@@ -249,7 +249,7 @@ describe("backups in a destination", () => {
       ...secret,
       SNAPKEEP_AUDIT_ANCHOR_FILE: anchors,
     });
-    const own = await places.folder("anchored");
+    const own = await destinations.folder("anchored");
     await lived.execute("copies.saveDestination", { name: "anchored", config: own.config });
     const id = await liveOn(lived, "1");
     await lived.execute("snapshots.note", { id, note: "lost" });
@@ -268,7 +268,7 @@ describe("backups in a destination", () => {
   });
 
   it("raise an alert when they are old, also if none has failed", async () => {
-    const copy = await places.folder("old");
+    const copy = await destinations.folder("old");
     const lost = await start(path.join(room, "old-lost"), secret);
     await lost.execute("copies.saveDestination", { name: "old", config: copy.config });
     await liveOn(lost, "1");
@@ -298,35 +298,35 @@ describe("backups in a destination", () => {
   });
 
   it("leave nothing where none is whole, or where there is none", async () => {
-    const copy = { ...place, address: path.join(room, "parts-none") };
-    cpSync(place.address, copy.address, { recursive: true });
+    const copy = { ...destination, address: path.join(room, "parts-none") };
+    cpSync(destination.address, copy.address, { recursive: true });
     truncateSync(path.join(copy.address, parts()[0] ?? ""), 200);
     const dataFolder = path.join(room, "parts-none-data");
     expect((await restore(dataFolder, copy)).errors).toContain("is whole. The backup of");
     expect(readdirSync(dataFolder)).toEqual(["instance.lock"]);
-    const empty = { ...place, address: path.join(room, "parts-empty") };
+    const empty = { ...destination, address: path.join(room, "parts-empty") };
     mkdirSync(empty.address);
     expect((await restore(dataFolder, empty)).errors).toContain("has no backup of Snapkeep's database");
   });
 
   it("begin again where the first part was deleted", async () => {
-    rmSync(path.join(place.address, parts()[0] ?? ""));
+    rmSync(path.join(destination.address, parts()[0] ?? ""));
     passedMs += 11 * 60_000;
     await snapkeep.runtime.backUp();
     const dataFolder = path.join(room, "parts-again-data");
-    expect((await restore(dataFolder, place)).out).toContain("restored the database");
+    expect((await restore(dataFolder, destination)).out).toContain("restored the database");
   });
 
   it("never fill a mount point whose disk isn't mounted", async () => {
-    const aside = `${place.address}-aside`;
-    cpSync(place.address, aside, { recursive: true });
-    rmSync(place.address, { recursive: true });
-    mkdirSync(place.address);
+    const aside = `${destination.address}-aside`;
+    cpSync(destination.address, aside, { recursive: true });
+    rmSync(destination.address, { recursive: true });
+    mkdirSync(destination.address);
     passedMs += 11 * 60_000;
     await snapkeep.runtime.backUp();
-    expect(readdirSync(place.address)).toEqual([]);
-    rmSync(place.address, { recursive: true });
-    cpSync(aside, place.address, { recursive: true });
+    expect(readdirSync(destination.address)).toEqual([]);
+    rmSync(destination.address, { recursive: true });
+    cpSync(aside, destination.address, { recursive: true });
     rmSync(aside, { recursive: true });
     await snapkeep.runtime.copy();
   });
@@ -334,31 +334,31 @@ describe("backups in a destination", () => {
   it("don't count if the disk is unmounted while they are written, and begin again", async () => {
     const { destinations } = await snapkeep.execute("copies.destinations", {});
     const packed = path.join(snapkeep.dataFolder, "backups", `${destinations[0]?.id}.tar.gz`);
-    const aside = `${place.address}-aside`;
+    const aside = `${destination.address}-aside`;
     await liveOn(snapkeep, "4");
     const before = await stateOf(snapkeep);
     passedMs += 11 * 60_000;
     const round = snapkeep.runtime.backUp();
     while (!existsSync(packed)) await nextTurn();
-    renameSync(place.address, aside);
-    mkdirSync(place.address);
+    renameSync(destination.address, aside);
+    mkdirSync(destination.address);
     await round;
     expect(await stateOf(snapkeep)).toEqual(before);
-    rmSync(place.address, { recursive: true });
-    renameSync(aside, place.address);
+    rmSync(destination.address, { recursive: true });
+    renameSync(aside, destination.address);
     await liveOn(snapkeep, "5");
     expect(path.basename(parts().at(-1) ?? "")).toBe("000000.tar.gz");
   });
 
   it("an error of a destination is reported, and the backup is repeated", async () => {
-    const blocked = path.join(place.address, "snapkeep-database");
+    const blocked = path.join(destination.address, "snapkeep-database");
     const aside = `${blocked}-aside`;
     cpSync(blocked, aside, { recursive: true });
     rmSync(blocked, { recursive: true });
     writeFileSync(blocked, "in the way");
     passedMs += 11 * 60_000;
     await snapkeep.runtime.backUp();
-    expect(await stateOf(snapkeep)).toMatchObject({ fault: expect.stringContaining(place.address) });
+    expect(await stateOf(snapkeep)).toMatchObject({ fault: expect.stringContaining(destination.address) });
     passedMs += 61 * 60_000;
     await snapkeep.runtime.watch();
     const { alarms } = await snapkeep.execute("alerts.list", {});

@@ -1,11 +1,11 @@
 import path from "node:path";
-import type { createOwnership, createPlaces, DestinationRecord } from "#core/copies/index.ts";
+import type { createOwnership, createDrivers, DestinationRecord } from "#core/copies/index.ts";
 import { getsDatabase } from "#core/copies/names.ts";
 import { backupPrefix, type Deletion } from "#core/deletion/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { CopyPlace, Listed } from "#core/storage/index.ts";
+import type { Driver, Listed } from "#core/storage/index.ts";
 import { markOf } from "#core/db/index.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
@@ -14,31 +14,31 @@ import { unwantedObjects, type Wanted } from "./unwanted.ts";
 import { isComplete, isFull, type WritingDeps, type Written, writePart } from "./write-series.ts";
 
 export type InDestinationDeps = WritingDeps & {
-  places: Pick<ReturnType<typeof createPlaces>, "kitOf" | "isSealed">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isSealed">;
   ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
   log: Logger;
 };
-type Visit = { destination: DestinationRecord; place: CopyPlace; owner: OwnSeries };
+type Visit = { destination: DestinationRecord; driver: Driver; owner: OwnSeries };
 
 /** Brings the backups in one destination up to date. @param folder where parts are packed. */
 export function createInDestination(deps: InDestinationDeps, folder: string) {
-  const { places, ownership, clock, log } = deps;
+  const { drivers, ownership, clock, log } = deps;
   const heldFiles = createHeldFiles(deps.dataFolder);
   const written = new Map<string, Written & { terms: string }>();
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
   const termsOf = (destination: DestinationRecord): string =>
-    [destination.sealedConfig, places.kitOf(destination), getsDatabase(destination), markOf(deps.box)].join();
+    [destination.sealedConfig, drivers.kitOf(destination), getsDatabase(destination), markOf(deps.box)].join();
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
-  const isHeld = async ({ destination, place }: Visit): Promise<boolean> =>
-    (await ownership.whyHeld(destination, place, { atOnce: true })) !== null;
+  const isHeld = async ({ destination, driver }: Visit): Promise<boolean> =>
+    (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
 
   async function wantedIn({ destination, owner }: Visit) {
-    const isSealed = places.isSealed(destination);
+    const isSealed = drivers.isSealed(destination);
     const getsValues = isSealed && getsDatabase(destination) && destination.databaseChoice !== "inherited";
-    const kit = places.kitOf(destination);
+    const kit = drivers.kitOf(destination);
     const local = await heldFiles();
     const files = local
       .filter(({ name }) => getsValues || !hasValues(name))
@@ -52,11 +52,11 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     return { isSealed, files, wanted };
   }
 
-  async function removeUnwanted({ destination, place }: Visit, listed: readonly Listed[], wanted: Wanted) {
+  async function removeUnwanted({ destination, driver }: Visit, listed: readonly Listed[], wanted: Wanted) {
     if (!ownership.mayDelete(destination)) return;
     for (const name of unwantedObjects(listed, wanted))
-      await deps.deletion.removeBackup(place, name).catch((error: unknown) => {
-        place.signal.throwIfAborted();
+      await deps.deletion.removeBackup(driver, name).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
         // A bucket that locks everything doesn't allow this.
         log.debug({ destination: destination.name, name, err: error }, "old backup could not be removed");
       });
@@ -82,33 +82,33 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
 
     /** @returns whether the location could be used. */
     async backUp(visit: Visit): Promise<boolean> {
-      const { destination, place } = visit;
+      const { destination, driver } = visit;
       if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
       const { isSealed, files, wanted } = await wantedIn(visit);
-      const listed = await backupsIn(place);
+      const listed = await backupsIn(driver);
       const before = seriesFor(visit, listed, isSealed);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.
       await removeUnwanted(visit, listed, { ...wanted, current: isNew ? null : before.series });
       const file = path.join(folder, `${destination.id}.tar.gz`);
-      const after = await writePart(deps, before, { place, listed, files, file });
+      const after = await writePart(deps, before, { driver, listed, files, file });
       // If the disk was unmounted meanwhile, this part is missing on it, and later parts couldn't be restored.
       if (destination.kind === "folder" && (await isHeld(visit))) {
         written.delete(destination.id);
         return false;
       }
       written.set(destination.id, { ...after, terms: before.terms });
-      if (isNew) await removeUnwanted(visit, await backupsIn(place), { ...wanted, current: after.series });
+      if (isNew) await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: after.series });
       return true;
     },
 
     /** Deletes the backups. @returns whether the location could be used. @throws AppError if some stay. */
     async clear(visit: Visit): Promise<boolean> {
-      const { destination, place } = visit;
+      const { destination, driver } = visit;
       if ((await isHeld(visit)) || !ownership.mayDelete(destination)) return false;
       const { wanted } = await wantedIn(visit);
-      await removeUnwanted(visit, await backupsIn(place), { ...wanted, current: null });
-      const { length } = await backupsIn(place);
+      await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: null });
+      const { length } = await backupsIn(driver);
       if (length === 0) return !(await isHeld(visit));
       throw conflict(
         `Snapkeep can't delete ${countOf(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
@@ -117,9 +117,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
   };
 }
 
-async function backupsIn(place: CopyPlace): Promise<Listed[]> {
+async function backupsIn(driver: Driver): Promise<Listed[]> {
   const found: Listed[] = [];
-  for await (const one of place.list(backupPrefix.slice(0, -1)))
+  for await (const one of driver.list(backupPrefix.slice(0, -1)))
     if (one.name.startsWith(backupPrefix)) found.push(one);
   return found;
 }

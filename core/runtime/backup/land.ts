@@ -34,11 +34,11 @@ export async function landDataFolder<Report extends { names: readonly string[] }
 ): Promise<Report & { dataFolder: string }> {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const archives = archivesFolderOf(env);
-  const placeOf = (name: string) =>
+  const pathOf = (name: string) =>
     name.startsWith(`${archivesName}/`)
       ? path.join(archives, path.posix.basename(name))
       : path.join(dataFolder, ...name.split("/"));
-  const unfinished = (name: string) => `${placeOf(name)}${unfinishedSuffix}`;
+  const unfinished = (name: string) => `${pathOf(name)}${unfinishedSuffix}`;
   const journal = path.join(dataFolder, journalName);
   const leftovers = async () => [
     ...(await leftoversIn(dataFolder, dataFolder, "set SNAPKEEP_DATA to another folder")),
@@ -67,10 +67,10 @@ export async function landDataFolder<Report extends { names: readonly string[] }
       await write(unfinished(rehearsalName), [Buffer.from(rehearsalText)]);
       beside.push(rehearsalName);
     }
-    await write(journal, [Buffer.from(beside.map(placeOf).join("\n"))]);
+    await write(journal, [Buffer.from(beside.map(pathOf).join("\n"))]);
     for (const name of [...beside, databaseName]) {
-      await rename(unfinished(name), placeOf(name));
-      made.push(placeOf(name));
+      await rename(unfinished(name), pathOf(name));
+      made.push(pathOf(name));
     }
     await rm(journal);
     for (const folder of new Set(made.map((each) => path.dirname(each)))) await syncFolder(folder);

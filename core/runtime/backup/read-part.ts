@@ -4,7 +4,7 @@ import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import type { CopyPlace } from "#core/storage/index.ts";
+import type { Driver } from "#core/storage/index.ts";
 import { anchorsName, databaseName, keyName } from "./held.ts";
 import type { Landing } from "./land.ts";
 import {
@@ -21,7 +21,7 @@ import {
 import { entriesOf } from "./tar-entries.ts";
 
 export type Reading = {
-  place: CopyPlace;
+  driver: Driver;
   series: Series;
   landing: Landing;
   /** The instance key that must have signed each part; null: signatures aren't checked. */
@@ -45,8 +45,8 @@ export async function applyPart(
   reading: Reading,
   { name: objectName, part }: Part,
 ): Promise<ReadPart | null> {
-  const { place, series, landing, key, until } = reading;
-  const source = await place.open(objectName);
+  const { driver, series, landing, key, until } = reading;
+  const source = await driver.open(objectName);
   if (source === null) throw new Error(`${objectName} is missing`);
   source.on("data", (chunk: Buffer) => reading.onBytes(chunk.length));
   const small = [aboutName, anchorsName, series.isSealed && keyName, series.owner !== null && signatureName];

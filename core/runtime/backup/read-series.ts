@@ -70,7 +70,7 @@ async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnTy
 }
 
 /** Writes the files beside a database. @returns their names, and what is wrong with the others. */
-export async function readFiles({ place, series, landing }: Reading, { about, beside }: ReadPart) {
+export async function readFiles({ driver, series, landing }: Reading, { about, beside }: ReadPart) {
   const names: string[] = [];
   const faults: string[] = [];
   for (const name of [anchorsName, keyName]) {
@@ -80,7 +80,7 @@ export async function readFiles({ place, series, landing }: Reading, { about, be
     names.push(name);
   }
   for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
-    const source = await place.open(heldObject(file, series.isSealed));
+    const source = await driver.open(heldObject(file, series.isSealed));
     const unreadable = (error: unknown): string => {
       if (isDiskFull(error)) throw error;
       return "";

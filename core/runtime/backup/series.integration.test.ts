@@ -11,7 +11,7 @@ import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import type { SeriesChoice } from "./choose-series.ts";
-import { restoreFromPlace } from "./from-place.ts";
+import { restoreFromDestination } from "./from-destination.ts";
 
 const secret = { SNAPKEEP_SECRET: noteSecret("a-secret-that-lies-elsewhere-0123456789") };
 const otherSecret = { SNAPKEEP_SECRET: noteSecret("the-secret-of-another-host-0123456789") };
@@ -66,7 +66,7 @@ function openRoom() {
       const folder = path.join(room, `restored-${++restores}`);
       const options = { config, identities: [], onBytes: () => undefined, ...choice };
       try {
-        const { lines } = await restoreFromPlace({
+        const { lines } = await restoreFromDestination({
           ...options,
           env: readEnv({ ...env, SNAPKEEP_DATA: folder }),
         });

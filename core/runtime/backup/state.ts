@@ -1,5 +1,5 @@
 import type { Destination } from "#core/copies/contract.ts";
-import type { createPlaces, DestinationRecord } from "#core/copies/index.ts";
+import type { createDrivers, DestinationRecord } from "#core/copies/index.ts";
 import { type DatabaseUse, getsDatabase } from "#core/copies/names.ts";
 import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -12,7 +12,7 @@ export const backupKeyOf = (id: string): string => `backup:${id}`;
 export function createBackupStates(deps: {
   db: Database;
   env: Env;
-  places: Pick<ReturnType<typeof createPlaces>, "isSealed">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "isSealed">;
 }) {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
@@ -21,7 +21,7 @@ export function createBackupStates(deps: {
 
   async function stateOf(destination: DestinationRecord): Promise<BackupState> {
     const { id } = destination;
-    const needs = needsOf(deps.places.isSealed(destination), hasSecret);
+    const needs = needsOf(deps.drivers.isSealed(destination), hasSecret);
     return { lastAt: await lastAt(id), fault: faults.get(id) ?? null, needs };
   }
   async function databaseUseOf(destination: DestinationRecord): Promise<DatabaseUse> {

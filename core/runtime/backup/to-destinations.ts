@@ -1,6 +1,6 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
-import type { CopyStore, createPlaces, DestinationRecord } from "#core/copies/index.ts";
+import type { CopyStore, createDrivers, DestinationRecord } from "#core/copies/index.ts";
 import { getsDatabase } from "#core/copies/names.ts";
 import type { Database } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -21,7 +21,7 @@ type Deps = InDestinationDeps & {
   db: Database;
   env: Env;
   store: Pick<CopyStore, "destinations" | "installation">;
-  places: ReturnType<typeof createPlaces>;
+  drivers: ReturnType<typeof createDrivers>;
   oldDatabase: Pick<OldDatabase, "read">;
   /** How often to check whether a backup is due; only for tests. */
   backupsEveryMs?: number | undefined;
@@ -32,7 +32,7 @@ type Deps = InDestinationDeps & {
  * the whole database, then changed blocks, and each archived audit file once.
  */
 export function createDestinationBackups(deps: Deps) {
-  const { store, places, clock, log } = deps;
+  const { store, drivers, clock, log } = deps;
   const folder = path.join(deps.dataFolder, "backups");
   const stopping = new AbortController();
   const states = createBackupStates(deps);
@@ -59,10 +59,10 @@ export function createDestinationBackups(deps: Deps) {
   /** @returns whether the location could be used. */
   async function visit(destination: DestinationRecord): Promise<boolean> {
     const owner = await readOwner({ ...deps, hasBackups });
-    const place = await places.open(destination, stopping.signal);
+    const driver = await drivers.open(destination, stopping.signal);
     const gets = getsDatabase(destination);
     const work = gets ? inDestination.backUp : inDestination.clear;
-    if (!(await work({ destination, place, owner }).finally(() => place.close()))) return false;
+    if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
     await (gets ? states.noteDone(destination.id, new Date(clock.nowMs())) : states.forget(destination.id));
     return true;
   }

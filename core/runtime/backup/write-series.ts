@@ -6,7 +6,7 @@ import { readBack } from "#core/deletion/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import type { CopyPlace, Listed } from "#core/storage/index.ts";
+import type { Driver, Listed } from "#core/storage/index.ts";
 import { sumOf } from "./held-files.ts";
 import { packPart } from "./pack-part.ts";
 import { type HeldFile, heldObject, partName, signatureOf } from "./series.ts";
@@ -52,7 +52,7 @@ export type WritingDeps = {
   clock: Clock;
 };
 type Writing = {
-  place: CopyPlace;
+  driver: Driver;
   listed: readonly Listed[];
   files: readonly HeldFile[];
   /** Where the part is packed. */
@@ -66,39 +66,39 @@ type Writing = {
 export async function writePart(
   deps: WritingDeps,
   written: Written,
-  { place, listed, files, file }: Writing,
+  { driver, listed, files, file }: Writing,
 ): Promise<Written> {
   const { series, isSealed, parts, sums: before } = written;
   const there = new Set(listed.map(({ name }) => name));
   for (const held of files) {
     const name = heldObject(held, isSealed);
-    if (!there.has(name)) await send(place, name, path.join(deps.dataFolder, held.name));
+    if (!there.has(name)) await send(driver, name, path.join(deps.dataFolder, held.name));
   }
   const part = parts.length;
   const sign = (its: ReadonlyMap<string, string>) => signatureOf(deps.box, { series, part }, its);
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
   try {
     const sums = await deps.images.read(async (image) => {
-      const packing = { file, image, files, before, isSealed, sign, signal: place.signal };
+      const packing = { file, image, files, before, isSealed, sign, signal: driver.signal };
       const packed = await packPart({ ...deps, ...packing });
-      const damage = packed === null ? null : await image.damage(place.signal);
+      const damage = packed === null ? null : await image.damage(driver.signal);
       if (damage === null) return packed;
       const userMessage = `The database is damaged (${damage}), so it isn't uploaded. The earlier backups stay.`;
       throw new AppError({ code: "conflict", userMessage });
-    }, place.signal);
+    }, driver.signal);
     if (sums === null) return written;
-    return { ...written, sums, parts: [...parts, await send(place, partName(series, part, isSealed), file)] };
+    return { ...written, sums, parts: [...parts, await send(driver, partName(series, part, isSealed), file)] };
   } finally {
     await rm(file, { force: true });
   }
 }
 
 /** Uploads a file and reads it back. @returns its size. */
-async function send(place: CopyPlace, objectName: string, file: string): Promise<number> {
+async function send(driver: Driver, objectName: string, file: string): Promise<number> {
   const { size } = await stat(file);
   const sha256 = await sumOf(file);
-  const { version } = await place.put(objectName, createReadStream(file), { bytes: size, lock: "none" });
-  if ((await readBack(place, { objectName, sha256, version })) !== "good")
+  const { version } = await driver.put(objectName, createReadStream(file), { bytes: size, lock: "none" });
+  if ((await readBack(driver, { objectName, sha256, version })) !== "good")
     throw new AppError({
       code: "storage_failed",
       userMessage: "The backup of the database doesn't match what was written.",

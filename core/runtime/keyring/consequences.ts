@@ -6,7 +6,7 @@ import { getsDatabase } from "#core/copies/names.ts";
 import type { Database } from "#core/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits } from "#core/kernel/secret-box.ts";
-import { hasSecret, placeWords, storedPlace } from "#core/storage/contract.ts";
+import { hasSecret, locationWords, storedConfig } from "#core/storage/contract.ts";
 import { databaseName } from "../backup/held.ts";
 import { backupKeyOf } from "../backup/state.ts";
 import { keyFileOf, markInFile, oldKeyFiles } from "#core/db/index.ts";
@@ -65,11 +65,11 @@ async function destinationsIn({ prisma }: Database, box: Keyring) {
     const text = openIfFits(box, row.sealedConfig, contexts.sealedConfig(row.id));
     const keys =
       row.sealedKeys === null ? null : openIfFits(box, row.sealedKeys, contexts.sealedKeys(row.id));
-    const config = text === null ? null : storedPlace(text);
+    const config = text === null ? null : storedConfig(text);
     const fields = Object.entries(config ?? {}).map(([name, value]) => [name, String(value ?? "")]);
     return {
       name: row.name,
-      location: config === null ? null : placeWords(config),
+      location: config === null ? null : locationWords(config),
       hasBackups: getsDatabase(row) || backedUp.some(({ key }) => key === backupKeyOf(row.id)),
       hasAccessKey: hasSecret(Object.fromEntries(fields)),
       isEncrypted: keys !== null && readKeys(keys).used.length > 0,

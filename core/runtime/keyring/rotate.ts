@@ -32,7 +32,7 @@ export type Rotation = Consequences & {
   compactFault: string | null;
 };
 
-type Place = { env: Env; dataFolder: string; log: Logger; db: Database };
+type Installation = { env: Env; dataFolder: string; log: Logger; db: Database };
 
 /**
  * Replaces the instance key, while no server runs. One transaction decides: a kill before it leaves the old key in use,
@@ -43,11 +43,11 @@ export function rotateKey(options: { env: Env; migrationsFolder: string; log: Lo
   const { env } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   return whileStopped({ ...options, dataFolder }, async (db) => {
-    const place = { ...options, dataFolder, db };
+    const installation = { ...options, dataFolder, db };
     const key = env.SNAPKEEP_NEW_SECRET ?? newKey();
-    const counts = (await isDone(db, key)) ? null : await rotateTo(key, place);
+    const counts = (await isDone(db, key)) ? null : await rotateTo(key, installation);
     const compactFault = await compact(db);
-    return { counts, compactFault, ...(await readConsequences(place, await readKeyring(db, key))) };
+    return { counts, compactFault, ...(await readConsequences(installation, await readKeyring(db, key))) };
   });
 }
 
@@ -56,12 +56,12 @@ async function isDone(db: Database, key: string): Promise<boolean> {
   return (await readKeyring(db, key)).generations.earlier.length > 0;
 }
 
-async function rotateTo(key: string, place: Place): Promise<Counts> {
-  const { env, dataFolder, db } = place;
-  const old = await instanceKeyOf(place);
+async function rotateTo(key: string, installation: Installation): Promise<Counts> {
+  const { env, dataFolder, db } = installation;
+  const old = await instanceKeyOf(installation);
   const before = await readKeyring(db, old);
   assertNew(key, before, env);
-  const { audit } = createRecords({ ...place, box: before, clock: systemClock, version });
+  const { audit } = createRecords({ ...installation, box: before, clock: systemClock, version });
   await audit.prepare();
   if (env.SNAPKEEP_NEW_SECRET === undefined) prepareKeyFile(dataFolder, { old, next: key });
 

@@ -2,14 +2,14 @@ import { caOfFile, caOfFolder, readPem } from "#core/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { noRules } from "#core/retention/names.ts";
 import {
-  agentPlaces,
+  agentDestinations,
   isInUse,
   isKnownOf,
   lastingOf,
-  nameOfPlace,
+  nameOfDestination,
   otherKey,
-  placeOfAgent,
-} from "./agent-places.ts";
+  destinationOfAgent,
+} from "./agent-destinations.ts";
 import { countOf, type Found, flagOf, isObject, isUnset, minutesOf, textOf } from "./agent-values.ts";
 import type { Settings } from "./form.ts";
 import { type JsonFile, readJson } from "./read-json.ts";
@@ -80,7 +80,7 @@ export function readAgentFile(file: string, name: string, known?: KnownCluster):
       ),
     ];
     const isNeeded = ({ key, verdict }: AgentLine) =>
-      verdict === "not supported" && (agentPlaces.includes(key) || key === "login.auth_method");
+      verdict === "not supported" && (agentDestinations.includes(key) || key === "login.auth_method");
     return { settings: translation.settings(), lines, leftOut: lines.filter(isNeeded).map(({ key }) => key) };
   } catch (error) {
     throw isAppError(error) ? refuse(`can't be taken over: ${error.userMessage}`) : error;
@@ -91,7 +91,7 @@ export function readAgentFile(file: string, name: string, known?: KnownCluster):
 function entriesOf(agent: Found, prefix = ""): [string, unknown][] {
   return Object.entries(agent).flatMap(([key, value]): [string, unknown][] => {
     const name = `${prefix}${plain(key)}`;
-    const isGroup = isObject(value) && !agentPlaces.includes(plain(key)) && name !== "login.meta";
+    const isGroup = isObject(value) && !agentDestinations.includes(plain(key)) && name !== "login.meta";
     if (isGroup && !isUnset(value)) return entriesOf(value, `${name}.`);
     if (groups.includes(name) && !isUnset(value))
       throw new AppError({ code: "invalid_input", userMessage: `${name} must be an object.` });
@@ -120,10 +120,10 @@ class Translation {
   }
 
   read(key: string, value: unknown): void {
-    const place = key.replace(/^backup_destinations\./, "");
-    if (isUnset(value)) this.#say(place, "not needed", empty);
-    else if (agentPlaces.includes(place))
-      for (const one of Array.isArray(value) ? value : [value]) this.#takePlace(place, one);
+    const location = key.replace(/^backup_destinations\./, "");
+    if (isUnset(value)) this.#say(location, "not needed", empty);
+    else if (agentDestinations.includes(location))
+      for (const one of Array.isArray(value) ? value : [value]) this.#takeDestination(location, one);
     else {
       const taken = this.#take(key, value);
       if (taken !== null) this.#say(key, "taken over", taken);
@@ -137,7 +137,7 @@ class Translation {
     this.lines.push({ key, verdict, text });
   }
 
-  #takePlace(kind: string, given: unknown): void {
+  #takeDestination(kind: string, given: unknown): void {
     if (!isObject(given))
       throw new AppError({
         code: "invalid_input",
@@ -156,12 +156,12 @@ class Translation {
       return;
     }
     const lasting = lastingOf(found);
-    const config = placeOfAgent(kind, lasting);
+    const config = destinationOfAgent(kind, lasting);
     if (typeof config === "string") {
       this.#say(kind, "not supported", config);
       return;
     }
-    const name = nameOfPlace(config);
+    const name = nameOfDestination(config);
     this.#destinations.push({
       name: name.slice(-60),
       cluster: this.#cluster.name,
@@ -239,7 +239,7 @@ class Translation {
 
   settings(): Settings {
     const cluster = this.#cluster.name;
-    const place = { cluster, datacenter: this.#datacenter };
+    const location = { cluster, datacenter: this.#datacenter };
     return {
       clusters: [this.#cluster],
       schedules:
@@ -247,7 +247,7 @@ class Translation {
           ? []
           : [
               {
-                ...place,
+                ...location,
                 cron: this.#cron,
                 timeZone: "UTC",
                 spreadSeconds: 0,
@@ -261,7 +261,7 @@ class Translation {
         this.#last > 0
           ? [
               {
-                ...place,
+                ...location,
                 ...noRules,
                 last: this.#last,
                 enabled: true,

@@ -155,13 +155,13 @@ async function idsByName(kind: "channels" | "destinations", execute: Execute): P
 }
 
 async function idsOf(settings: Settings, { clusters, execute }: ApplyDeps): Promise<string[]> {
-  type Placed = { id: string; clusterId: string; datacenter: string | null };
+  type Scoped = { id: string; clusterId: string; datacenter: string | null };
   const idOf = await namesToIds(clusters);
-  const { schedules } = (await execute("schedules.list", {})) as { schedules: Placed[] };
-  const { retentions } = (await execute("retention.list", {})) as { retentions: Placed[] };
+  const { schedules } = (await execute("schedules.list", {})) as { schedules: Scoped[] };
+  const { retentions } = (await execute("retention.list", {})) as { retentions: Scoped[] };
   const channels = settings.channels.length === 0 ? null : await idsByName("channels", execute);
   const destinations = settings.destinations.length === 0 ? null : await idsByName("destinations", execute);
-  const among = (all: Placed[], wanted: { cluster: string; datacenter: string | null }[]): string[] =>
+  const among = (all: Scoped[], wanted: { cluster: string; datacenter: string | null }[]): string[] =>
     wanted.flatMap(({ cluster, datacenter }) =>
       all
         .filter((one) => one.clusterId === idOf(cluster) && one.datacenter === datacenter)

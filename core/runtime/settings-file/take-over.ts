@@ -1,4 +1,4 @@
-import { createPlaces } from "#core/copies/index.ts";
+import { createDrivers } from "#core/copies/index.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createSettingsReader, weakenings } from "#core/protection/index.ts";
 import { allOrNone } from "../all-or-none.ts";
@@ -31,8 +31,8 @@ export function createTakeOver({ executing, planning, caller, requestHere }: Dep
   const { db, box, clock, deletion, records } = planning;
   const { clusters, managed } = records;
   const plans = named(createLocalPlans(planning)) as Operations;
-  const places = createPlaces({ ...records, box, deletion });
-  const readSettings = createSettingsReader({ db, box, clusters, places });
+  const drivers = createDrivers({ ...records, box, deletion });
+  const readSettings = createSettingsReader({ db, box, clusters, drivers });
   /** @param isWanted decides whether the changes stay. */
   return async (settings: Settings, isWanted: (found: TakeOver) => boolean): Promise<TakeOver> => {
     // The server applies only changed entries of its file, so it would never revert such a change.

@@ -6,8 +6,8 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type AzureServer, hasAzure, startAzureServer } from "#testing/azure-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import type { Fault } from "#testing/fault-types.ts";
-import { placeConfig, type RemovablePlace } from "../contract.ts";
-import { openPlace } from "../open-place.ts";
+import { driverConfig, type RemovableDriver } from "../contract.ts";
+import { openDriver } from "../open-driver.ts";
 
 const container = "copies";
 const content = Buffer.from("an archive");
@@ -23,14 +23,14 @@ const refusal = (status: number, code: string, headers: Record<string, string> =
 describe.skipIf(!hasAzure)("a container of Azure", () => {
   let azure: AzureServer;
   let proxy: FaultProxy;
-  const opened: RemovablePlace[] = [];
+  const opened: RemovableDriver[] = [];
   beforeAll(async () => {
     azure = await startAzureServer();
     await azure.createContainer(container);
     proxy = await startFaultProxy({ target: new URL(azure.endpoint).origin });
   });
   afterEach(async () => {
-    for (const place of opened.splice(0)) place.close();
+    for (const driver of opened.splice(0)) driver.close();
     await proxy.clear();
   });
   afterAll(async () => {
@@ -42,27 +42,27 @@ describe.skipIf(!hasAzure)("a container of Azure", () => {
     change: object = {},
     allowPrivate = true,
     signal = new AbortController().signal,
-  ): Promise<RemovablePlace> {
+  ): Promise<RemovableDriver> {
     const account = `${proxy.address}${new URL(azure.endpoint).pathname}`;
-    const config = placeConfig.parse({ kind: "azure", account, container, key: azure.accountKey, ...change });
-    const place = await openPlace(config, { targets: createTargetPolicy(allowPrivate), signal });
-    opened.push(place);
-    return place;
+    const config = driverConfig.parse({ kind: "azure", account, container, key: azure.accountKey, ...change });
+    const driver = await openDriver(config, { targets: createTargetPolicy(allowPrivate), signal });
+    opened.push(driver);
+    return driver;
   }
-  const put = (place: RemovablePlace, name = "one.snap") =>
-    place.put(name, Readable.from([content]), { bytes: content.length });
-  const read = async (place: RemovablePlace): Promise<string | null> => {
-    const source = await place.open("one.snap");
+  const put = (driver: RemovableDriver, name = "one.snap") =>
+    driver.put(name, Readable.from([content]), { bytes: content.length });
+  const read = async (driver: RemovableDriver): Promise<string | null> => {
+    const source = await driver.open("one.snap");
     return source === null ? null : String(await buffer(source));
   };
 
   it("accepts a SAS with the needed permissions, and reports missing ones before writing anything", async () => {
     const endsAt = new Date(Date.now() + hourMs);
-    const place = await open({ key: azure.sas(container, { rights: "rwdl", endsAt }) });
-    await place.check?.();
-    await put(place);
-    expect(await read(place)).toBe("an archive");
-    await place.remove("one.snap");
+    const driver = await open({ key: azure.sas(container, { rights: "rwdl", endsAt }) });
+    await driver.check?.();
+    await put(driver);
+    expect(await read(driver)).toBe("an archive");
+    await driver.remove("one.snap");
     const poor = await open({ key: azure.sas(container, { rights: "rw", endsAt }) });
     await expect(poor.check?.()).rejects.toThrow("The SAS is missing permissions: delete (d), list (l).");
     await put(poor);
@@ -101,33 +101,33 @@ describe.skipIf(!hasAzure)("a container of Azure", () => {
   });
 
   it("that rejects a request once is tried again immediately, and a lost response causes no second copy", async () => {
-    const place = await open();
+    const driver = await open();
     await proxy.use(refusal(503, "ServerBusy"), { method: "PUT", times: 1 });
-    await put(place);
+    await put(driver);
     await proxy.use(
       { kind: "cut-request", when: "after-body" },
       { method: "PUT", path: /blocklist/, times: 1 },
     );
-    await put(place);
-    expect(await read(place)).toBe("an archive");
+    await put(driver);
+    expect(await read(driver)).toBe("an archive");
     expect(await azure.blobs(container)).toEqual(["snapkeep/one.snap"]);
   });
 
   it.each(["clean", "close", "reset"] as const)(
     "that interrupts a download reports it: %s",
     async (ending) => {
-      const place = await open();
-      await put(place);
+      const driver = await open();
+      await put(driver);
       await proxy.use({ kind: "cut-response", at: { afterBytes: 4 }, ending }, { method: "GET" });
-      await expect(read(place)).rejects.toThrow(/Can't read from copies: /);
+      await expect(read(driver)).rejects.toThrow(/Can't read from copies: /);
     },
   );
 
   it("that doesn't respond doesn't stop Snapkeep from exiting", async () => {
     const stopping = new AbortController();
-    const place = await open({}, true, stopping.signal);
+    const driver = await open({}, true, stopping.signal);
     const held = await proxy.hold("answer", { method: "PUT" });
-    const writing = expect(put(place)).rejects.toThrow(/Can't write/);
+    const writing = expect(put(driver)).rejects.toThrow(/Can't write/);
     await held.reached;
     stopping.abort();
     await writing;

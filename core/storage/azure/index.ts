@@ -3,23 +3,23 @@ import { pipeline } from "node:stream/promises";
 import type { ContainerClient } from "@azure/storage-blob";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { PlaceConfig, RemovablePlace } from "../contract.ts";
+import type { DriverConfig, RemovableDriver } from "../contract.ts";
 import { azureRights } from "../names.ts";
 import { readAccess } from "./access.ts";
 import { connect } from "./connect.ts";
 import { codeOf, explained } from "./explained.ts";
 
-type Config = Extract<PlaceConfig, { kind: "azure" }>;
+type Config = Extract<DriverConfig, { kind: "azure" }>;
 
 /** Three blocks are in memory at a time. A blob can have 50,000 blocks, which is 400 GB. */
 const blockBytes = 8 * 1024 * 1024;
 const blocksAtOnce = 3;
 
 /** A container of Azure Blob Storage. Its versions and locks are the account's business: Azurite, which the tests use, has neither. */
-export function createAzurePlace(
+export function createAzureDriver(
   config: Config,
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
-): RemovablePlace {
+): RemovableDriver {
   const access = readAccess(config);
   if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
   const { container, sas } = access;

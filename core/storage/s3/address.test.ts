@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { placeConfig, placeWords, retypedPlace, storedPlace } from "../contract.ts";
+import { driverConfig, locationWords, retypedConfig, storedConfig } from "../contract.ts";
 import { addressOf } from "./address.ts";
 
 const of = (endpoint: string, bucket = "acme", addressingStyle: "auto" | "path" | "virtual" = "auto") =>
@@ -37,15 +37,15 @@ describe("the address of a bucket", () => {
 describe("a bucket that a former version has filled", () => {
   const typed = { kind: "s3", bucket: "acme", endpoint: "https://acme.s3.example.com" };
   const storedBefore = (config: object) => {
-    const { addressingStyle: _, ...rest } = placeConfig.parse(config) as Record<string, unknown>;
-    return storedPlace(JSON.stringify(rest));
+    const { addressingStyle: _, ...rest } = driverConfig.parse(config) as Record<string, unknown>;
+    return storedConfig(JSON.stringify(rest));
   };
 
   it("keeps its copies in place if a user enters the same settings again", () => {
     const stored = storedBefore(typed);
     expect(stored).toMatchObject({ addressingStyle: "path" });
-    expect(retypedPlace(stored, placeConfig.parse(typed))).toEqual(stored);
-    expect(placeWords(stored)).not.toBe(placeWords(placeConfig.parse(typed)));
+    expect(retypedConfig(stored, driverConfig.parse(typed))).toEqual(stored);
+    expect(locationWords(stored)).not.toBe(locationWords(driverConfig.parse(typed)));
   });
 
   it("is accessed in the service's preferred way if nothing could be written before", () => {

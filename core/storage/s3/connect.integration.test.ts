@@ -10,8 +10,8 @@ import { createAuthority } from "#testing/certificates.ts";
 import { startFaultProxy } from "#testing/fault-proxy.ts";
 import { hasOwnS3, hasTemporaryKeys, startS3Server } from "#testing/s3-server.ts";
 import { temporaryKeys } from "#testing/temporary-keys.ts";
-import { placeConfig } from "../contract.ts";
-import { openPlace, withOwnRegion } from "../open-place.ts";
+import { driverConfig } from "../contract.ts";
+import { openDriver, withOwnRegion } from "../open-driver.ts";
 
 const bucket = "acme-consul";
 const domain = "s3.localhost";
@@ -37,16 +37,16 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
   };
   async function writeAndRead(config: object): Promise<string | null> {
     const signal = AbortSignal.timeout(20_000);
-    const place = await openPlace(placeConfig.parse({ kind: "s3", bucket, ...config }), { targets, signal });
-    ends.push(place.close);
-    await place.put("dc1/one.snap", Readable.from([Buffer.from("content")]), { bytes: 7 });
-    const found = await place.open("dc1/one.snap");
+    const driver = await openDriver(driverConfig.parse({ kind: "s3", bucket, ...config }), { targets, signal });
+    ends.push(driver.close);
+    await driver.put("dc1/one.snap", Readable.from([Buffer.from("content")]), { bytes: 7 });
+    const found = await driver.open("dc1/one.snap");
     return found === null ? null : text(found);
   }
 
   it("in its own region, if the address of a restore names none", async () => {
     const { endpoint, accessKeyId, secretAccessKey } = await started({ region: "eu-central-1" });
-    const typed = placeConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
+    const typed = driverConfig.parse({ kind: "s3", bucket, endpoint, accessKeyId, secretAccessKey });
     const config = await withOwnRegion(typed, targets);
     expect(config).toMatchObject({ region: "eu-central-1" });
     expect(await writeAndRead(config)).toBe("content");

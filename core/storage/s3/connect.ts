@@ -5,7 +5,7 @@ import { S3Client } from "@aws-sdk/client-s3";
 import { readCaFile } from "#core/kernel/ca-file.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { literalAddress, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { PlaceConfig } from "../contract.ts";
+import type { DriverConfig } from "../contract.ts";
 import { addressOf } from "./address.ts";
 import { sendContentMd5 } from "./content-md5.ts";
 
@@ -15,7 +15,7 @@ process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= "true";
 const patienceMs = 60_000;
 
 /** @throws AppError `invalid_input` when the address isn't allowed, or the CA file can't be used. */
-export function connect(config: Extract<PlaceConfig, { kind: "s3" }>, targets: TargetPolicy): S3Client {
+export function connect(config: Extract<DriverConfig, { kind: "s3" }>, targets: TargetPolicy): S3Client {
   ensureHome();
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
   const { endpoint, isVirtual } = addressOf(config);

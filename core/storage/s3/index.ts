@@ -12,23 +12,23 @@ import {
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { PlaceConfig, PlaceLock, RemovablePlace } from "../contract.ts";
+import type { DriverConfig, DriverLock, RemovableDriver } from "../contract.ts";
 import { connect } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";
 import { explained } from "./explained.ts";
 import { abortOldUploads, removeOldTrials } from "./leftovers.ts";
 import { putInParts } from "./put-in-parts.ts";
 
-type Config = Extract<PlaceConfig, { kind: "s3" }>;
+type Config = Extract<DriverConfig, { kind: "s3" }>;
 
 /** Two parts are in memory at a time. A thousand parts hold the largest archive that Consul writes. */
 const partBytes = 16 * 1024 * 1024;
 
 /** A bucket on AWS or on any service with the same protocol. */
-export function createS3Place(
+export function createS3Driver(
   config: Config,
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
-): RemovablePlace {
+): RemovableDriver {
   const { bucket: Bucket, endpoint, prefix, kmsKeyId, lockBy, lockDays, lockMode } = config;
   const hasLocks = lockBy === "rules" || lockDays > 0;
   const client = connect(config, targets);
@@ -51,7 +51,7 @@ export function createS3Place(
    * Reads the actual lock from the bucket, not the requested one. For a hidden object, some services only return it
    * with a separate request.
    */
-  async function readLock(name: string, version: string | null): Promise<PlaceLock | null> {
+  async function readLock(name: string, version: string | null): Promise<DriverLock | null> {
     const where = whereIs(name, version);
     const head = await client.send(new HeadObjectCommand(where), untilStopped);
     const isFinal = head.ObjectLockMode === "COMPLIANCE";
@@ -64,7 +64,7 @@ export function createS3Place(
     return until === undefined ? null : { until, isFinal: Mode === "COMPLIANCE" };
   }
   /** Also finds a lock that the bucket's default created. Only versions can be locked. */
-  async function lockOf(name: string, version: string | null): Promise<PlaceLock | null> {
+  async function lockOf(name: string, version: string | null): Promise<DriverLock | null> {
     if (hasLocks) return readLock(name, version);
     return version === null ? null : readLock(name, version).catch(() => null);
   }

@@ -1,7 +1,7 @@
 import { ListObjectsV2Command } from "@aws-sdk/client-s3";
 import { z } from "zod";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { PlaceConfig } from "../contract.ts";
+import type { DriverConfig } from "../contract.ts";
 import { connect } from "./connect.ts";
 import { explained } from "./explained.ts";
 
@@ -17,7 +17,7 @@ const namedRegion = z.union([
 
 /** Asks a bucket for its region. @throws AppError if it can't be listed for another reason. */
 export async function findRegion(
-  config: Extract<PlaceConfig, { kind: "s3" }>,
+  config: Extract<DriverConfig, { kind: "s3" }>,
   targets: TargetPolicy,
 ): Promise<string> {
   const client = connect(config, targets);

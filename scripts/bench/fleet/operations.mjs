@@ -70,10 +70,10 @@ function inputOf(name, { inputsFor, world, installation, days }) {
  * @param measure runs some work and notes its times under a name
  */
 export async function callEveryOperation({ stage, clusterId, measure, inputsFor, installation, days }) {
-  const place = { clusterId, datacenter: "dc1" };
-  const [{ id: snapshotId, clusterName }] = (await stage.execute("snapshots.list", place)).rows;
+  const suffix = { clusterId, datacenter: "dc1" };
+  const [{ id: snapshotId, clusterName }] = (await stage.execute("snapshots.list", suffix)).rows;
   /** @type {Record<string, any>} */
-  const world = { ...place, snapshotId, clusterName, removalId: "m-nothing" };
+  const world = { ...suffix, snapshotId, clusterName, removalId: "m-nothing" };
   for (const { operation: name, method } of inOrder(await stage.ask("endpoints"))) {
     const input = inputOf(name, { inputsFor, installation, days, world });
     const [idName, read] = creating[name] ?? [];

@@ -3,9 +3,9 @@ import type { Columns } from "#core/audit/canonical.ts";
 import { toStoredTime } from "#core/audit/rows.ts";
 import { type Database, writeSetting } from "#core/db/index.ts";
 import { fillLog } from "#testing/audit-log.ts";
-import type { Place, Slot } from "./seed-rows.ts";
+import type { SeededDatacenter, Slot } from "./seed-rows.ts";
 
-type History = { slots: readonly Slot[]; deleted: readonly Slot[]; places: readonly Place[] };
+type History = { slots: readonly Slot[]; deleted: readonly Slot[]; datacenters: readonly SeededDatacenter[] };
 const openFromKey = "audit.openFrom";
 const bySnapkeep = {
   ...{ actorKind: "system", actorId: null, role: "system", signedInWith: null },
@@ -26,8 +26,8 @@ export async function addAuditEntries(db: Database, chainKey: string, history: H
     const its = real
       .filter((row) => row.action === action)
       .map((row) => ({ ...row, ...bySnapkeep, actorName, at }));
-    for (const { place, clusterId } of history.places) {
-      const id = `${slot.id}${place}`;
+    for (const { suffix, clusterId } of history.datacenters) {
+      const id = `${slot.id}${suffix}`;
       const random = randomBytes(12).toString("hex");
       const [requestId, correlationId] = [`req-${random.slice(0, 12)}`, `x-${random.slice(12)}`];
       for (const row of its) {

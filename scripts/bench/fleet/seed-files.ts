@@ -18,24 +18,24 @@ function linksTo(file: string): (to: string) => void {
 
 /** Adds archives with their indexes, and copies. Each destination is a folder of its name beside the data folder. */
 export function addFiles(
-  { real, places, destinationNames }: Rows,
+  { real, datacenters, destinationNames }: Rows,
   dataFolder: string,
   { stored, copied }: { stored: readonly Slot[]; copied: readonly Slot[] },
 ): void {
   const inArchives = (name: string): string => path.join(dataFolder, "archives", name);
   for (const ending of [".snap", ".contents"]) {
     const link = linksTo(inArchives(`${real.id}${ending}`));
-    for (const { place } of places) for (const { id } of stored) link(inArchives(`${id}${place}${ending}`));
+    for (const { suffix } of datacenters) for (const { id } of stored) link(inArchives(`${id}${suffix}${ending}`));
   }
   const link = linksTo(inArchives(`${real.id}.snap`));
   for (const destination of destinationNames)
-    for (const { place, clusterName } of places) {
+    for (const { suffix, clusterName } of datacenters) {
       const folder = path.join(dataFolder, "..", destination);
       mkdirSync(path.join(folder, clusterName, "dc1"), { recursive: true });
       for (const { id, atMs } of copied) {
         const takenAt = new Date(atMs).toISOString();
         link(
-          path.join(folder, objectNameOf({ id: `${id}${place}`, clusterName, datacenter: "dc1", takenAt })),
+          path.join(folder, objectNameOf({ id: `${id}${suffix}`, clusterName, datacenter: "dc1", takenAt })),
         );
       }
     }

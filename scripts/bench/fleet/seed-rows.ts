@@ -5,7 +5,7 @@ import { newSnapshotId } from "#core/kernel/ids.ts";
 
 /** A time at which every datacenter took a snapshot. Its ID and that of a place make the ID of the snapshot. */
 export type Slot = { id: string; atMs: number; deletedAtMs: number };
-export type Place = { place: string; clusterId: string; clusterName: string; scheduleId: string };
+export type SeededDatacenter = { suffix: string; clusterId: string; clusterName: string; scheduleId: string };
 export type Rows = Awaited<ReturnType<typeof createRows>>;
 
 export const slotsAt = (times: readonly number[]): Slot[] =>
@@ -16,7 +16,7 @@ const stored = (ms: number): string => new Date(ms).toISOString().replace("Z", "
 const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(", ");
 
 // The SQL of values, for a slot `h` and a place `p`.
-const id = `h."id" || p."place"`;
+const id = `h."id" || p."suffix"`;
 const idWith = (prefix: string): string => `'${prefix}' || substr(${id}, 2)`;
 const at = `h."at"`;
 const where = { clusterId: `p."clusterId"`, datacenter: "'dc1'" };
@@ -27,9 +27,9 @@ export async function createRows({ prisma, words }: Database) {
   const real = await prisma.snapshot.findFirstOrThrow({ where: { note: "template" } });
   const destinations = await prisma.destination.findMany({ where: { enabled: true } });
   const clusters = new Map((await prisma.cluster.findMany()).map((one) => [one.id, one.name]));
-  const places = (await prisma.schedule.findMany({ orderBy: { createdAt: "asc" } })).map(
-    ({ id: scheduleId, clusterId }, place): Place => ({
-      ...{ place: String(place).padStart(2, "0"), clusterId, scheduleId },
+  const datacenters = (await prisma.schedule.findMany({ orderBy: { createdAt: "asc" } })).map(
+    ({ id: scheduleId, clusterId }, suffix): SeededDatacenter => ({
+      ...{ suffix: String(suffix).padStart(2, "0"), clusterId, scheduleId },
       clusterName: clusters.get(clusterId) ?? "",
     }),
   );
@@ -37,7 +37,7 @@ export async function createRows({ prisma, words }: Database) {
   const time = (name: string): string => `${words.toTime(`"e"."value" ->> '${name}'`)} AS "${name}"`;
   const tables = `WITH h AS MATERIALIZED (SELECT ${["id", "before", "nameTime", "iso"].map(text)}, ${["at", "beforeAt", "deletedAt"].map(time)}
       FROM ${words.elements("?", "e")}),
-    p AS MATERIALIZED (SELECT ${["place", "clusterId", "clusterName", "scheduleId"].map(text)} FROM ${words.elements("?", "e")})`;
+    p AS MATERIALIZED (SELECT ${["suffix", "clusterId", "clusterName", "scheduleId"].map(text)} FROM ${words.elements("?", "e")})`;
 
   /** @param like the real row that provides all other columns */
   async function add(
@@ -64,7 +64,7 @@ export async function createRows({ prisma, words }: Database) {
       `${tables} INSERT INTO "${table}" (${quoted(Object.keys(columns))})
         SELECT ${Object.values(columns)} FROM ${template} h CROSS JOIN p`,
       JSON.stringify(hours),
-      JSON.stringify(places),
+      JSON.stringify(datacenters),
     );
   }
 
@@ -83,7 +83,7 @@ export async function createRows({ prisma, words }: Database) {
   }
 
   return {
-    places,
+    datacenters,
     real,
     firstAtMs: real.takenAt.getTime(),
     destinationNames: destinations.map(({ name }) => name),
@@ -104,7 +104,7 @@ export async function createRows({ prisma, words }: Database) {
         ...{ requestId: idWith("req"), snapshotId: id },
       });
       const change = await prisma.snapshotChange.findUniqueOrThrow({ where: { id: real.id } });
-      const before = { beforeId: `h."before" || p."place"`, beforeAt: `h."beforeAt"` };
+      const before = { beforeId: `h."before" || p."suffix"`, beforeAt: `h."beforeAt"` };
       await add("SnapshotChange", slots, { id, ...where, takenAt: at, ...before }, change);
     },
     async addDeletions(slots: readonly Slot[]): Promise<void> {

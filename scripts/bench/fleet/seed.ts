@@ -68,12 +68,12 @@ async function addHistory(): Promise<void> {
   await rows.addCopies(outliving, { haveLeft: true });
   await addFiles(rows, dataFolder, { stored: kept, copied: [...kept, ...outliving] });
   const { chainKey } = chainKeysOf(await keyOfCommand({ env, dataFolder, db }));
-  await addAuditEntries(db, chainKey, { slots, deleted, places: rows.places });
+  await addAuditEntries(db, chainKey, { slots, deleted, datacenters: rows.datacenters });
 }
 
 /** They are below the minimum age, so retention has to judge all of them, and keeps them. */
 async function addNineTimesAsMany(): Promise<void> {
-  const count = Math.round((9 * (await prisma.snapshot.count())) / rows.places.length);
+  const count = Math.round((9 * (await prisma.snapshot.count())) / rows.datacenters.length);
   const slots = slotsAt(
     Array.from({ length: count }, (_, at) => nowMs - Math.round((22 - (20 * at) / count) * hourMs)),
   );

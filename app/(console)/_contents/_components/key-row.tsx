@@ -15,7 +15,7 @@ import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { KeyName } from "#app/_ui/key-name.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import type { KeyChild } from "#core/contents/contract.ts";
-import { keyPlaceWords } from "#core/contents/names.ts";
+import { namespaceWords } from "#core/contents/names.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 
@@ -47,7 +47,7 @@ export function KeyRow({ id, row, top, height, selected, current, onAct, onMore 
       role="treeitem"
       aria-level={row.level}
       aria-selected={selected}
-      {...(isChild ? { "aria-posinset": row.place, "aria-setsize": row.of ?? -1 } : {})}
+      {...(isChild ? { "aria-posinset": row.position, "aria-setsize": row.of ?? -1 } : {})}
       {...(isChild && row.child.isFolder ? { "aria-expanded": row.open } : {})}
       data-current={current || undefined}
       className={css.row}
@@ -90,8 +90,8 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
         <KeyName text={nameOf(child)} isUtf8={child.path.isUtf8} />
       </span>
       {child.entry?.namespace !== undefined && (
-        <span className={`t3 fs12 ${css.place}`}>
-          <span className="from-768">{keyPlaceWords(child.entry)}</span>
+        <span className={`t3 fs12 ${css.position}`}>
+          <span className="from-768">{namespaceWords(child.entry)}</span>
           <span className="below-768">{`${child.entry.partition}/${child.entry.namespace}`}</span>
         </span>
       )}

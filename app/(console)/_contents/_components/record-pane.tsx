@@ -3,7 +3,7 @@ import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { Suspense } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { useSnapshotPlace } from "#app/_client/use-snapshot-place.ts";
+import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { formatBytes } from "#app/_ui/format.ts";
 import { KeyName, keyWords } from "#app/_ui/key-name.tsx";
@@ -74,7 +74,7 @@ function nameOf({ identity, fields }: RecordRow): string {
 
 function Opened({ id, kind, row }: { id: string; kind: TableKind; row: RecordRow }) {
   const { identity } = row;
-  const place = useSnapshotPlace(id);
+  const scope = useSnapshotScope(id);
   const reveal = useReveal((reason) => unwrapped(revealRecord({ id, kind, identity, reason })));
   return (
     <>
@@ -91,7 +91,7 @@ function Opened({ id, kind, row }: { id: string; kind: TableKind; row: RecordRow
             <RevealForm
               title="Secrets in this record are redacted"
               what="the whole record"
-              {...(place === undefined ? {} : { places: [place] })}
+              {...(scope === undefined ? {} : { scopes: [scope] })}
               pending={reveal.pending}
               error={reveal.error}
               onReveal={reveal.reveal}

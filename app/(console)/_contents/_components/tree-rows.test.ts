@@ -20,7 +20,7 @@ const waiting: PageState = { data: undefined, error: null, retry: () => undefine
 function words(folders: Record<string, PageState[]>, open: string[]): string[] {
   return toTreeRows((prefix) => folders[prefix] ?? [], new Set(open)).map((row) =>
     row.type === "child"
-      ? `${row.level} ${row.id} ${row.place}/${row.of ?? "?"} in ${row.parent}`
+      ? `${row.level} ${row.id} ${row.position}/${row.of ?? "?"} in ${row.parent}`
       : `${row.level} ${row.id} in ${row.parent}`,
   );
 }

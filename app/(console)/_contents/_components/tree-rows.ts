@@ -10,7 +10,7 @@ export type TreeRow =
       child: KeyChild;
       level: number;
       /** Counted from 1 in its folder; `of` is null until the last page is there. */
-      place: number;
+      position: number;
       of: number | null;
       open: boolean;
       parent: number;
@@ -37,7 +37,7 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
   const known = pages(prefix);
   const isWhole = known.at(-1)?.data?.nextCursor === null;
   const of = isWhole ? known.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0) : null;
-  let place = 0;
+  let index = 0;
   for (const page of known) {
     if (page.data === undefined) {
       rows.push(
@@ -48,10 +48,10 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
       return;
     }
     for (const child of page.data.rows) {
-      place += 1;
+      index += 1;
       const isOpen = child.isFolder && open.has(child.path.keyId);
       const at = rows.length;
-      rows.push({ type: "child", id: childId(child), child, level, place, of, open: isOpen, parent });
+      rows.push({ type: "child", id: childId(child), child, level, position: index, of, open: isOpen, parent });
       if (isOpen) addFolder(rows, pages, open, { prefix: child.path.keyId, level: level + 1, parent: at });
     }
   }
@@ -80,7 +80,7 @@ export function toFlatRows(entries: readonly KeyEntry[], isWhole: boolean): Tree
       entry,
     },
     level: 1,
-    place: at + 1,
+    position: at + 1,
     of: isWhole ? entries.length : null,
     open: false,
     parent: -1,

@@ -3,7 +3,7 @@ import { ActionIcon } from "@mantine/core";
 import { IconArrowsMaximize, IconArrowsMinimize, IconLoader2, IconX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { useSnapshotPlace } from "#app/_client/use-snapshot-place.ts";
+import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
@@ -14,7 +14,7 @@ import { RevealedBar, RevealForm } from "#app/_ui/reveal-form.tsx";
 import { useReveal } from "#app/_ui/reveal-form-timer.ts";
 import { ValueView } from "#app/_ui/value-view.tsx";
 import type { KeyEntry, KeyValue, RevealedValue } from "#core/contents/contract.ts";
-import { keyPlaceWords } from "#core/contents/names.ts";
+import { namespaceWords } from "#core/contents/names.ts";
 import { revealValue } from "../actions.ts";
 import { keyValueQuery } from "../queries.ts";
 import { fileNameOf } from "./key-path.ts";
@@ -34,7 +34,7 @@ type Props = {
 
 /** A key with its value, if the user has the permission to read it. */
 export function ValuePanel({ id, keyId, entry: listed, wide, onWide, onClose, onSession }: Props) {
-  const verdict = useCan("snapshot.values", useSnapshotPlace(id));
+  const verdict = useCan("snapshot.values", useSnapshotScope(id));
   const query = useQuery({ ...keyValueQuery(id, keyId), enabled: verdict.allowed });
   const entry = query.data?.entry ?? listed;
   return (
@@ -98,7 +98,7 @@ export function ValuePanel({ id, keyId, entry: listed, wide, onWide, onClose, on
 function EntryFacts({ entry, onSession }: { entry: KeyEntry; onSession: (session: string) => void }) {
   return (
     <p className={css.facts}>
-      {entry.namespace !== undefined && <span>{keyPlaceWords(entry)}</span>}
+      {entry.namespace !== undefined && <span>{namespaceWords(entry)}</span>}
       <span>{formatBytes(entry.valueBytes)}</span>
       <span>ModifyIndex {formatNumber(entry.modifyIndex)}</span>
       <span>CreateIndex {formatNumber(entry.createIndex)}</span>
@@ -161,7 +161,7 @@ type ClosedProps = {
 };
 
 function ClosedValue({ id, keyId, entry, value }: ClosedProps) {
-  const place = useSnapshotPlace(id);
+  const scope = useSnapshotScope(id);
   const reveal = useReveal((reason) => unwrapped(revealValue({ id, keyId, reason })));
   if (reveal.value !== null) {
     return (
@@ -186,7 +186,7 @@ function ClosedValue({ id, keyId, entry, value }: ClosedProps) {
           </>
         }
         what="the value"
-        {...(place === undefined ? {} : { places: [place] })}
+        {...(scope === undefined ? {} : { scopes: [scope] })}
         pending={reveal.pending}
         error={reveal.error}
         onReveal={reveal.reveal}

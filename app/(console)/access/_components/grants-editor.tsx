@@ -4,15 +4,15 @@ import { IconPlus, IconX } from "@tabler/icons-react";
 import { useId, useRef } from "react";
 import type { Role } from "#core/access/contract.ts";
 import { covers, everywhere } from "#core/kernel/permission.ts";
-import { placeKey, placeOfKey, placeWords } from "../_lib/grant-words.ts";
+import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
 import { type Givable, roleNames, roleWords } from "../_lib/role-names.ts";
-import { type ClusterPlaces, usePlaces } from "../_lib/use-places.ts";
+import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
 /** A row of the editor. `key` distinguishes rows with equal values. */
-export type GrantDraft = { key: number; role: Role; place: string };
+export type GrantDraft = { key: number; role: Role; scope: string };
 
-export const newDraft = (role: Role, place = ""): GrantDraft => ({ key: nextKey(), role, place });
+export const newDraft = (role: Role, scope = ""): GrantDraft => ({ key: nextKey(), role, scope });
 
 let lastKey = 0;
 function nextKey(): number {
@@ -22,8 +22,8 @@ function nextKey(): number {
 
 /** The roles for the API, without duplicates. */
 export function toGrants(drafts: readonly GrantDraft[]) {
-  const unique = new Map(drafts.map((draft) => [`${draft.role} ${draft.place}`, draft]));
-  return [...unique.values()].map(({ role, place }) => ({ role, ...placeOfKey(place) }));
+  const unique = new Map(drafts.map((draft) => [`${draft.role} ${draft.scope}`, draft]));
+  return [...unique.values()].map(({ role, scope }) => ({ role, ...scopeOfKey(scope) }));
 }
 
 type Props = {
@@ -40,7 +40,7 @@ type Props = {
 export function GrantsEditor({ value, onChange, givable, error }: Props) {
   const id = useId();
   const add = useRef<HTMLButtonElement>(null);
-  const clusters = usePlaces();
+  const clusters = useScopes();
   const change = (changed: GrantDraft) =>
     onChange(value.map((draft) => (draft.key === changed.key ? changed : draft)));
   const remove = (key: number) => {
@@ -58,14 +58,14 @@ export function GrantsEditor({ value, onChange, givable, error }: Props) {
             draft={draft}
             number={at + 1}
             givable={givable}
-            onChange={(role) => change({ ...draft, role, place: placeFor(role, draft.place, givable) })}
+            onChange={(role) => change({ ...draft, role, scope: scopeFor(role, draft.scope, givable) })}
           />
-          <PlaceSelect
+          <ScopeSelect
             draft={draft}
             number={at + 1}
             clusters={clusters}
             givable={givable}
-            onChange={(place) => change({ ...draft, place })}
+            onChange={(scope) => change({ ...draft, scope })}
           />
           <ActionIcon
             aria-label={`Remove role ${at + 1}`}
@@ -100,19 +100,19 @@ export function firstDraft(givable?: Givable): GrantDraft {
 
 /** A role with an allowed scope. */
 export const draftOf = (role: Role, givable?: Givable): GrantDraft =>
-  newDraft(role, placeFor(role, "", givable));
+  newDraft(role, scopeFor(role, "", givable));
 
 /** The selected scope, or the first one that is allowed for this role. */
-function placeFor(role: Role, place: string, givable: Givable | undefined): string {
-  if (mayGive(role, place, givable)) return place;
+function scopeFor(role: Role, scope: string, givable: Givable | undefined): string {
+  if (mayGive(role, scope, givable)) return scope;
   const first = givable?.[role]?.[0];
-  return first === undefined ? "" : placeKey(first);
+  return first === undefined ? "" : scopeKey(first);
 }
 
-function mayGive(role: Role, place: string, givable: Givable | undefined): boolean {
-  const places = givable?.[role];
-  if (places === undefined || places === null) return true;
-  return places.some((within) => covers(within, placeOfKey(place)));
+function mayGive(role: Role, scope: string, givable: Givable | undefined): boolean {
+  const scopes = givable?.[role];
+  if (scopes === undefined || scopes === null) return true;
+  return scopes.some((within) => covers(within, scopeOfKey(scope)));
 }
 
 type RoleProps = {
@@ -149,36 +149,36 @@ function RoleSelect({ draft, number, givable, onChange }: RoleProps) {
 
 const toRole = (text: string): Role => roleNames.find((role) => role === text) ?? "viewer";
 
-type PlaceProps = {
+type ScopeProps = {
   draft: GrantDraft;
   number: number;
-  clusters: readonly ClusterPlaces[];
+  clusters: readonly ClusterScopes[];
   givable: Givable | undefined;
-  onChange: (place: string) => void;
+  onChange: (scope: string) => void;
 };
 
-function PlaceSelect({ draft, number, clusters, givable, onChange }: PlaceProps) {
-  const option = (place: string) => ({
-    value: place,
-    label: placeWords(placeOfKey(place), clusters),
-    disabled: !mayGive(draft.role, place, givable),
+function ScopeSelect({ draft, number, clusters, givable, onChange }: ScopeProps) {
+  const option = (scope: string) => ({
+    value: scope,
+    label: scopeWords(scopeOfKey(scope), clusters),
+    disabled: !mayGive(draft.role, scope, givable),
   });
   const known = [
-    placeKey(everywhere),
+    scopeKey(everywhere),
     ...clusters.flatMap(({ id, datacenters }) => [
       id,
-      ...datacenters.map((datacenter) => placeKey({ clusterId: id, datacenter })),
+      ...datacenters.map((datacenter) => scopeKey({ clusterId: id, datacenter })),
     ]),
   ];
   // Keeps a removed cluster or an unreachable datacenter until the user changes it.
-  const places = known.includes(draft.place) ? known : [...known, draft.place];
+  const scopes = known.includes(draft.scope) ? known : [...known, draft.scope];
   return (
     <Select
       aria-label={`Scope of role ${number}`}
-      value={draft.place}
-      data={places.map(option)}
-      searchable={places.length > 9}
-      onChange={(place) => place !== null && onChange(place)}
+      value={draft.scope}
+      data={scopes.map(option)}
+      searchable={scopes.length > 9}
+      onChange={(scope) => scope !== null && onChange(scope)}
     />
   );
 }

@@ -10,7 +10,7 @@ import type { TokenView } from "#core/tokens/contract.ts";
 import { backupCommands } from "../_lib/backup-script.ts";
 import type { Givable } from "../_lib/role-names.ts";
 import { curlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
-import { usePlaces } from "../_lib/use-places.ts";
+import { useScopes } from "../_lib/use-scopes.ts";
 import { createToken } from "../actions.ts";
 import css from "./access.module.css";
 import { DoneFooter } from "./done-footer.tsx";
@@ -102,7 +102,7 @@ function LifeField({ value, onChange, error }: LifeProps) {
 }
 
 function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: () => void }) {
-  const forScript = backupCommands(token.grants, usePlaces(), window.location.origin);
+  const forScript = backupCommands(token.grants, useScopes(), window.location.origin);
   return (
     <>
       <div className="stack" style={{ gap: 16 }}>

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import type { PersonView } from "#core/access/contract.ts";
-import { placeKey } from "../_lib/grant-words.ts";
+import { scopeKey } from "../_lib/grant-words.ts";
 import { roleNames } from "../_lib/role-names.ts";
 import { setGrants } from "../actions.ts";
 import { firstDraft, type GrantDraft, GrantsEditor, newDraft, toGrants } from "./grants-editor.tsx";
@@ -37,7 +37,7 @@ export function RolesDialog({ person, ...common }: Props) {
 function draftsOf(person: PersonView): GrantDraft[] {
   const drafts = person.grants.flatMap((grant) => {
     const role = roleNames.find((name) => name === grant.role);
-    return role === undefined ? [] : [newDraft(role, placeKey(grant))];
+    return role === undefined ? [] : [newDraft(role, scopeKey(grant))];
   });
   return drafts.length === 0 ? [firstDraft()] : drafts;
 }

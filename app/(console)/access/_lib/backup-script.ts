@@ -1,7 +1,7 @@
 import type { CliCommand } from "#app/_ui/cli-strip.tsx";
 import { shellQuote } from "#core/kernel/words.ts";
 import type { TokenView } from "#core/tokens/contract.ts";
-import type { ClusterPlaces } from "./use-places.ts";
+import type { ClusterScopes } from "./use-scopes.ts";
 
 /**
  * Commands to paste into a backup script. The token itself stays in its variable.
@@ -9,7 +9,7 @@ import type { ClusterPlaces } from "./use-places.ts";
  */
 export function backupCommands(
   grants: TokenView["grants"],
-  clusters: readonly ClusterPlaces[],
+  clusters: readonly ClusterScopes[],
   origin: string,
 ): CliCommand[] | null {
   const grant = grants.find(({ role }) => role === "backup");

@@ -7,10 +7,10 @@ import type { Givable } from "./role-names.ts";
  * table of roles would add zod to the page.
  */
 export function givableBy(grants: readonly Grant[]): Givable {
-  const places = grants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
+  const scopes = grants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
   const of = (role: Grant["role"]) => {
     if (isWithin([{ role, clusterId: null, datacenter: null }], grants)) return null;
-    return places.filter((place) => isWithin([{ role, ...place }], grants));
+    return scopes.filter((scope) => isWithin([{ role, ...scope }], grants));
   };
   return Object.fromEntries(roles.map((role) => [role, of(role)])) as Givable;
 }

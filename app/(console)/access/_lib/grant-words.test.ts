@@ -1,28 +1,28 @@
 import { describe, expect, it } from "vitest";
-import { placeKey, placeOfKey, placeWords } from "./grant-words.ts";
+import { scopeKey, scopeOfKey, scopeWords } from "./grant-words.ts";
 
 const clusters = [{ id: "c-1", name: "prod-us", datacenters: ["dc1"] }];
 
-describe("placeWords", () => {
+describe("scopeWords", () => {
   it("says for every kind of place how far it reaches", () => {
-    expect(placeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
-    expect(placeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
-    expect(placeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1 in prod-us");
+    expect(scopeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
+    expect(scopeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
+    expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1 in prod-us");
   });
 
   it("shows the id of a cluster that isn't known any more", () => {
-    expect(placeWords({ clusterId: "c-9", datacenter: null }, clusters)).toBe("all of c-9");
+    expect(scopeWords({ clusterId: "c-9", datacenter: null }, clusters)).toBe("all of c-9");
   });
 });
 
-describe("placeKey", () => {
+describe("scopeKey", () => {
   it("identifies the same place again, for any datacenter name", () => {
-    for (const place of [
+    for (const scope of [
       { clusterId: null, datacenter: null },
       { clusterId: "c-1", datacenter: null },
       { clusterId: "c-1", datacenter: "eu/west/1" },
     ]) {
-      expect(placeOfKey(placeKey(place))).toEqual(place);
+      expect(scopeOfKey(scopeKey(scope))).toEqual(scope);
     }
   });
 });

@@ -15,7 +15,7 @@ import { RecoveryCodes } from "./recovery-codes.tsx";
 
 type Props = { name: string; opened: boolean; onClose: () => void };
 type Step = { at: "password" } | { at: "scan"; begun: TotpBegun } | { at: "codes"; codes: readonly string[] };
-const places = { password: 0, scan: 1, codes: 2 } as const;
+const steps = { password: 0, scan: 1, codes: 2 } as const;
 
 /** Changes nothing until the first valid code, so it can be closed at any time. */
 export function SetUpAppDialog({ name, opened, onClose }: Props) {
@@ -23,7 +23,7 @@ export function SetUpAppDialog({ name, opened, onClose }: Props) {
   return (
     <FormDialog opened={opened} onClose={onClose} title="Set up authenticator app" size={560}>
       <div className="stack" style={{ gap: 16 }}>
-        <Stepper steps={["Password", "Scan and confirm", "Recovery codes"]} active={places[step.at]} />
+        <Stepper steps={["Password", "Scan and confirm", "Recovery codes"]} active={steps[step.at]} />
         {step.at === "password" && (
           <BeginStep onBegun={(begun) => setStep({ at: "scan", begun })} onClose={onClose} />
         )}

@@ -33,13 +33,13 @@ export function ChannelDialog({ saved, conditions, ...common }: Props) {
   const [name, setName] = useState(saved?.name ?? "");
   const [kind, setKind] = useState<ChannelKind>(saved?.kind ?? "email");
   const [typed, setTyped] = useState<Record<string, string>>(saved?.settings ?? {});
-  const [place, setPlace] = useState<DatacenterChoice | null>(choiceOf(saved));
+  const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
   const [leastSeverity, setLeastSeverity] = useState<Severity>(saved?.leastSeverity ?? "warning");
   const [only, setOnly] = useState<readonly ConditionName[]>(saved?.only ?? []);
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isMissing(name, typed)) : [];
-  const scope = { clusterId: place?.clusterId ?? null, datacenter: place?.datacenter ?? null };
+  const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const save = useAction(
     () =>
       saveChannel({
@@ -99,8 +99,8 @@ export function ChannelDialog({ saved, conditions, ...common }: Props) {
       />
       <DatacenterSelect
         label={isHeartbeat(kind) ? "Datacenters to monitor" : "Datacenters"}
-        value={place}
-        onChange={setPlace}
+        value={dc}
+        onChange={setDc}
         optional
         description="Leave empty for all datacenters."
       />

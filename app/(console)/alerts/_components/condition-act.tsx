@@ -22,7 +22,7 @@ export function ConditionAct({ alarm: { action, clusterId, datacenter }, primary
   return (
     <GuardedButton
       permission="snapshot.take"
-      places={[{ clusterId, datacenter }]}
+      scopes={[{ clusterId, datacenter }]}
       size="xs"
       variant={primary ? "primary" : "default"}
       // If a snapshot just failed because there is no leader, this opens what the servers still respond.

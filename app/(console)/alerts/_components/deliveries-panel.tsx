@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { formatCount } from "#app/_ui/format.ts";
 import { stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
-import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
+import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Utc } from "#app/_ui/time.tsx";
 import type { DeliveryPage } from "#core/notifications/contract.ts";
@@ -14,7 +14,7 @@ type Delivery = DeliveryPage["rows"][number];
 
 /** The sent messages and their results. */
 export function DeliveriesPanel() {
-  const { cursor, toCursor } = useListPlace();
+  const { cursor, toCursor } = useListParams();
   const { data } = useQuery(deliveriesQuery(cursor === null ? {} : { cursor }));
   if (data === undefined) return null;
   return (

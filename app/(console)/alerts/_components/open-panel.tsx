@@ -32,7 +32,7 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
         {notices > 0 && <span className="t3 fs12">and {formatCount(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
-        {open.map((alarm, place) => (
+        {open.map((alarm, index) => (
           <li key={alarm.id}>
             <StateText state={alarm.severity} />
             <div>
@@ -57,7 +57,7 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
               </small>
             </div>
             <div className={css.act}>
-              <ConditionAct alarm={alarm} primary={place === 0 && alarm.severity === "critical"} />
+              <ConditionAct alarm={alarm} primary={index === 0 && alarm.severity === "critical"} />
               {alarm.silence === null && <SilenceButton alerts={[alarm]} />}
             </div>
           </li>

@@ -13,9 +13,9 @@ const SilenceDialog = lazy(() =>
 
 /** Small beside alerts, and of the usual size in the head of a page. Only for users with the permission. */
 export function SilenceButton(subject: SilenceSubject) {
-  const { alerts, place } = subject;
+  const { alerts, scope } = subject;
   const dialog = useDialog<SilenceSubject>();
-  if (!useCanAll("alert.silence", alerts ?? (place && [place])).allowed) return null;
+  if (!useCanAll("alert.silence", alerts ?? (scope && [scope])).allowed) return null;
   const look = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
   return (
     <>

@@ -16,9 +16,9 @@ import { countOf } from "#core/kernel/words.ts";
 import { silenceLimits } from "#core/notifications/names.ts";
 import {
   type AlertRef,
-  type NamedPlace,
-  placeChoices,
-  placeOfAlerts,
+  type NamedScope,
+  scopeChoices,
+  scopeOfAlerts,
   type SilenceChoice,
 } from "../_lib/silence-choices.ts";
 import { parseStart } from "../_lib/silence-start.ts";
@@ -26,7 +26,7 @@ import { createSilence } from "../actions.ts";
 import css from "./alerts.module.css";
 
 /** Without both, it offers every cluster and datacenter. */
-export type SilenceSubject = { alerts?: readonly AlertRef[]; place?: NamedPlace };
+export type SilenceSubject = { alerts?: readonly AlertRef[]; scope?: NamedScope };
 type Props = SilenceSubject & { opened: boolean; onClose: () => void };
 
 const durations = [
@@ -40,7 +40,7 @@ const durations = [
 
 export function SilenceDialog({ opened, onClose, ...subject }: Props) {
   const choices = useChoices(subject);
-  const isOpenEnded = subject.alerts === undefined && subject.place === undefined;
+  const isOpenEnded = subject.alerts === undefined && subject.scope === undefined;
   const [label, setLabel] = useState(isOpenEnded ? null : (choices[0]?.label ?? null));
   const [minutes, setMinutes] = useState(120);
   const [start, setStart] = useState("");
@@ -114,15 +114,15 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
 }
 
 /** The narrowest choice first, and only those that the user has the permission for. */
-function useChoices({ alerts, place }: SilenceSubject): SilenceChoice[] {
+function useChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
   const may = useMay();
-  const named = alerts === undefined ? place : placeOfAlerts(alerts);
+  const named = alerts === undefined ? scope : scopeOfAlerts(alerts);
   const { data } = useQuery({ ...datacentersQuery, enabled: named === undefined });
-  const places = named ? [named] : [...(data?.datacenters ?? []), { ...everywhere, clusterName: "" }];
-  const ofPlaces = places
-    .flatMap(placeChoices)
+  const scopes = named ? [named] : [...(data?.datacenters ?? []), { ...everywhere, clusterName: "" }];
+  const ofScopes = scopes
+    .flatMap(scopeChoices)
     .filter(({ scope }) => may(scope.clusterId === null ? "alert.manage" : "alert.silence", scope));
-  const distinct = [...new Map(ofPlaces.map((one) => [one.label, one])).values()];
+  const distinct = [...new Map(ofScopes.map((one) => [one.label, one])).values()];
   if (alerts === undefined) return distinct;
   const label = alerts.length === 1 ? "Only this alert" : `Only these ${countOf(alerts.length, "alert")}`;
   return [{ label, scope: { alerts: alerts.map(({ id }) => id) } }, ...distinct];

@@ -7,22 +7,22 @@ import { useCanAll } from "#app/_client/use-can-all.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import { covers, type Place } from "#core/kernel/permission.ts";
+import { covers, type Scope } from "#core/kernel/permission.ts";
 import type { SilenceView } from "#core/notifications/contract.ts";
 import { endSilence } from "../actions.ts";
 import { silencesQuery } from "../queries.ts";
 
 /** The active and planned silences, or those that concern one datacenter. */
-export function SilenceNotes({ place }: { place?: Place }) {
+export function SilenceNotes({ scope }: { scope?: Scope }) {
   const { data } = useQuery(silencesQuery);
-  const concerns = ({ places }: SilenceView): boolean =>
-    place === undefined ||
-    places.some((one) => covers(one, place) && (one.clusterId !== null || one.condition === null));
+  const concerns = ({ places: scopes }: SilenceView): boolean =>
+    scope === undefined ||
+    scopes.some((one) => covers(one, scope) && (one.clusterId !== null || one.condition === null));
   return data?.silences.filter(concerns).map((one) => <SilenceNote key={one.id} silence={one} />);
 }
 
 function SilenceNote({ silence }: { silence: SilenceView }) {
-  const { id, state, scope, startsAt, endsAt, byName, reason, places } = silence;
+  const { id, state, scope, startsAt, endsAt, byName, reason, places: scopes } = silence;
   const end = useAction(endSilence);
   const isPlanned = state === "planned";
   const button = (
@@ -30,7 +30,7 @@ function SilenceNote({ silence }: { silence: SilenceView }) {
       {isPlanned ? "Cancel silence" : "End silence"}
     </Button>
   );
-  const mayEnd = useCanAll("alert.silence", places).allowed;
+  const mayEnd = useCanAll("alert.silence", scopes).allowed;
   return (
     <>
       <Note

@@ -82,12 +82,12 @@ function Notified({ isOn }: { isOn: boolean }) {
 function Last({ last }: Pick<Watched, "last">) {
   if (last === null) return <span className="t3">never</span>;
   const where = last.datacenter ?? last.clusterName;
-  const place = where === "" ? "" : `, ${where}`;
-  if (last.endedAt === null) return <b className="med">now{place}</b>;
+  const suffix = where === "" ? "" : `, ${where}`;
+  if (last.endedAt === null) return <b className="med">now{suffix}</b>;
   return (
     <span className="t3">
       <Utc at={last.since} as="short" />
-      {place}
+      {suffix}
     </span>
   );
 }

@@ -1,14 +1,14 @@
-import { everywhere, type Place } from "#core/kernel/permission.ts";
-import { commonPlace } from "#core/notifications/names.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { commonScope } from "#core/notifications/names.ts";
 
-export type NamedPlace = Place & { clusterName: string };
-export type AlertRef = NamedPlace & { id: string };
+export type NamedScope = Scope & { clusterName: string };
+export type AlertRef = NamedScope & { id: string };
 
 /** What a dialog can silence: open alerts, or all alerts of a place. */
-export type SilenceChoice = { label: string; scope: { alerts: string[] } | Place };
+export type SilenceChoice = { label: string; scope: { alerts: string[] } | Scope };
 
 /** The datacenter, its cluster and the installation, as far as they apply. */
-export function placeChoices({ clusterId, clusterName, datacenter }: NamedPlace) {
+export function scopeChoices({ clusterId, clusterName, datacenter }: NamedScope) {
   const all = { label: "All alerts, also those about Snapkeep", scope: everywhere };
   if (clusterId === null) return [all];
   const cluster = {
@@ -22,7 +22,7 @@ export function placeChoices({ clusterId, clusterName, datacenter }: NamedPlace)
   ];
 }
 
-export const placeOfAlerts = (alerts: readonly AlertRef[]): NamedPlace => ({
-  ...commonPlace(alerts),
+export const scopeOfAlerts = (alerts: readonly AlertRef[]): NamedScope => ({
+  ...commonScope(alerts),
   clusterName: alerts[0]?.clusterName ?? "",
 });

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
-import { listPlace } from "#app/_client/list-place.ts";
+import { listParams } from "#app/_client/list-params.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { HistoryView } from "../_components/history-view.tsx";
@@ -9,7 +9,7 @@ import { deliveriesQuery } from "../queries.ts";
 export const metadata: Metadata = { title: "Alert history" };
 
 export default async function AlertHistoryPage(props: Search) {
-  const { cursor } = await readUrl(listPlace, props);
+  const { cursor } = await readUrl(listParams, props);
   return (
     <Prefetch queries={[alertsQuery, deliveriesQuery(cursor === null ? {} : { cursor })]}>
       <HistoryView />

@@ -8,7 +8,7 @@ import css from "./reference.module.css";
 /** An endpoint of the API with its description and input. The details fold open. */
 export function Endpoint({ endpoint }: { endpoint: EndpointView }) {
   const { method, path, summary, permission, parameters, body, answer, curl } = endpoint;
-  const places = new Map(parameters.map((parameter) => [parameter.name, parameter.place]));
+  const locations = new Map(parameters.map((parameter) => [parameter.name, parameter.location]));
   return (
     <details id={endpoint.id}>
       <summary className={css.line}>
@@ -26,7 +26,7 @@ export function Endpoint({ endpoint }: { endpoint: EndpointView }) {
             <FieldList
               fields={parameters}
               label={`Parameters of ${method} ${path}`}
-              placeOf={({ name }) => `in ${places.get(name) ?? "query"}`}
+              locationOf={({ name }) => `in ${locations.get(name) ?? "query"}`}
             />
           </section>
         )}

@@ -8,11 +8,11 @@ type Props = {
   label: string;
   /** Fields of a response are always present unless marked. Most fields of a request are optional. */
   isAnswer?: boolean;
-  placeOf?: (field: Field) => string;
+  locationOf?: (field: Field) => string;
 };
 
 /** Fields with their types. Nested fields fold open. */
-export function FieldList({ fields, label, isAnswer = false, placeOf }: Props) {
+export function FieldList({ fields, label, isAnswer = false, locationOf }: Props) {
   return (
     <ul className={css.fields} aria-label={label}>
       {fields.map((field) => (
@@ -20,7 +20,7 @@ export function FieldList({ fields, label, isAnswer = false, placeOf }: Props) {
           {field.children.length === 0 ? (
             <div className={css.field}>
               <Name field={field} />
-              <What field={field} isAnswer={isAnswer} place={placeOf?.(field)} />
+              <What field={field} isAnswer={isAnswer} location={locationOf?.(field)} />
             </div>
           ) : (
             <details className={css.nested}>
@@ -28,7 +28,7 @@ export function FieldList({ fields, label, isAnswer = false, placeOf }: Props) {
                 <Name field={field}>
                   <IconChevronRight size={12} aria-hidden />
                 </Name>
-                <What field={field} isAnswer={isAnswer} place={placeOf?.(field)} />
+                <What field={field} isAnswer={isAnswer} location={locationOf?.(field)} />
               </summary>
               <FieldList fields={field.children} label={`Fields of ${field.name}`} isAnswer={isAnswer} />
             </details>
@@ -48,11 +48,11 @@ function Name({ field, children }: { field: Field; children?: ReactNode }) {
   );
 }
 
-type WhatProps = { field: Field; isAnswer: boolean; place: string | undefined };
+type WhatProps = { field: Field; isAnswer: boolean; location: string | undefined };
 
-function What({ field, isAnswer, place }: WhatProps) {
+function What({ field, isAnswer, location }: WhatProps) {
   const need = isAnswer ? (field.required ? undefined : "optional") : field.required ? "needed" : undefined;
-  const facts = [place, need, ...field.notes].filter((fact) => fact !== undefined);
+  const facts = [location, need, ...field.notes].filter((fact) => fact !== undefined);
   return (
     <span className={css.what}>
       <code>{field.type}</code>

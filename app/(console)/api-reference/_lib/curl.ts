@@ -4,14 +4,14 @@ import type { Content, Field } from "./schema-fields.ts";
 type Given = {
   method: string;
   url: string;
-  parameters: (Field & { place: "path" | "query" })[];
+  parameters: (Field & { location: "path" | "query" })[];
   body: Content | null;
   answer: Content;
 };
 
 /** The request as a shell command. Placeholders are in capitals or an ellipsis. */
 export function curlOf({ method, url, parameters, body, answer }: Given): string {
-  const needed = parameters.filter(({ place, required }) => place === "query" && required);
+  const needed = parameters.filter(({ location, required }) => location === "query" && required);
   const query = needed.map(({ name }) => `${name}=${capitals(name)}`).join("&");
   const address = url.replace(/\{(\w+)\}/g, (_, name: string) => capitals(name));
   return [

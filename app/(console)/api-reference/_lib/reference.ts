@@ -19,7 +19,7 @@ export type EndpointView = {
   summary: string;
   /** null: for all signed-in callers. */
   permission: string | null;
-  parameters: (Field & { place: "path" | "query" })[];
+  parameters: (Field & { location: "path" | "query" })[];
   body: Content | null;
   answer: Content & { status: string; words: string };
   curl: string;
@@ -67,7 +67,7 @@ function toEndpoint(method: string, path: string, operation: Json, { base, docum
 
 function toParameter(value: Json, document: Json): EndpointView["parameters"][number] {
   const field = toField(textOf(value.name), objectOf(value.schema), value.required === true, document);
-  return { ...field, place: value.in === "path" ? "path" : "query" };
+  return { ...field, location: value.in === "path" ? "path" : "query" };
 }
 
 function contentOf(holder: Json, document: Json): Content {

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { fieldErrors } from "#app/_client/field-errors.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { saveFile } from "#app/_ui/save-file.ts";
@@ -19,12 +19,12 @@ type Props = { period: { from: string; to: string }; opened: boolean; onClose: (
 /** The period and datacenter of the evidence report. */
 export function EvidenceDialog({ period: atStart, ...common }: Props) {
   const [period, setPeriod] = useState(atStart);
-  const [placeKey, setPlace] = useState<string | null>(null);
+  const [scopeKey, setScopeKey] = useState<string | null>(null);
   const [reviewer, setReviewer] = useState("");
   const [note, setNote] = useState("");
   const [format, setFormat] = useState<"html" | "json">("html");
-  const places = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const place = places.find((one) => keyOf(one) === placeKey);
+  const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
+  const dc = datacenters.find((one) => keyOf(one) === scopeKey);
   const report = useAction(makeEvidence, ({ content, fileName }) => {
     saveFile(content, fileName);
     common.onClose();
@@ -42,7 +42,7 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
       onAct={() =>
         report.mutate({
           ...period,
-          ...(place === undefined ? {} : { clusterId: place.clusterId, datacenter: place.datacenter }),
+          ...(dc === undefined ? {} : { clusterId: dc.clusterId, datacenter: dc.datacenter }),
           reviewer,
           note,
           format,
@@ -67,9 +67,9 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
         label="Datacenter"
         placeholder="All datacenters"
         clearable
-        data={places.map((one) => ({ value: keyOf(one), label: placeName(one) }))}
-        value={placeKey}
-        onChange={setPlace}
+        data={datacenters.map((one) => ({ value: keyOf(one), label: datacenterLabel(one) }))}
+        value={scopeKey}
+        onChange={setScopeKey}
       />
       <TextInput
         label="Reviewer (optional)"

@@ -35,7 +35,7 @@ export function ExportMenu({ url }: { url: AuditUrl }) {
       >
         Export
       </Button>
-      <Popup id={id} anchor={anchor} place="bottom-end" role="menu" label="Export" width={240}>
+      <Popup id={id} anchor={anchor} placement="bottom-end" role="menu" label="Export" width={240}>
         {(close) => (
           <>
             {formats.map(({ format, label, hint }) => (

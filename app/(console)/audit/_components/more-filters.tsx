@@ -93,7 +93,7 @@ function IdFields({ filters, onApply }: { filters: IdFilters; onApply: (next: Id
   }
   return (
     <form className={`${form.form} ${form.alone}`} onSubmit={apply}>
-      {fields.map(({ name, label, hint, placeholder }, place) => (
+      {fields.map(({ name, label, hint, placeholder }, index) => (
         <label key={name}>
           {label}
           <span className="t3">{hint}</span>
@@ -103,7 +103,7 @@ function IdFields({ filters, onApply }: { filters: IdFilters; onApply: (next: Id
             placeholder={placeholder}
             autoComplete="off"
             spellCheck={false}
-            data-autofocus={place === 0 || undefined}
+            data-autofocus={index === 0 || undefined}
             onChange={(event) => {
               const text = event.currentTarget.value.trim();
               setDraft((now) => ({ ...now, [name]: text === "" ? null : text }));

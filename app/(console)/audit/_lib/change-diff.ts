@@ -45,8 +45,8 @@ export function diffFields(before: Fields | null, after: Fields | null): ChangeD
 /** Pairs the lines of changed fields as long as both sides have one. */
 function runLines({ removed, added }: Run, at: { before: number; after: number }): TextDiffLine[] {
   const lines: TextDiffLine[] = [];
-  for (let place = 0; place < Math.max(removed.length, added.length); place += 1) {
-    const [old, now] = [removed[place]?.text, added[place]?.text];
+  for (let index = 0; index < Math.max(removed.length, added.length); index += 1) {
+    const [old, now] = [removed[index]?.text, added[index]?.text];
     const marked = markWords(old, now);
     if (old !== undefined) {
       lines.push({ kind: "removed", beforeLine: at.before, afterLine: null, parts: marked.before });

@@ -29,12 +29,12 @@ export function stepFrom(
   step: -1 | 1,
   neighbours: { previous: number | null; next: number | null } | undefined,
 ): EntryStep {
-  const place = page?.rows.findIndex((row) => row.entry === entry) ?? -1;
-  if (page === undefined || place === -1) {
+  const index = page?.rows.findIndex((row) => row.entry === entry) ?? -1;
+  if (page === undefined || index === -1) {
     const beside = step === 1 ? neighbours?.previous : neighbours?.next;
     return beside === null || beside === undefined ? null : { entry: beside };
   }
-  const row = page.rows[place + step];
+  const row = page.rows[index + step];
   if (row !== undefined) return { entry: row.entry };
   const cursor = step === 1 ? olderPage(page) : newerPage(page);
   return cursor === undefined ? null : { cursor, take: step === 1 ? "first" : "last" };

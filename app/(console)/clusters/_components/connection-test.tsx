@@ -77,9 +77,9 @@ function CheckLine({ check }: { check: ConnectionCheck }) {
 
 /** Shows addresses such as `10.0.3.11:8300` in a monospaced font. */
 function withMonoAddresses(text: string): ReactNode {
-  return text.split(/((?:https?:\/\/)?[\w.-]+:\d{1,5}\b)/).map((part, place) => {
-    if (place % 2 === 0) return part;
-    const key = `${place} ${part}`;
+  return text.split(/((?:https?:\/\/)?[\w.-]+:\d{1,5}\b)/).map((part, index) => {
+    if (index % 2 === 0) return part;
+    const key = `${index} ${part}`;
     return (
       <span key={key} className="mono">
         {part}

@@ -41,7 +41,7 @@ function Actions({ state }: { state: ComparisonState }) {
       </GuardedButton>
       <GuardedButton
         permission="restore.run"
-        {...(a.side === null ? {} : { places: [a.side] })}
+        {...(a.side === null ? {} : { scopes: [a.side] })}
         reason={restorable ? null : "Snapshot A can't be restored"}
         leftSection={<IconRestore aria-hidden />}
         href={`/restores/new?snapshot=${encodeURIComponent(a.side?.snapshotId ?? "")}`}

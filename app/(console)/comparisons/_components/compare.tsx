@@ -87,7 +87,7 @@ function NotYet({ params, state, onAgain }: NotYetProps) {
       </ErrorPanel>
     );
   }
-  if (params.b === live && state.a.side !== null && state.a.place === null) {
+  if (params.b === live && state.a.side !== null && state.a.dc === null) {
     return (
       <ErrorPanel
         title="No live cluster to compare with"

@@ -46,7 +46,7 @@ export function DifferencesList(props: Props) {
   const { first, last, tops, show } = useWindow(area, heights);
   const at = rows.findIndex((row) => rowKey(row) === chosen);
 
-  const isSeen = items.slice(first, last + 1).some((item) => item.type === "row" && item.place === at);
+  const isSeen = items.slice(first, last + 1).some((item) => item.type === "row" && item.position === at);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another list begins at its top
   useLayoutEffect(() => {
@@ -82,10 +82,10 @@ export function DifferencesList(props: Props) {
           return (
             <Row
               key={item.key}
-              id={`${id}-${item.place}`}
+              id={`${id}-${item.position}`}
               item={item}
               style={style}
-              selected={item.place === at}
+              selected={item.position === at}
               onChoose={() => onChoose(rowKey(item.row))}
             />
           );
@@ -105,15 +105,15 @@ function useShownOnce(
   chosen: string | null,
   at: number,
   items: readonly ListItem[],
-  show: (place: number, above: number) => void,
+  show: (index: number, above: number) => void,
 ): void {
   const shown = useRef<string | null>(null);
   useEffect(() => {
     if (at === -1 || shown.current === chosen) return;
     shown.current = chosen;
-    const place = items.findIndex((item) => item.type === "row" && item.place === at);
+    const index = items.findIndex((item) => item.type === "row" && item.position === at);
     // The first row of a folder is shown together with the folder's name.
-    show(place, items[place - 1]?.type === "folder" ? folderPx : 0);
+    show(index, items[index - 1]?.type === "folder" ? folderPx : 0);
   }, [chosen, at, items, show]);
 }
 
@@ -169,7 +169,7 @@ function Row({ id, item, style, selected, onChoose }: RowProps) {
       id={id}
       role="option"
       aria-selected={selected}
-      aria-posinset={item.place + 1}
+      aria-posinset={item.position + 1}
       aria-setsize={-1}
       className={classes.row}
       style={style}

@@ -78,7 +78,7 @@ function LiveButton({ known, onClick }: { known: Side | null; onClick: () => voi
   return (
     <GuardedButton
       permission="snapshot.take"
-      {...(known === null ? {} : { places: [known] })}
+      {...(known === null ? {} : { scopes: [known] })}
       size="xs"
       leftSection={<IconBroadcast size={14} aria-hidden />}
       onClick={onClick}

@@ -37,13 +37,13 @@ export function Reader({ comparison, chosen, waiting }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
     <section ref={area} className={classes.reader} aria-label="Selected changes" tabIndex={0}>
-      {chosen.map((one, place) => (
+      {chosen.map((one, index) => (
         <DifferenceCard
           key={`${one.kind} ${one.id}`}
           comparison={comparison}
           chosen={one}
           view={view}
-          {...(place === 0 ? { onView: setView } : {})}
+          {...(index === 0 ? { onView: setView } : {})}
         />
       ))}
     </section>

@@ -89,10 +89,10 @@ function Field({ field }: { field: FieldDifference }) {
 function Path({ path }: { path: string }) {
   return showUnseen(path)
     .split(/(?=[.[])/)
-    .map((step, place) => (
+    .map((step, index) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the steps of a path never move
-      <Fragment key={place}>
-        {place > 0 && <wbr />}
+      <Fragment key={index}>
+        {index > 0 && <wbr />}
         {step}
       </Fragment>
     ));

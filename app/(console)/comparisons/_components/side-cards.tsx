@@ -99,7 +99,7 @@ function SideCard({ name, chosen, own, other, running, onPick }: CardProps) {
               name={name}
               chosen={chosen}
               other={other.side}
-              live={name === "B" ? other.place : null}
+              live={name === "B" ? other.dc : null}
               onPick={(picked) => {
                 close();
                 onPick(picked);

@@ -69,7 +69,7 @@ export function SidePicker({ name, chosen, other, live, onPick }: Props) {
       />
       <div className={popup.list} role="menu" aria-label={`Snapshots for ${name}`}>
         {live !== null && q === "" && (
-          <LiveChoice place={live} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
+          <LiveChoice dc={live} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
         )}
         {list.data !== undefined && rows.length === 0 && <p className={popup.note}>No matching snapshots</p>}
         {rows.map((row) => (
@@ -133,13 +133,13 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
 }
 
 type LiveProps = {
-  place: Datacenter;
+  dc: Datacenter;
   checked: boolean;
   onPick: () => void;
 };
 
 function LiveChoice(props: LiveProps) {
-  const take = useCan("snapshot.take", props.place);
+  const take = useCan("snapshot.take", props.dc);
   return (
     <button
       type="button"
@@ -152,7 +152,7 @@ function LiveChoice(props: LiveProps) {
     >
       <IconBroadcast aria-hidden />
       <span className="stack grow">
-        <span className="med">Live cluster {props.place.datacenter}, now</span>
+        <span className="med">Live cluster {props.dc.datacenter}, now</span>
         <span className="fs12 t3">
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}
         </span>

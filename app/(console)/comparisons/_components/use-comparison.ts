@@ -15,7 +15,7 @@ import { useStart } from "./use-start.ts";
 export type SideState = {
   side: Side | null;
   /** Where a snapshot of the cluster could be taken now, or null if unknown. */
-  place: Datacenter | null;
+  dc: Datacenter | null;
   error: Error | null;
 };
 
@@ -62,10 +62,10 @@ export function useComparison(params: CompareParams, setId: (id: string) => void
   });
 
   return {
-    a: { side: sideOf(detailA, comparison?.a), place: placeOf(detailA.data), error: detailA.error },
+    a: { side: sideOf(detailA, comparison?.a), dc: datacenterOf(detailA.data), error: detailA.error },
     b: {
       side: isLive ? liveSide(detailA.data, comparison) : sideOf(detailB, comparison?.b),
-      place: isLive ? placeOf(detailA.data) : placeOf(detailB.data),
+      dc: isLive ? datacenterOf(detailA.data) : datacenterOf(detailB.data),
       error: isLive ? null : detailB.error,
     },
     comparison,
@@ -90,11 +90,11 @@ function startInput(
       ? null
       : { a: { snapshotId: params.a }, b: { snapshotId: params.b } };
   }
-  const place = placeOf(a);
-  return place === null ? null : { a: { snapshotId: params.a }, b: place };
+  const dc = datacenterOf(a);
+  return dc === null ? null : { a: { snapshotId: params.a }, b: dc };
 }
 
-function placeOf(row: SnapshotDetail | undefined): SideState["place"] {
+function datacenterOf(row: SnapshotDetail | undefined): SideState["dc"] {
   if (row === undefined || row.clusterId === null || row.datacenter === null) return null;
   return { clusterId: row.clusterId, datacenter: row.datacenter };
 }

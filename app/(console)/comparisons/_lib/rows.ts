@@ -29,24 +29,24 @@ export function folderOf(label: string): string {
 
 export type ListItem =
   | { type: "folder"; key: string; folder: string; rows: number; complete: boolean }
-  | { type: "row"; key: string; row: DifferenceRow; name: string; place: number };
+  | { type: "row"; key: string; row: DifferenceRow; name: string; position: number };
 
 /** Inserts folder headings and keeps the order of the rows. Records other than keys have no folders. */
 export function toItems(rows: readonly DifferenceRow[], grouped: boolean, complete: boolean): ListItem[] {
   const items: ListItem[] = [];
   const heads: Extract<ListItem, { type: "folder" }>[] = [];
-  for (const [place, row] of rows.entries()) {
+  for (const [index, row] of rows.entries()) {
     const folder = grouped ? folderOf(row.label) : "";
     const last = heads.at(-1);
     if (grouped && last?.folder !== folder) {
       if (last !== undefined) last.complete = true;
-      const head = { type: "folder" as const, key: `folder ${place}`, folder, rows: 1, complete };
+      const head = { type: "folder" as const, key: `folder ${index}`, folder, rows: 1, complete };
       heads.push(head);
       items.push(head);
     } else if (last !== undefined) last.rows += 1;
     // The key named like its folder keeps its full name.
     const name = row.label.length > folder.length ? row.label.slice(folder.length) : row.label;
-    items.push({ type: "row", key: `row ${place}`, row, name, place });
+    items.push({ type: "row", key: `row ${index}`, row, name, position: index });
   }
   return items;
 }

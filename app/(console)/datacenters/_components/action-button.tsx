@@ -28,14 +28,14 @@ export const looks = {
 
 type Props<Kind = DatacenterAction["kind"]> = {
   action: Extract<DatacenterAction, { kind: Kind }>;
-  place: Datacenter;
+  dc: Datacenter;
   look: keyof typeof looks;
 };
 
 /** A button for an action that the server offers. It needs a `TakeHost` on its page. */
 export function ActionButton({ action, ...rest }: Props) {
-  const { place, look } = rest;
-  const common = { ...looks[look], places: [place], children: action.label };
+  const { dc, look } = rest;
+  const common = { ...looks[look], scopes: [dc], children: action.label };
   switch (action.kind) {
     case "link":
       return (
@@ -49,7 +49,7 @@ export function ActionButton({ action, ...rest }: Props) {
           {...common}
           permission="snapshot.take"
           leftSection={look !== "link" && <IconCamera aria-hidden />}
-          onClick={() => openTake({ ...place, mode: action.mode })}
+          onClick={() => openTake({ ...dc, mode: action.mode })}
         />
       );
     case "restoreAll":
@@ -74,16 +74,16 @@ export const failing = (title: string) => ({
   onError: (error: Error) => toast({ tone: "bad", title, message: errorText(error) }),
 });
 
-function PartButton({ action: { label, snapshotId, selections }, place, look }: Props<"restorePart">) {
+function PartButton({ action: { label, snapshotId, selections }, dc, look }: Props<"restorePart">) {
   const plan = usePlan();
   return (
     <GuardedButton
       {...looks[look]}
       permission="restore.run"
-      places={[place]}
+      scopes={[dc]}
       leftSection={look !== "link" && <IconArrowBackUp aria-hidden />}
       loading={plan.isPending}
-      onClick={() => plan.mutate({ ...place, snapshotId, selections }, failing("Could not create the plan"))}
+      onClick={() => plan.mutate({ ...dc, snapshotId, selections }, failing("Could not create the plan"))}
     >
       {label}
     </GuardedButton>
@@ -91,20 +91,20 @@ function PartButton({ action: { label, snapshotId, selections }, place, look }: 
 }
 
 /** The dialog keeps the losses that the user saw, even if the next check finds more. */
-function IntendedButton({ action, place, look }: Props<"intended">) {
+function IntendedButton({ action, dc, look }: Props<"intended">) {
   const dialog = useDialog<typeof action>();
   return (
     <>
       <GuardedButton
         {...looks[look]}
         permission="schedule.manage"
-        places={[place]}
+        scopes={[dc]}
         onClick={() => dialog.open(action)}
       >
         {action.label}
       </GuardedButton>
       <DialogSlot dialog={dialog}>
-        {(common, seen) => <IntendedDialog {...common} action={seen} place={place} />}
+        {(common, seen) => <IntendedDialog {...common} action={seen} dc={dc} />}
       </DialogSlot>
     </>
   );

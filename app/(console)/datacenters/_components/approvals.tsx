@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { useCanIn, useViewer } from "#app/_client/viewer.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -20,7 +20,7 @@ export function Approvals() {
         <Note
           key={row.id}
           tone="warn"
-          title={`${row.byName} wants to restore ${placeName(row)}.`}
+          title={`${row.byName} wants to restore ${datacenterLabel(row)}.`}
           action={
             <Button size="xs" component={Link} href={restoreHref(row)}>
               Review…

@@ -18,11 +18,11 @@ import { demoDatacenter, TryIt } from "./try-it.tsx";
 import { VerdictHead } from "./verdict-head.tsx";
 
 /** One verdict, five facts about protection, and a timeline that ends with the live state. */
-export function DatacenterView({ place, demo }: { place: Datacenter; demo: string | null }) {
-  const { data: page, error, dataUpdatedAt, refetch } = useQuery(pageQuery(place));
-  useChecks(place, page !== undefined);
+export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
+  const { data: page, error, dataUpdatedAt, refetch } = useQuery(pageQuery(dc));
+  useChecks(dc, page !== undefined);
   if (page === undefined)
-    return <NotLoaded title={place.datacenter} error={error} onRetry={() => void refetch()} />;
+    return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
   const { verdict } = page;
   return (
     <>
@@ -40,17 +40,17 @@ export function DatacenterView({ place, demo }: { place: Datacenter; demo: strin
           <ActionButton
             key={`${action.kind} ${action.kind === "link" ? action.href : ""}`}
             action={action}
-            place={place}
+            dc={dc}
             look={at === 0 && verdict.kind !== "protected" && verdict.kind !== "gap" ? "primary" : "default"}
           />
         ))}
-        <SilenceButton place={{ ...place, clusterName: page.clusterName }} />
+        <SilenceButton scope={{ ...dc, clusterName: page.clusterName }} />
       </VerdictHead>
-      {demo !== null && place.datacenter === demoDatacenter && <TryIt demo={demo} place={place} />}
+      {demo !== null && dc.datacenter === demoDatacenter && <TryIt demo={demo} dc={dc} />}
       <Approvals />
-      <SilenceNotes place={place} />
+      <SilenceNotes scope={dc} />
       <FiveFacts row={page} />
-      <TimelineAndPick page={page} place={place} />
+      <TimelineAndPick page={page} dc={dc} />
       <TakeHost />
     </>
   );

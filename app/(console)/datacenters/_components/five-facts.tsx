@@ -51,7 +51,7 @@ export function FiveFacts({ row }: { row: DatacenterRow }) {
             <div className={css.more}>
               <Detail fact={fact} />
               {fact.state === "gap" && fact.action !== null && (
-                <GapButton action={fact.action} place={{ clusterId, datacenter }} />
+                <GapButton action={fact.action} dc={{ clusterId, datacenter }} />
               )}
               {mayMark && fact.state !== "ok" && (
                 <Button
@@ -90,10 +90,10 @@ function Detail({ fact: { detail, at, notNeeded } }: { fact: Fact }) {
 }
 
 /** A drill starts without confirmation, because it touches no cluster. */
-function GapButton({ action, place }: { action: NonNullable<Fact["action"]>; place: Datacenter }) {
+function GapButton({ action, dc }: { action: NonNullable<Fact["action"]>; dc: Datacenter }) {
   const router = useRouter();
   const drill = useAction(runDrill, ({ id }) => router.push(`/drills/${id}`));
-  const common = { ...looks.link, permission: action.permission, places: [place], children: action.label };
+  const common = { ...looks.link, permission: action.permission, scopes: [dc], children: action.label };
   if (action.kind === "link") return <GuardedButton {...common} href={action.href} />;
   const run = () => drill.mutate({ snapshotId: action.snapshotId }, failing("Could not start the drill"));
   return <GuardedButton {...common} loading={drill.isPending} onClick={run} />;

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
@@ -12,13 +12,13 @@ import { markIntended } from "../actions.ts";
 
 type Props = {
   action: Extract<DatacenterAction, { kind: "intended" }>;
-  place: Datacenter;
+  dc: Datacenter;
   opened: boolean;
   onClose: () => void;
 };
 
 /** Ends the warning about records that were removed on purpose. */
-export function IntendedDialog({ action: { id, count, what, isRemoval }, place, ...common }: Props) {
+export function IntendedDialog({ action: { id, count, what, isRemoval }, dc, ...common }: Props) {
   const [reason, setReason] = useState("");
   const mark = useAction(markIntended, ({ waiting }) => {
     common.onClose();
@@ -27,7 +27,7 @@ export function IntendedDialog({ action: { id, count, what, isRemoval }, place, 
   return (
     <ActionDialog
       {...common}
-      title={`Mark the removal in ${placeName(place)} as intended`}
+      title={`Mark the removal in ${datacenterLabel(dc)} as intended`}
       act={mark}
       verb="Mark as intended"
       failed="Could not mark the removal as intended."

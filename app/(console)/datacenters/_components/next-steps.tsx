@@ -16,7 +16,7 @@ const sections: Record<RecoveryStep["name"], string> = {
 };
 
 /** What to do without a leader, from the least harmful step to the last resort. */
-export function NextSteps({ steps, place }: { steps: readonly RecoveryStep[]; place: Datacenter }) {
+export function NextSteps({ steps, dc }: { steps: readonly RecoveryStep[]; dc: Datacenter }) {
   return (
     <section aria-label="Next steps">
       <header className={split.tools}>
@@ -35,7 +35,7 @@ export function NextSteps({ steps, place }: { steps: readonly RecoveryStep[]; pl
                 <CopyButton text={code} label={name === "peers" ? "Copy peers.json" : "Copy command"} />
               </div>
             )}
-            {action !== null && <ActionButton action={action} place={place} look="small" />}
+            {action !== null && <ActionButton action={action} dc={dc} look="small" />}
           </li>
         ))}
       </ol>

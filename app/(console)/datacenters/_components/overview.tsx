@@ -36,7 +36,7 @@ export function Overview({ demo }: { demo: string | null }) {
         {only === null ? (
           <Fleet list={list} demo={demo} isOld={error !== null} />
         ) : (
-          <DatacenterView place={only} demo={demo} />
+          <DatacenterView dc={only} demo={demo} />
         )}
       </LazyContent>
     </>

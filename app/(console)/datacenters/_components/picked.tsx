@@ -23,7 +23,7 @@ import split from "./split.module.css";
 
 type Props = {
   health: DatacenterHealth;
-  place: Datacenter;
+  dc: Datacenter;
   id: string;
   /** The searched key, or empty. */
   keyName: string;
@@ -34,9 +34,9 @@ type Props = {
 };
 
 /** What a restore of the picked snapshot would do. */
-export function Picked({ health, place, id, keyName, onKeep, onSteps }: Props) {
+export function Picked({ health, dc, id, keyName, onKeep, onSteps }: Props) {
   const now = useNow(60_000);
-  const { data, error, isPlaceholderData } = useQuery(pickQuery(place, id, keyName));
+  const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, keyName));
   const row = data?.snapshot;
   return (
     // While another snapshot loads, the buttons would still restore the previous one.
@@ -47,7 +47,7 @@ export function Picked({ health, place, id, keyName, onKeep, onSteps }: Props) {
           <GuardedButton
             {...looks.link}
             permission="snapshot.take"
-            places={[place]}
+            scopes={[dc]}
             href={`/comparisons?a=${encodeURIComponent(id)}&b=live`}
           >
             Compare values
@@ -69,7 +69,7 @@ export function Picked({ health, place, id, keyName, onKeep, onSteps }: Props) {
           <RestoreChoices
             key={`${data.snapshot.id} ${keyName}`}
             picked={data}
-            place={place}
+            dc={dc}
             onChoose={onKeep}
           />
         </>

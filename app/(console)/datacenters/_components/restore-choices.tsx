@@ -14,12 +14,12 @@ import { Groups } from "./pick-groups.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";
 
-type Props = { picked: PickedSnapshot; place: Datacenter; onChoose: () => void };
+type Props = { picked: PickedSnapshot; dc: Datacenter; onChoose: () => void };
 
 /** What would come back or be reverted, and the two ways to restore it. */
 export function RestoreChoices({
   picked: { snapshot, comesBack, reverted, note, everythingText },
-  place,
+  dc,
   onChoose,
 }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -32,7 +32,7 @@ export function RestoreChoices({
   };
   const selections = [...comesBack, ...reverted].filter(isChosen).flatMap((group) => group.selections);
   const unusable = whyNotRestorable(snapshot);
-  const common = { permission: "restore.run", places: [place], fullWidth: true } as const;
+  const common = { permission: "restore.run", scopes: [dc], fullWidth: true } as const;
   return (
     <>
       <Groups title="Would come back" groups={comesBack} isChosen={isChosen} onToggle={toggle} />
@@ -46,7 +46,7 @@ export function RestoreChoices({
           leftSection={<IconArrowBackUp aria-hidden />}
           loading={plan.isPending}
           onClick={() =>
-            plan.mutate({ ...place, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
+            plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
           }
         >
           Restore part…

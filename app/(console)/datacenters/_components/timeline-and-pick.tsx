@@ -14,9 +14,9 @@ import css from "./split.module.css";
 import { Timeline } from "./timeline.tsx";
 
 /** The timeline, and beside it the picked snapshot or the steps for a lost leader. The address has their state. */
-export function TimelineAndPick({ page, place }: { page: DatacenterPage; place: Datacenter }) {
+export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [url, setUrl] = useUrlState(datacenterParams);
-  const list = useInfiniteQuery(timelineQuery(place, url));
+  const list = useInfiniteQuery(timelineQuery(dc, url));
   const side = useRef<HTMLDivElement>(null);
   const pickedId = pickedIdOf(url, page, list.isPlaceholderData ? undefined : list.data?.pages[0]);
   const hasSteps = page.steps.length > 0;
@@ -28,20 +28,20 @@ export function TimelineAndPick({ page, place }: { page: DatacenterPage; place: 
   };
   return (
     <div className={css.split}>
-      <Timeline page={page} list={list} view={{ place, url, pickedId, onPick: pick }} onUrl={setUrl} />
+      <Timeline page={page} list={list} view={{ dc, url, pickedId, onPick: pick }} onUrl={setUrl} />
       <div className={css.side} data-first={(isUrgent && url.key === "") || undefined}>
         <div ref={side} className={css.sticky}>
           {pickedId !== null && (
             <Picked
               health={page.health}
-              place={place}
+              dc={dc}
               id={pickedId}
               keyName={url.key}
               onKeep={() => setUrl({ snapshot: pickedId })}
               onSteps={hasSteps ? () => setUrl({ snapshot: null, key: null }) : null}
             />
           )}
-          {pickedId === null && hasSteps && <NextSteps steps={page.steps} place={place} />}
+          {pickedId === null && hasSteps && <NextSteps steps={page.steps} dc={dc} />}
           {pickedId === null && !hasSteps && (
             <p className={css.note}>Pick a snapshot to see what a restore would bring back.</p>
           )}

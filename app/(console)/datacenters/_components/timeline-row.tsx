@@ -28,7 +28,7 @@ import { PhraseText } from "./phrase-text.tsx";
 import css from "./timeline.module.css";
 
 export type TimelineView = {
-  place: Datacenter;
+  dc: Datacenter;
   url: DatacenterUrl;
   pickedId: string | null;
   /** @param isPointer false for the keyboard */
@@ -106,7 +106,7 @@ function EventRow({ row, view }: Props) {
         <span className={css.detail}>{row.detail}</span>
       </span>
       <span className={css.end} data-wide={action !== null || undefined}>
-        {action !== null && <ActionButton action={action} place={view.place} look="link" />}
+        {action !== null && <ActionButton action={action} dc={view.dc} look="link" />}
         {href !== null && (
           <Link
             className={css.open}

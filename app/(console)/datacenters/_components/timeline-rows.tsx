@@ -39,7 +39,7 @@ export function TimelineRows({ rows, view, after }: Props) {
 /** Routine snapshots in one row. They are requested when the user opens it. */
 function Folded({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
   const [isOpen, setOpen] = useState(false);
-  const list = useInfiniteQuery({ ...timelineQuery(view.place, view.url, cursor), enabled: isOpen });
+  const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, cursor), enabled: isOpen });
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
   return (
     <>

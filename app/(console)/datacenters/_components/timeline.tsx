@@ -29,7 +29,7 @@ const periodWords = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
 export function Timeline({ page, list, view, onUrl }: Props) {
-  const { place, url } = view;
+  const { dc, url } = view;
   const since = url.since ?? periods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
@@ -70,7 +70,7 @@ export function Timeline({ page, list, view, onUrl }: Props) {
             Show earlier
           </Button>
         )}
-        <Button {...looks.link} component={Link} href={withQuery("/snapshots", place)}>
+        <Button {...looks.link} component={Link} href={withQuery("/snapshots", dc)}>
           All snapshots
         </Button>
       </footer>

@@ -16,7 +16,7 @@ export const demoDatacenter = "dc1";
  * Things to try in the demo. Once closed, it stays closed in this browser.
  * @param demo the two commands of `SNAPKEEP_DEMO`
  */
-export function TryIt({ demo, place }: { demo: string; place: Datacenter }) {
+export function TryIt({ demo, dc }: { demo: string; dc: Datacenter }) {
   const [isClosed, close] = useStored("snapkeep.try-it-closed", (stored) => stored === true);
   if (isClosed) return null;
   const [deleteCommand = "", stopCommand = ""] = demo.split("\n");
@@ -45,8 +45,8 @@ export function TryIt({ demo, place }: { demo: string; place: Datacenter }) {
               <b className="med">Restore it</b>{" "}
               <span className="t2">
                 with the button beside the headline of{" "}
-                <Link className="link" href={datacenterHref(place)}>
-                  {place.datacenter}
+                <Link className="link" href={datacenterHref(dc)}>
+                  {dc.datacenter}
                 </Link>
                 . Or pick a snapshot in the timeline, and restore everything. A{" "}
                 <Link className="link" href="/drills">

@@ -21,7 +21,7 @@ const checks = {
 
 /** Asks the user to confirm the location of a destination on hold. */
 export function ConfirmLocationDialog({ destination, ...common }: Props) {
-  const { id, hold, name, place } = destination;
+  const { id, hold, name, place: location } = destination;
   const confirmation = useAction(confirmDestination, common.onClose);
   return (
     <ActionDialog
@@ -33,7 +33,7 @@ export function ConfirmLocationDialog({ destination, ...common }: Props) {
       failed="Could not confirm the location."
       onAct={() => confirmation.mutate({ id })}
     >
-      <p className="mono">{place}</p>
+      <p className="mono">{location}</p>
       {hold !== null && (
         <p>
           {hold.text} {checks[hold.reason]}

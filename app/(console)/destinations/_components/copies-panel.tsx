@@ -89,7 +89,7 @@ function BringBack({ copy, busy, onBack }: { copy: Copy; busy: boolean; onBack: 
       Snapshot deleted.{" "}
       <GuardedButton
         permission="snapshot.upload"
-        places={[copy]}
+        scopes={[copy]}
         size="xs"
         loading={busy}
         onClick={() => onBack(copy.id)}

@@ -3,13 +3,13 @@ import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
-import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
+import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { copiesQuery } from "../queries.ts";
 import { CopiesPanel } from "./copies-panel.tsx";
 
 export function CopiesView() {
-  const { cursor, input, toCursor } = useListPlace();
+  const { cursor, input, toCursor } = useListParams();
   const copies = useQuery(copiesQuery(input));
   return (
     <>

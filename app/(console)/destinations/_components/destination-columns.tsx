@@ -34,7 +34,7 @@ function column(
 export const destinationColumns: readonly Column<Destination | Host>[] = [
   {
     ...column("Destination", DestinationName, ({ folder }) => (
-      <Name icon={<IconDeviceFloppy aria-hidden />} place={folder}>
+      <Name icon={<IconDeviceFloppy aria-hidden />} location={folder}>
         <b className="med">This host</b>
       </Name>
     )),
@@ -53,22 +53,22 @@ export const destinationColumns: readonly Column<Destination | Host>[] = [
   column("Read back", ReadBack),
 ];
 
-function Name({ icon, place, children }: { icon: ReactNode; place: string; children: ReactNode }) {
+function Name({ icon, location, children }: { icon: ReactNode; location: string; children: ReactNode }) {
   return (
     <div className={css.name}>
       {icon}
       <div className="grow">
         {children}
-        <small className="t3 mono">{place}</small>
+        <small className="t3 mono">{location}</small>
       </div>
     </div>
   );
 }
 
-function DestinationName({ destination: { name, kind, place, lostWith, enabled, hold } }: Props) {
+function DestinationName({ destination: { name, kind, place: location, lostWith, enabled, hold } }: Props) {
   const Icon = kind === "folder" ? IconFolder : IconBucket;
   return (
-    <Name icon={<Icon aria-hidden />} place={place}>
+    <Name icon={<Icon aria-hidden />} location={location}>
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
       {hold !== null && <b className="c-warn med"> On hold</b>}

@@ -9,7 +9,7 @@ import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clus
 import { Fold } from "#app/_ui/fold.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import type { Destination, SaveDestinationInput } from "#core/copies/contract.ts";
-import type { PlaceKind } from "#core/storage/names.ts";
+import type { DestinationKind } from "#core/storage/names.ts";
 import { saveDestination } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import { AddressingField } from "./addressing-field.tsx";
@@ -56,9 +56,9 @@ function isAboutAdvanced(error: unknown): boolean {
 
 export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const [name, setName] = useState(saved?.name ?? "");
-  const [kind, setKind] = useState<PlaceKind>(saved?.kind ?? "folder");
+  const [kind, setKind] = useState<DestinationKind>(saved?.kind ?? "folder");
   const [typed, setTyped] = useState<Record<string, string>>(saved?.placeFields ?? {});
-  const [place, setPlace] = useState<DatacenterChoice | null>(choiceOf(saved));
+  const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
   const [keeping, setKeeping] = useState(keepingOf(saved));
   const [giveUpDays, setGiveUp] = useState(saved?.giveUpDays ?? null);
   const [adopts, setAdopts] = useState(saved?.adopts ?? false);
@@ -66,7 +66,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const [encrypts, setEncrypts] = useState(false);
   const client = useQueryClient();
   const given = Object.fromEntries(Object.entries(typed).filter(([, text]) => text !== ""));
-  const scope = { clusterId: place?.clusterId ?? null, datacenter: place?.datacenter ?? null };
+  const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
   const settings = { name, ...scope, ...keeping, giveUpDays, adopts, enabled };
   const save = useAction(saveDestination, async (output) => {
     const { id } = output;
@@ -133,15 +133,15 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
         <LockFields
           typed={typed}
           onChange={setTyped}
-          until={<LockDate rules={keeping.rules} place={place} />}
+          until={<LockDate rules={keeping.rules} dc={dc} />}
         />
       )}
       {kind === "s3" && typed.bucket && <KeyPolicy typed={typed} />}
       {kind === "azure" && <AzureRights typed={typed} />}
       <DatacenterSelect
         label="Datacenter"
-        value={place}
-        onChange={setPlace}
+        value={dc}
+        onChange={setDc}
         optional
         description="Leave empty for all datacenters. The destination then also gets the backups of Snapkeep's database."
       />

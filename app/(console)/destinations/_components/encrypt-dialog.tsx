@@ -91,10 +91,10 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
 
 /** Everything needed to restore a datacenter from a copy, for a person who doesn't know Snapkeep. */
 const kitText = (
-  { name, place }: Destination,
+  { name, place: location }: Destination,
   key: string,
 ): string => `Recovery kit for the Consul snapshots in ${name}
-${place}
+${location}
 
 ${key}
 

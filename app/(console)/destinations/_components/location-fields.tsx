@@ -1,5 +1,5 @@
 import { PasswordInput, TextInput } from "@mantine/core";
-import type { PlaceKind } from "#core/storage/names.ts";
+import type { DestinationKind } from "#core/storage/names.ts";
 import css from "./destinations.module.css";
 
 type Field = { name: string; label: string; placeholder?: string; secret?: true; rare?: true };
@@ -10,7 +10,7 @@ const caFile: Field = {
   placeholder: "/etc/ssl/certs/company.pem",
   rare: true,
 };
-const fields: Record<PlaceKind, readonly Field[]> = {
+const fields: Record<DestinationKind, readonly Field[]> = {
   folder: [{ name: "path", label: "Folder", placeholder: "/mnt/backup" }],
   s3: [
     { name: "bucket", label: "Bucket", placeholder: "acme-consul" },
@@ -37,7 +37,7 @@ export const rareFieldNames: readonly string[] = Object.values(fields)
   .flatMap(({ name, rare }) => (rare ? [name] : []));
 
 type Props = {
-  kind: PlaceKind;
+  kind: DestinationKind;
   typed: Record<string, string>;
   onChange: (typed: Record<string, string>) => void;
   /** Its secrets are stored, and stay unless the user types others. */

@@ -1,6 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { utcDay } from "#app/_ui/format-time.ts";
 import { useNow } from "#app/_ui/time.tsx";
@@ -11,15 +11,15 @@ import { retentionsQuery } from "../../schedules/index.ts";
 type Props = {
   /** Retention rules of the destination. null: copies stay as long as their snapshots. */
   rules: KeepRules | null;
-  place: DatacenterChoice | null;
+  dc: DatacenterChoice | null;
 };
 
 /** Until when a copy would be locked that was made now. */
-export function LockDate({ rules, place }: Props) {
+export function LockDate({ rules, dc }: Props) {
   const now = useNow(60_000);
   const { data } = useQuery({ ...retentionsQuery, enabled: rules === null });
   if (rules === null && data === undefined) return null;
-  const its = rules === null ? minimumAges(data, place) : [{ name: "", leastDays: rules.leastDays }];
+  const its = rules === null ? minimumAges(data, dc) : [{ name: "", leastDays: rules.leastDays }];
   const without = its.filter(({ leastDays }) => leastDays === null).map(({ name }) => name);
   if (without.length > 0)
     return (
@@ -43,12 +43,12 @@ export function LockDate({ rules, place }: Props) {
 /**
  * Minimum ages of the snapshots that the destination would get. null: nothing is deleted there, so no date is certain.
  */
-function minimumAges(list: RetentionList | undefined, place: DatacenterChoice | null) {
+function minimumAges(list: RetentionList | undefined, dc: DatacenterChoice | null) {
   const isChosen = (one: RetentionList["places"][number]): boolean =>
-    place === null ||
-    (place.clusterId === one.clusterId && (place.datacenter === null || place.datacenter === one.datacenter));
+    dc === null ||
+    (dc.clusterId === one.clusterId && (dc.datacenter === null || dc.datacenter === one.datacenter));
   return (list?.places ?? []).filter(isChosen).map((one) => {
     const retention = list?.retentions.find(({ id, enabled }) => enabled && id === one.retentionId);
-    return { name: placeName(one), leastDays: retention?.leastDays ?? null };
+    return { name: datacenterLabel(one), leastDays: retention?.leastDays ?? null };
   });
 }

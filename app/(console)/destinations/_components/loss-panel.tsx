@@ -21,7 +21,7 @@ export function LossPanel({ coverage: { datacenters, destinations } }: { coverag
     <Panel>
       <PanelHeader
         title="If this host is lost"
-        sub={<span className="from-768">latest good snapshot of each datacenter in each place</span>}
+        sub={<span className="from-768">latest good snapshot of each datacenter in each location</span>}
       />
       <SortableTable
         label="If this host is lost"

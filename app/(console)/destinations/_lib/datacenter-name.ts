@@ -1,6 +1,6 @@
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 
-type Place = { clusterId: string | null; clusterName: string; datacenter: string | null };
+type NamedScope = { clusterId: string | null; clusterName: string; datacenter: string | null };
 
-export const datacenterName = ({ datacenter, ...place }: Place): string =>
-  datacenter === null ? "Uploaded archives" : placeName({ ...place, datacenter });
+export const datacenterName = ({ datacenter, ...cluster }: NamedScope): string =>
+  datacenter === null ? "Uploaded archives" : datacenterLabel({ ...cluster, datacenter });

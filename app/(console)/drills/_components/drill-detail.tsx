@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { type Fact, Facts } from "#app/_ui/facts.tsx";
@@ -37,7 +37,7 @@ export function DrillDetail({ id }: { id: string }) {
           row === undefined
             ? { label: id, mono: true }
             : {
-                label: `Drill of ${row.datacenter === null ? "an archive" : placeName({ ...row, datacenter: row.datacenter })}`,
+                label: `Drill of ${row.datacenter === null ? "an archive" : datacenterLabel({ ...row, datacenter: row.datacenter })}`,
               },
         ]}
       />

@@ -53,7 +53,7 @@ export function DrillPanel({ row }: { row: SnapshotDetail }) {
         actions={
           <GuardedButton
             permission="drill.run"
-            places={[row]}
+            scopes={[row]}
             reason={reason}
             size="xs"
             leftSection={<IconFlask2 size={14} aria-hidden />}

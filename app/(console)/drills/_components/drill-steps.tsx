@@ -23,7 +23,7 @@ export function DrillSteps({ row }: { row: DrillRow }) {
         {row.cancellable && (
           <GuardedButton
             permission="drill.run"
-            places={[row]}
+            scopes={[row]}
             size="xs"
             leftSection={<IconPlayerStop size={14} aria-hidden />}
             loading={cancel.isPending}

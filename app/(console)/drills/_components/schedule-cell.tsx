@@ -14,14 +14,14 @@ const ScheduleDialog = lazy(() =>
   import("./schedule-dialog.tsx").then((module) => ({ default: module.ScheduleDialog })),
 );
 
-type Props = { place: { clusterId: string; clusterName: string; datacenter: string } };
+type Props = { dc: { clusterId: string; clusterName: string; datacenter: string } };
 
 /** The drill schedule of a datacenter and the result of its last drill, with a button to change it. */
-export function DrillScheduleCell({ place }: Props) {
+export function DrillScheduleCell({ dc }: Props) {
   const { data } = useQuery(drillSchedulesQuery);
   const dialog = useDialog<DrillSchedule | null>();
-  const may = useCan("drill.run", place);
-  const { clusterId, datacenter } = place;
+  const may = useCan("drill.run", dc);
+  const { clusterId, datacenter } = dc;
   const saved =
     data?.schedules.find((one) => one.clusterId === clusterId && one.datacenter === datacenter) ?? null;
   const words = saved === null ? "None" : repeatWords(saved.cron, saved.words);
@@ -42,7 +42,7 @@ export function DrillScheduleCell({ place }: Props) {
       )}
       <LastDrill schedule={saved} />
       <DialogSlot dialog={dialog}>
-        {(common, shown) => <ScheduleDialog saved={shown} place={place} {...common} />}
+        {(common, shown) => <ScheduleDialog saved={shown} dc={dc} {...common} />}
       </DialogSlot>
     </>
   );

@@ -16,7 +16,7 @@ import { saveDrillSchedule } from "../actions.ts";
 type Props = {
   saved: DrillSchedule | null;
   /** The datacenter that is preselected for a new schedule. */
-  place?: DatacenterChoice;
+  dc?: DatacenterChoice;
   opened: boolean;
   onClose: () => void;
 };
@@ -24,14 +24,14 @@ type Props = {
 const fields = ["cron", "timeZone"] as const;
 
 /** A datacenter has one schedule. Choosing a datacenter that already has one edits it. */
-export function ScheduleDialog({ saved, place: wanted, ...common }: Props) {
-  const [place, setPlace] = useState<DatacenterChoice | null>(saved ?? wanted ?? null);
+export function ScheduleDialog({ saved, dc: wanted, ...common }: Props) {
+  const [dc, setDc] = useState<DatacenterChoice | null>(saved ?? wanted ?? null);
   const [table, setTable] = useState<Timetable>({
     cron: saved?.cron ?? "0 4 * * 1",
     timeZone: saved?.timeZone ?? "UTC",
   });
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
-  const can = useCan("drill.run", place ?? undefined);
+  const can = useCan("drill.run", dc ?? undefined);
   const save = useAction(saveDrillSchedule, common.onClose);
   return (
     <ActionDialog
@@ -43,16 +43,16 @@ export function ScheduleDialog({ saved, place: wanted, ...common }: Props) {
       failed="Could not save the schedule."
       fields={fields}
       hint="Only one drill runs at a time."
-      blocked={place === null ? "Choose a datacenter" : can.allowed ? null : can.reason}
+      blocked={dc === null ? "Choose a datacenter" : can.allowed ? null : can.reason}
       onAct={() =>
-        place !== null &&
-        save.mutate({ clusterId: place.clusterId, datacenter: place.datacenter, ...table, enabled })
+        dc !== null &&
+        save.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, ...table, enabled })
       }
     >
       <DatacenterSelect
         label="Datacenter"
-        value={place}
-        onChange={setPlace}
+        value={dc}
+        onChange={setDc}
         disabled={saved !== null}
         description="Each drill uses its latest verified snapshot."
       />

@@ -80,10 +80,10 @@ const steps = ["starting", "restoring", "comparing", "removing"] as const satisf
 /** The four steps of a drill that runs. */
 export function drillPhases(phase: DrillPhase): Phase[] {
   const at = phase === "done" ? steps.length : steps.indexOf(phase);
-  return steps.map((step, place) => ({
+  return steps.map((step, index) => ({
     key: step,
     what: drillPhaseWords[step],
-    state: place < at ? "done" : place === at ? "run" : "wait",
+    state: index < at ? "done" : index === at ? "run" : "wait",
   }));
 }
 

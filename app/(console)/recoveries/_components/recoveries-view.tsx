@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
-import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
+import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { recoveryListQuery } from "../queries.ts";
@@ -12,7 +12,7 @@ import { RecoveriesPanel } from "./recoveries-panel.tsx";
 
 /** All partial restores, newest first. */
 export function RecoveriesView() {
-  const { cursor, snapshot, input, toCursor } = useListPlace();
+  const { cursor, snapshot, input, toCursor } = useListParams();
   const list = useQuery(recoveryListQuery(input));
   return (
     <>

@@ -1,7 +1,7 @@
 "use client";
 
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { useSnapshotPlace } from "#app/_client/use-snapshot-place.ts";
+import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { selectionsMax } from "#core/recoveries/names.ts";
 import type { Choice } from "../_lib/choices.ts";
@@ -19,13 +19,13 @@ export function RecoveryButton({ id, choice, label }: Props) {
   const chosen = "chosen" in choice ? choice.chosen : null;
   const reason = "reason" in choice ? choice.reason : null;
   const all = useChosen(id);
-  const place = useSnapshotPlace(id);
+  const scope = useSnapshotScope(id);
   const isOn = chosen !== null && all.some((one) => one.id === chosen.id);
   const isFull = all.length >= selectionsMax ? `You can select up to ${selectionsMax}` : null;
   return (
     <GuardedButton
       permission="restore.run"
-      {...(place === undefined ? {} : { places: [place] })}
+      {...(scope === undefined ? {} : { scopes: [scope] })}
       reason={isOn ? "Already selected" : (reason ?? isFull)}
       size="xs"
       leftSection={<IconArrowBackUp size={14} aria-hidden />}

@@ -2,7 +2,7 @@
 
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Announcement } from "#app/_ui/announcement.tsx";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { LoadError } from "#app/_ui/load-error.tsx";
@@ -35,7 +35,7 @@ export function RecoveryDetail({ id }: { id: string }) {
         items={[
           { label: "Restores", href: "/restores" },
           { label: "Partial restores", href: "/recoveries" },
-          row === undefined ? { label: id, mono: true } : { label: `Partial restore of ${placeName(row)}` },
+          row === undefined ? { label: id, mono: true } : { label: `Partial restore of ${datacenterLabel(row)}` },
         ]}
       />
       {row === undefined && query.isError && (

@@ -72,7 +72,7 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
         )}
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           reason={missing}
           fullWidth
           variant="danger-outline"

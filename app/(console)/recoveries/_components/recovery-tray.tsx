@@ -23,7 +23,7 @@ type Props = { row: SnapshotDetail; chosen: readonly Chosen[] };
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
 export function RecoveryTray({ row, chosen }: Props) {
-  const [target, setTarget] = useState(() => ownPlace(row));
+  const [target, setTarget] = useState(() => ownDatacenter(row));
   const [token, setToken] = useState("");
   const plan = usePlan(row.id);
   const reason = whyNotRestorable(row);
@@ -43,7 +43,7 @@ export function RecoveryTray({ row, chosen }: Props) {
         <DatacenterSelect label="Target datacenter" value={target} onChange={setTarget} />
         <GuardedButton
           permission="restore.run"
-          places={target === null ? [row] : [row, target]}
+          scopes={target === null ? [row] : [row, target]}
           reason={reason ?? (target === null ? "Choose a datacenter" : null)}
           variant="primary"
           loading={plan.isPending}
@@ -87,7 +87,7 @@ function Chips({ id, chosen }: { id: string; chosen: readonly Chosen[] }) {
 }
 
 /** The snapshot's own datacenter, or null if its origin is unknown. */
-function ownPlace({ clusterId, datacenter }: SnapshotDetail): DatacenterChoice | null {
+function ownDatacenter({ clusterId, datacenter }: SnapshotDetail): DatacenterChoice | null {
   return clusterId === null || datacenter === null ? null : { clusterId, datacenter };
 }
 

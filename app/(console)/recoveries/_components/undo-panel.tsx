@@ -30,7 +30,7 @@ export function UndoPanel({ row }: { row: Recovery }) {
             </p>
             <GuardedButton
               permission="restore.run"
-              places={[row]}
+              scopes={[row]}
               fullWidth
               variant="danger-outline"
               leftSection={<IconArrowForwardUp aria-hidden />}

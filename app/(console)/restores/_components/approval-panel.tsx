@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
@@ -65,7 +65,7 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
   return (
     <div className={layout.confirm}>
       <p className="t2">
-        {row.byName} requested a restore of {placeName(row)} to {pointInTime(row.snapshotTakenAt, now)}. It
+        {row.byName} requested a restore of {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}. It
         starts as soon as someone else approves it{left === "" ? "" : ` (${left})`}.
       </p>
       {row.preflightId !== null && (
@@ -75,7 +75,7 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
       )}
       <GuardedButton
         permission="restore.approve"
-        places={[row]}
+        scopes={[row]}
         reason={whyNot}
         fullWidth
         variant="danger"
@@ -83,7 +83,7 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
         loading={approve.isPending}
         onClick={() => approve.mutate({ id: row.id })}
       >
-        Approve: restore {placeName(row)} to {pointInTime(row.snapshotTakenAt, now)}
+        Approve: restore {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}
       </GuardedButton>
       {may.allowed && whyNot === null ? (
         <Button fullWidth onClick={() => dialog.open(row.id)}>

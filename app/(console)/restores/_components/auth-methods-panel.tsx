@@ -2,7 +2,7 @@
 
 import { IconKey } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
@@ -42,7 +42,7 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
         </ul>
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           reason={kept.whyNot}
           fullWidth
           leftSection={<IconKey aria-hidden />}
@@ -64,7 +64,7 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
           <TokenActionDialog
             id={id}
             act={writeAuthMethods}
-            title={`Recreate auth methods in ${placeName(row)}`}
+            title={`Recreate auth methods in ${datacenterLabel(row)}`}
             verb="Recreate"
             failed="Could not recreate all auth methods."
             {...common}

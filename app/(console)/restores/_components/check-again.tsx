@@ -2,7 +2,7 @@
 
 import { IconGitCompare } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
@@ -22,7 +22,7 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
   if (!row.canCheckAgain) return null;
   return (
     <Panel>
-      <PanelHeader title={`Current data in ${placeName(row)}`} />
+      <PanelHeader title={`Current data in ${datacenterLabel(row)}`} />
       <div className={layout.confirm}>
         <p className="t2">
           {row.checkedAt === null ? (
@@ -36,7 +36,7 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
         </p>
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           fullWidth
           variant="primary"
           leftSection={<IconGitCompare aria-hidden />}
@@ -50,12 +50,12 @@ export function CheckAgain({ row }: { row: RestoreDetail }) {
           <TokenActionDialog
             id={id}
             act={checkAgain}
-            title={`Compare current data in ${placeName(row)}`}
+            title={`Compare current data in ${datacenterLabel(row)}`}
             verb="Compare"
             failed="Could not compare the data."
             {...common}
           >
-            Takes a new snapshot of {placeName(row)} and compares it with the restored snapshot
+            Takes a new snapshot of {datacenterLabel(row)} and compares it with the restored snapshot
             {row.safetySnapshot === null ? "" : " and the safety snapshot"}. Nothing is changed.
           </TokenActionDialog>
         )}

@@ -3,7 +3,7 @@
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatDuration } from "#app/_ui/format.ts";
@@ -40,7 +40,7 @@ type Props = {
 export function ConfirmRail({ review, facts, draft, onChange }: Props) {
   const [ticks, setTicks] = useState<Ticks>({ preflightId: "", names: [] });
   const { preflight } = review;
-  const name = review.target === null ? "" : placeName(review.target);
+  const name = review.target === null ? "" : datacenterLabel(review.target);
   const asks = preflight?.target.needsApproval ?? false;
   const start = useStart(asks);
   const missing = useMissing(review, draft, ticks, name);

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
@@ -17,7 +17,7 @@ export function DeclineDialog({ row, ...common }: Props) {
   return (
     <ActionDialog
       {...common}
-      title={`Decline restore of ${placeName(row)}`}
+      title={`Decline restore of ${datacenterLabel(row)}`}
       act={decline}
       verb="Decline"
       failed="Could not decline the request."

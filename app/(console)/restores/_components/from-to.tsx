@@ -3,7 +3,7 @@
 import { UnstyledButton } from "@mantine/core";
 import { IconArrowRight } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { Panel } from "#app/_ui/panel.tsx";
@@ -87,7 +87,7 @@ function To({ review, onTarget }: Props) {
     <div className={classes.side}>
       <div className="t3 fs12">Target (live)</div>
       <div className="row">
-        <b className="med nowrap">{`${placeName(target)}, now`}</b>
+        <b className="med nowrap">{`${datacenterLabel(target)}, now`}</b>
         {preflight !== undefined && <Health target={preflight.target} />}
         <span className="grow" />
         {review.can.allowed && (

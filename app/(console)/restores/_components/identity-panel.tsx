@@ -1,6 +1,6 @@
 "use client";
 
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
@@ -40,7 +40,7 @@ export function IdentityPanel({ row }: { row: RestoreDetail }) {
         narrow
         rows={rows}
         rowKey={({ name }) => name}
-        columns={[{ head: `${placeName(row)} compared with`, cell: ({ name }) => name }, ...results]}
+        columns={[{ head: `${datacenterLabel(row)} compared with`, cell: ({ name }) => name }, ...results]}
       />
       {againstSnapshot?.matches === false && <Kinds found={againstSnapshot} />}
       <DoneByConsul done={againstSnapshot?.byConsul ?? []} className={classes.examples} />

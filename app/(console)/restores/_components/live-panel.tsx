@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
 import { Facts } from "#app/_ui/facts.tsx";
 import { formatNumber, unknownText } from "#app/_ui/format.ts";
@@ -25,7 +25,7 @@ export function LivePanel({ row }: { row: RestoreDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={`Current state of ${placeName(row)}`}
+        title={`Current state of ${datacenterLabel(row)}`}
         actions={
           health.checkedAt !== null && (
             <span className="t3 fs12">

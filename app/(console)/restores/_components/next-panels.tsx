@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { IconCamera, IconCheck, IconRestore } from "@tabler/icons-react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { CliStrip } from "#app/_ui/cli-strip.tsx";
@@ -61,7 +61,7 @@ function Finish({ row }: { row: RestoreDetail }) {
         </p>
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           fullWidth
           variant="primary"
           leftSection={<IconCheck aria-hidden />}
@@ -85,10 +85,10 @@ function TakeAgain({ row }: { row: RestoreDetail }) {
     <Panel>
       <PanelHeader title="If everything looks good" />
       <div className={layout.confirm}>
-        <p className="t2">Take a new snapshot so that {placeName(row)} meets its objective again.</p>
+        <p className="t2">Take a new snapshot so that {datacenterLabel(row)} meets its objective again.</p>
         <GuardedButton
           permission="snapshot.take"
-          places={[row]}
+          scopes={[row]}
           fullWidth
           variant="primary"
           leftSection={<IconCamera aria-hidden />}
@@ -110,7 +110,7 @@ function Again({ row, words }: { row: RestoreDetail; words: string }) {
         <p className="t2">{words}</p>
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           fullWidth
           leftSection={<IconRestore aria-hidden />}
           href={`/restores/new?snapshot=${row.snapshotId}`}

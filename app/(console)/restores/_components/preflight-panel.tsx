@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { IconFlask2, IconKey, IconRefresh } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { Fold } from "#app/_ui/fold.tsx";
 import { formatNumber, formatSentence } from "#app/_ui/format.ts";
@@ -154,7 +154,7 @@ function Standing({ preflight }: { preflight: Preflight }) {
       {preflight.state === "ready" && isOutdated(preflight, now) && (
         <div className={classes.standing}>
           <Note tone="warn" role="status" title="This preflight is out of date.">
-            {placeName(preflight.target)} may have changed since. Run it again.
+            {datacenterLabel(preflight.target)} may have changed since. Run it again.
           </Note>
         </div>
       )}

@@ -4,7 +4,7 @@ import { Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { formatCount } from "#app/_ui/format.ts";
@@ -45,7 +45,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
           onAct: () => repair.mutate({ ...input, reason, endSessions }),
         };
   return (
-    <ActionDialog {...common} {...step} title={`Repair nodes in ${placeName(row)}`} size={560}>
+    <ActionDialog {...common} {...step} title={`Repair nodes in ${datacenterLabel(row)}`} size={560}>
       <RejectedTokenNote row={row} />
       {list.isPending && <SkeletonList rows={3} />}
       {plan !== undefined && <Nodes plan={plan} />}

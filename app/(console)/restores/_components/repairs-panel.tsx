@@ -2,7 +2,7 @@
 
 import { IconKey, IconTool } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
@@ -41,7 +41,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
   const button = (
     <GuardedButton
       permission="cluster.manage"
-      places={[{ clusterId: row.clusterId, datacenter: null }]}
+      scopes={[{ clusterId: row.clusterId, datacenter: null }]}
       variant="primary"
       leftSection={<IconKey aria-hidden />}
       loading={act.isPending}
@@ -54,7 +54,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
     <>
       <Note
         tone="bad"
-        title={`Snapshots of ${placeName(row)} fail.`}
+        title={`Snapshots of ${datacenterLabel(row)} fail.`}
         action={whyNot === null ? button : undefined}
       >
         Consul rejects the cluster's saved ACL token.{" "}
@@ -71,7 +71,7 @@ function Nodes({ row }: { row: RestoreDetail }) {
   const button = (
     <GuardedButton
       permission="restore.run"
-      places={[row]}
+      scopes={[row]}
       {...(staleNodes > 0 && !isTokenRejected && { variant: "primary" })}
       leftSection={<IconTool aria-hidden />}
       onClick={() => dialog.open(row.id)}

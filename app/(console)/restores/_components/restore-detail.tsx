@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Announcement } from "#app/_ui/announcement.tsx";
 import { Crumbs } from "#app/_ui/crumbs.tsx";
 import { LoadError } from "#app/_ui/load-error.tsx";
@@ -46,7 +46,7 @@ export function RestoreDetail({ id }: { id: string }) {
           { label: "Restores", href: "/restores" },
           row === undefined
             ? { label: id, mono: true }
-            : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${placeName(row)}` },
+            : { label: `${row.returnOf === null ? "Restore" : "Rollback"} of ${datacenterLabel(row)}` },
         ]}
       />
       {row === undefined && !query.isError && <RestoreWaiting />}
@@ -64,7 +64,7 @@ export function RestoreDetail({ id }: { id: string }) {
       {row !== undefined && (
         <>
           <PageHead
-            title={`${row.returnOf === null ? "Restore" : "Roll back"} ${placeName(row)}`}
+            title={`${row.returnOf === null ? "Restore" : "Roll back"} ${datacenterLabel(row)}`}
             actions={<Stepper steps={restoreStages} active={stageOf(row)} />}
           />
           {query.isError && <StaleBanner error={query.error} at={query.dataUpdatedAt} />}
@@ -81,7 +81,7 @@ function Body({ row }: { row: Detail }) {
       <div className={layout.column}>
         <VerdictPanel row={row} />
         {row.state === "waiting" && row.preflightId !== null && (
-          <ApprovalImpact preflightId={row.preflightId} name={placeName(row)} />
+          <ApprovalImpact preflightId={row.preflightId} name={datacenterLabel(row)} />
         )}
         <RepairsPanel row={row} />
         <Steps row={row} />

@@ -2,7 +2,7 @@
 
 import { IconRestore } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { restoresQuery } from "#app/_client/restore-queries.ts";
 import { formatCount, formatDuration } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
@@ -10,7 +10,7 @@ import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
-import { useListPlace } from "#app/_ui/lists/use-list-place.ts";
+import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
@@ -21,7 +21,7 @@ import classes from "./restores.module.css";
 
 /** All restores and requests, newest first. */
 export function RestoreList() {
-  const { cursor, input, toCursor } = useListPlace();
+  const { cursor, input, toCursor } = useListParams();
   const list = useQuery(restoresQuery(input));
   return (
     <>
@@ -46,7 +46,7 @@ const columns: readonly Column<RestoreRow>[] = [
   startColumn("Started", (row) => ({
     at: row.startedAt,
     href: `/restores/${row.id}`,
-    name: `restore of ${placeName(row)}`,
+    name: `restore of ${datacenterLabel(row)}`,
   })),
   datacenterColumn,
   { head: "Snapshot", className: "tn", cell: (row) => <BackTo row={row} /> },

@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
 import { Link } from "#app/_ui/link.tsx";
@@ -60,7 +60,7 @@ export function WaitingAct({ row }: { row: RestoreRow }) {
       size="xs"
       component={Link}
       href={`/restores/${row.id}`}
-      aria-label={`Review the restore of ${placeName(row)}`}
+      aria-label={`Review the restore of ${datacenterLabel(row)}`}
     >
       Review…
     </Button>

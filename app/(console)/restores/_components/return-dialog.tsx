@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
@@ -34,7 +34,7 @@ export function ReturnDialog({ row, snapshotId, takenAt, ...common }: Props) {
     router.push(`/restores/${id}`);
   });
   const seen = useRollbackPreflight(snapshotId);
-  const name = placeName(row);
+  const name = datacenterLabel(row);
   const point = pointInTime(takenAt, now);
   return (
     <ActionDialog

@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconAlertTriangle, IconRefresh } from "@tabler/icons-react";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -32,7 +32,7 @@ export function Review(params: ReviewParams) {
   const facts = review.preflight?.snapshot ?? review.snapshot;
   if (review.error !== null) return <Unreadable error={review.error} params={params} />;
   if (facts === undefined || (review.target === null && review.isLoading)) return <RestoreWaiting />;
-  const name = review.target === null ? "a datacenter" : placeName(review.target);
+  const name = review.target === null ? "a datacenter" : datacenterLabel(review.target);
   return (
     <>
       <PageHead

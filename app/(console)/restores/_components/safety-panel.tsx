@@ -2,7 +2,7 @@
 
 import { IconArrowBackUp, IconShieldCheck } from "@tabler/icons-react";
 import { lazy } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { formatBytes } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
@@ -32,7 +32,7 @@ export function SafetyPanel({ row }: { row: RestoreDetail }) {
       <PanelHeader title="Roll back" />
       <div className={layout.confirm}>
         <p className="t2">
-          Reset {placeName(row)} to {pointInTime(safety.takenAt, now)}, right before this{" "}
+          Reset {datacenterLabel(row)} to {pointInTime(safety.takenAt, now)}, right before this{" "}
           {row.returnOf === null ? "restore" : "rollback"}. Everything written since then is lost.
         </p>
         <SafetyCard safety={safety} />
@@ -43,7 +43,7 @@ export function SafetyPanel({ row }: { row: RestoreDetail }) {
         )}
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           reason={row.canReturn ? null : (row.whyNoReturn ?? "Nothing to roll back to")}
           fullWidth
           variant="danger-outline"
@@ -90,7 +90,7 @@ function NoSafety({ row }: { row: RestoreDetail }) {
       <PanelHeader title="Roll back" />
       <div className={layout.confirm}>
         <Note tone="warn" title="No safety snapshot.">
-          Snapkeep can't bring back the previous data of {placeName(row)}.
+          Snapkeep can't bring back the previous data of {datacenterLabel(row)}.
         </Note>
         <p className="t2">Reason for skipping it: {row.withoutSafetyReason}</p>
       </div>

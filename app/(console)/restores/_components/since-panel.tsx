@@ -1,6 +1,6 @@
 "use client";
 
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { Facts } from "#app/_ui/facts.tsx";
 import { formatNumber, unknownText } from "#app/_ui/format.ts";
@@ -22,7 +22,7 @@ export function SincePanel({ row }: { row: RestoreDetail }) {
   return (
     <Panel>
       <PanelHeader
-        title={`${placeName(row)} since the ${row.returnOf === null ? "restore" : "rollback"}`}
+        title={`${datacenterLabel(row)} since the ${row.returnOf === null ? "restore" : "rollback"}`}
         actions={row.watch !== null && <WatchBadge watch={row.watch} />}
       />
       <Facts className={layout.facts} facts={factsOf(row, first, last)} />

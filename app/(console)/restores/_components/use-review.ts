@@ -52,7 +52,7 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
   const datacenters = useQuery(datacentersQuery);
   const target = targetOf(preflight, detail.data, chosen, datacenters.data);
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
-  const can = useCanAll("restore.run", placesOf(detail.data, target));
+  const can = useCanAll("restore.run", scopesOf(detail.data, target));
   // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
   const start = useMutation({
     // The input can contain a token.
@@ -65,9 +65,9 @@ export function useReview({ snapshotId, preflightId, onPreflight }: ReviewParams
   });
   function run(to = target ?? undefined, token = "") {
     if (id === null || to === undefined) return;
-    const place = { clusterId: to.clusterId, datacenter: to.datacenter };
-    setChosen(place);
-    start.mutate({ snapshotId: id, ...place, ...(token === "" ? {} : { token }) });
+    const dc = { clusterId: to.clusterId, datacenter: to.datacenter };
+    setChosen(dc);
+    start.mutate({ snapshotId: id, ...dc, ...(token === "" ? {} : { token }) });
   }
   useFirstRun(preflightId === null && detail.data !== undefined && target !== null && can.allowed, run);
   return {
@@ -97,9 +97,9 @@ function errorOf(query: { data: unknown; error: Error | null }): Error | null {
   return query.data === undefined ? query.error : null;
 }
 
-function placesOf(snapshot: SnapshotDetail | undefined, target: DatacenterChoice | null) {
-  const places = [snapshot, target ?? undefined].filter((place) => place !== undefined);
-  return places.length === 0 ? undefined : places;
+function scopesOf(snapshot: SnapshotDetail | undefined, target: DatacenterChoice | null) {
+  const scopes = [snapshot, target ?? undefined].filter((scope) => scope !== undefined);
+  return scopes.length === 0 ? undefined : scopes;
 }
 
 /** The target of the preflight, else the chosen one, else the snapshot's own datacenter if it still exists. */

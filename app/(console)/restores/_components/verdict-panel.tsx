@@ -74,7 +74,7 @@ function Cancel({ row }: { row: RestoreDetail }) {
       {row.cancellable && (
         <GuardedButton
           permission="restore.run"
-          places={[row]}
+          scopes={[row]}
           size="xs"
           leftSection={<IconPlayerStop size={14} aria-hidden />}
           loading={cancel.isPending}

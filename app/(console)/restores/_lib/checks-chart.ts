@@ -36,7 +36,7 @@ export function checksChart(samples: readonly RestoreSample[], appliedAt: string
   const x = linearScale(extent(known.map((point) => point.atMs)), [0, chartWidth - rightGap]);
   const y = linearScale(valueRange(known, total), [plotBottom, plotTop]);
   const low = known.reduce((least, point) => (point.value < least.value ? point : least), first);
-  const appliedX = appliedPlace(known, x, appliedAt);
+  const appliedX = xOfApplied(known, x, appliedAt);
   const appliedText = textBeside(appliedX ?? 0);
   const lowX = x(low.atMs);
   return {
@@ -51,7 +51,7 @@ export function checksChart(samples: readonly RestoreSample[], appliedAt: string
   };
 }
 
-function appliedPlace(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
+function xOfApplied(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
   if (appliedAt === null) return null;
   const atMs = Date.parse(appliedAt);
   const [from, to] = extent(points.map((point) => point.atMs));

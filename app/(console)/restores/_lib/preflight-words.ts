@@ -1,4 +1,4 @@
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import type {
   Impact,
@@ -26,9 +26,9 @@ export function preflightSummary(lines: readonly PreflightLine[]): string {
 export function preflightDoing({ phase, target }: Pick<Preflight, "phase" | "target">): string {
   switch (phase) {
     case "target":
-      return `Connecting to ${placeName(target)}`;
+      return `Connecting to ${datacenterLabel(target)}`;
     case "taking":
-      return `Reading the live state of ${placeName(target)}`;
+      return `Reading the live state of ${datacenterLabel(target)}`;
     case "comparing":
       return "Comparing the snapshot with the live state";
     case "done":

@@ -42,7 +42,7 @@ const expected: readonly [RestoreStep, string][] = [
 /** The steps of a restore with their progress. */
 export function stepPhases(row: RestoreDetail, now: number): Phase[] {
   const steps = withWatch(row);
-  const told = steps.map((step, place) => toPhase(row, step, place, now));
+  const told = steps.map((step, index) => toPhase(row, step, index, now));
   return [...told, ...upcoming(row)];
 }
 
@@ -62,10 +62,10 @@ export function appliedAt(row: RestoreDetail): string | null {
   return own?.at ?? (row.consulStatus === 200 ? (sent?.at ?? null) : null);
 }
 
-function toPhase(row: RestoreDetail, step: RestoreStepView, place: number, now: number): Phase {
+function toPhase(row: RestoreDetail, step: RestoreStepView, index: number, now: number): Phase {
   const running = step.state === "running";
   return {
-    key: `${step.step} ${place}`,
+    key: `${step.step} ${index}`,
     what: step.title,
     state: stateOf(step),
     icon: icons[step.step],

@@ -185,8 +185,8 @@ describe("the verdict of a restore", () => {
   it("is red while the datacenter has no leader, and keeps the outage when that is over", () => {
     const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const outage = { from: "2026-07-23T03:18:20Z", until: null, problem: "No cluster leader" };
-    const place = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
-    const trouble = { ...place, title: "dc1 in prod has no leader." } as AlarmView;
+    const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
+    const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlarmView;
     const down = verdictWords({ ...watched, outages: [outage] }, now, trouble);
     expect(down).toMatchObject({ tone: "bad", title: "dc1 has no leader" });
     expect(down.meaning).toContain("dc1 was restored to 00:02:11. The data matches the snapshot.");

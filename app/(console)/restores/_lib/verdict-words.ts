@@ -1,5 +1,5 @@
 import { shortTitle } from "#app/_client/alert-queries.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { formatCount } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
@@ -66,7 +66,7 @@ const wordsOf = ({ returnOf }: VerdictFacts) => (returnOf === null ? restoreWord
 type Sentences = { title: string; meaning: string };
 
 function sentences(row: VerdictFacts, now: number): Sentences {
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   const { noun, done } = wordsOf(row);
   switch (row.state) {
     case "waiting":
@@ -102,7 +102,7 @@ const expiredMeaning = (dc: string) => `Nobody approved it in time. ${nothingSen
 
 function declinedMeaning(row: VerdictFacts): string {
   const by = row.approval?.byName;
-  return `${by ? `Declined by ${by}. ` : ""}${nothingSent(placeName(row))}`;
+  return `${by ? `Declined by ${by}. ` : ""}${nothingSent(datacenterLabel(row))}`;
 }
 
 function waitingMeaning(row: VerdictFacts): string {
@@ -112,7 +112,7 @@ function waitingMeaning(row: VerdictFacts): string {
 
 /** While the restore runs, mentions only completed steps. */
 function runningWords(row: VerdictFacts, now: number): Sentences {
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   const { noun, doing } = wordsOf(row);
   const title = `${doing} ${dc} to ${pointInTime(row.snapshotTakenAt, now)}`;
   switch (row.phase) {
@@ -149,7 +149,7 @@ function runningWords(row: VerdictFacts, now: number): Sentences {
 const notYetSent = "Nothing has been sent to Consul yet.";
 
 function interruptedWords(row: VerdictFacts): Sentences {
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
@@ -174,7 +174,7 @@ function succeededMeaning(row: VerdictFacts): string {
 function outageWords(row: VerdictFacts): string {
   const last = row.outages.at(-1);
   if (last === undefined) return "";
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   const { from, until, problem } = last;
   const why = `(${problem.replace(/\.$/, "")})`;
   if (until === null && isWatched(row)) return `${dc} has been down since ${utcTime(from)} ${why}.`;
@@ -201,7 +201,7 @@ function contentsWords({ againstSnapshot: found }: VerdictFacts): string {
 
 /** Says "failed" only if nothing was replaced, and explains how that is known. */
 function failedMeaning(row: VerdictFacts): string {
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   if (row.verdict === "safety")
     return `A comparison showed that ${dc} still has its previous data. Nothing was replaced.`;
   if (row.verdict === "both") {
@@ -211,7 +211,7 @@ function failedMeaning(row: VerdictFacts): string {
 }
 
 function unknownWords(row: VerdictFacts, now: number): Sentences {
-  const dc = placeName(row);
+  const dc = datacenterLabel(row);
   const point = pointInTime(row.snapshotTakenAt, now);
   const back =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";

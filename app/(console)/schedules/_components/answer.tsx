@@ -13,7 +13,7 @@ export function Answer() {
   if (data === undefined) return null;
   const { tone, title, detail, alarm, without } = data;
   const action =
-    alarm !== null ? <ConditionAct alarm={alarm} /> : without === null ? undefined : <Add place={without} />;
+    alarm !== null ? <ConditionAct alarm={alarm} /> : without === null ? undefined : <Add dc={without} />;
   return (
     <AnswerPanel tone={tone} title={<ShortTimes text={title} />} action={action}>
       <ShortTimes text={detail} />
@@ -21,11 +21,11 @@ export function Answer() {
   );
 }
 
-function Add({ place: { clusterId, datacenter } }: { place: Datacenter }) {
+function Add({ dc: { clusterId, datacenter } }: { dc: Datacenter }) {
   return (
     <GuardedButton
       permission="schedule.manage"
-      places={[{ clusterId, datacenter }]}
+      scopes={[{ clusterId, datacenter }]}
       size="xs"
       href={`/schedules/new?${new URLSearchParams({ clusterId, datacenter })}`}
     >

@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
@@ -64,7 +64,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
       <StateText state={name} word={word} className={css.state ?? ""} />
       <div className="grow">
         <div>
-          <b className="med">{placeName(run)}</b> <Utc at={dueAt} as="short" />
+          <b className="med">{datacenterLabel(run)}</b> <Utc at={dueAt} as="short" />
         </div>
         <small>{[text ?? "", often].filter((one) => one !== "").join(" ")}</small>
       </div>
@@ -72,7 +72,7 @@ function Line({ run }: { run: RecentRuns["bad"][number] }) {
         className="link"
         href={href}
         prefetch={false}
-        aria-label={`Open the run of ${placeName(run)}, ${dueAt.slice(0, 16).replace("T", " ")}`}
+        aria-label={`Open the run of ${datacenterLabel(run)}, ${dueAt.slice(0, 16).replace("T", " ")}`}
       >
         Open
       </Link>

@@ -58,7 +58,7 @@ function Form({ schedule }: { schedule: Schedule }) {
         actions={
           <GuardedButton
             permission="schedule.manage"
-            places={[{ clusterId, datacenter }]}
+            scopes={[{ clusterId, datacenter }]}
             reason={schedule.fixed}
             leftSection={<IconTrash size={16} aria-hidden />}
             onClick={() => removing.open(schedule)}

@@ -55,7 +55,7 @@ export function FormFrame(props: Props) {
               permission="schedule.manage"
               {...(target === null
                 ? {}
-                : { places: [{ clusterId: target.clusterId, datacenter: target.datacenter ?? null }] })}
+                : { scopes: [{ clusterId: target.clusterId, datacenter: target.datacenter ?? null }] })}
               reason={fixed ?? (target === null ? "Select a datacenter" : null)}
               variant="primary"
               loading={isSaving}

@@ -13,14 +13,14 @@ type Run = NonNullable<RetentionList["places"][number]["lastRun"]>;
 /** The last retention run of each datacenter: what it deleted and kept, and why. */
 export function LastRetentionPanel() {
   const { data } = useQuery(retentionsQuery);
-  const places =
+  const datacenters =
     data?.places.filter(({ retentionId, lastRun }) => retentionId !== null || lastRun !== null) ?? [];
-  if (places.length === 0) return null;
+  if (datacenters.length === 0) return null;
   return (
     <Panel>
       <PanelHeader title="Last retention run" sub="deleted and kept snapshots" />
       <ul className={`lines ${css.runs}`} aria-label="Deleted by retention">
-        {places.map(({ clusterId, clusterName, datacenter, lastRun }) => (
+        {datacenters.map(({ clusterId, clusterName, datacenter, lastRun }) => (
           <li key={keyOf({ clusterId, datacenter })}>
             <b className="med">{datacenter}</b>
             <span className="t3">{clusterName}</span>

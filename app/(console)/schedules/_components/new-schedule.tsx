@@ -6,31 +6,31 @@ import type { Timetable } from "#app/_client/timetable-query.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import { placeWithoutSchedule } from "../_lib/place-without-schedule.ts";
+import { firstWithoutSchedule } from "../_lib/first-without-schedule.ts";
 import { ScheduleForm } from "./schedule-form.tsx";
 import { ScheduleTargetPanel } from "./schedule-target-panel.tsx";
 
-type Props = { place: DatacenterChoice | null; isWhole: boolean; table: Timetable };
+type Props = { dc: DatacenterChoice | null; isWhole: boolean; table: Timetable };
 
 /** A schedule for one datacenter, or for all datacenters of a cluster. */
 export function NewSchedule(asked: Props) {
   const { data } = useQuery(schedulesQuery);
-  const [chosen, setPlace] = useState(asked.place);
+  const [chosen, setChosen] = useState(asked.dc);
   const [isWhole, setWhole] = useState(asked.isWhole);
-  const place = chosen ?? placeWithoutSchedule(data);
-  const datacenter = isWhole ? null : (place?.datacenter ?? null);
+  const dc = chosen ?? firstWithoutSchedule(data);
+  const datacenter = isWhole ? null : (dc?.datacenter ?? null);
   const there = data?.schedules.find(
-    (one) => one.clusterId === place?.clusterId && one.datacenter === datacenter,
+    (one) => one.clusterId === dc?.clusterId && one.datacenter === datacenter,
   );
-  const target = place === null ? null : { clusterId: place.clusterId, datacenter };
+  const target = dc === null ? null : { clusterId: dc.clusterId, datacenter };
   return (
     <ScheduleForm title="New schedule" target={target} saved={{ ...asked.table, enabled: true }} isNew>
       <ScheduleTargetPanel
-        place={place}
+        dc={dc}
         isWhole={isWhole}
         others="Those with their own schedule keep it."
         onChange={(next, whole) => {
-          setPlace(next);
+          setChosen(next);
           setWhole(whole);
         }}
       />

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconPin } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Link } from "#app/_ui/link.tsx";
@@ -22,8 +22,8 @@ export function NextDeletionsPanel() {
   const [isAll, setAll] = useState(false);
   const { data } = useQuery(outlookQuery(isAll));
   if (data === undefined) return null;
-  const { rows, count, places } = data;
-  const isOn = places.some((place) => place.isOn);
+  const { rows, count, places: datacenters } = data;
+  const isOn = datacenters.some((dc) => dc.isOn);
   return (
     <Panel aria-label="Expires next">
       <PanelHeader
@@ -81,17 +81,17 @@ function Line({ row }: { row: Going }) {
       </div>
       <div className="grow">
         <Link href={`/snapshots/${id}`} prefetch={false}>
-          <b className="med">{placeName(row)}</b> <Utc at={takenAt} as="short" />
+          <b className="med">{datacenterLabel(row)}</b> <Utc at={takenAt} as="short" />
         </Link>{" "}
         <span className="t3">{formatBytes(archiveBytes)}</span>
         <small>{held ?? why}</small>
       </div>
       <GuardedButton
         permission="snapshot.pin"
-        places={[row]}
+        scopes={[row]}
         size="xs"
         leftSection={<IconPin size={14} aria-hidden />}
-        aria-label={`Keep the snapshot of ${placeName(row)} from ${takenAt.slice(0, 16).replace("T", " ")}`}
+        aria-label={`Keep the snapshot of ${datacenterLabel(row)} from ${takenAt.slice(0, 16).replace("T", " ")}`}
         onClick={() => pin.mutate({ row: { id, clusterName, datacenter, takenAt }, pinned: true })}
       >
         Keep

@@ -23,17 +23,17 @@ export function useChangesToApprove(): Waiting[] {
   const { data } = useQuery(approvalsQuery);
   const may = useMay();
   return (data?.waiting ?? []).filter(
-    ({ isOwn, permission, places }) => !isOwn && places.every((place) => may(permission, place)),
+    ({ isOwn, permission, places: scopes }) => !isOwn && scopes.every((scope) => may(permission, scope)),
   );
 }
 
 export function PendingApproval({
-  one: { id, text, byName, at, expiresAt, isOwn, permission, places },
+  one: { id, text, byName, at, expiresAt, isOwn, permission, places: scopes },
 }: {
   one: Waiting;
 }) {
   const end = useAction((isAgreed: boolean) => (isAgreed ? agreeToChange({ id }) : declineChange({ id })));
-  const common = { permission, places, size: "xs" } as const;
+  const common = { permission, scopes, size: "xs" } as const;
   return (
     <div id={id}>
       <Note

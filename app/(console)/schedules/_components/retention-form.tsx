@@ -16,16 +16,16 @@ import { RetentionPreviewPanel } from "./retention-preview-panel.tsx";
 import { ScheduleTargetPanel } from "./schedule-target-panel.tsx";
 import { WithoutRules } from "./without-rules.tsx";
 
-type Choice = { place: DatacenterChoice | null; isWhole: boolean };
+type Choice = { dc: DatacenterChoice | null; isWhole: boolean };
 
 const fields = ["timeZone", "last"] as const;
 
 /** Retention rules on their own, also for datacenters whose snapshots only scripts take. */
 export function RetentionForm(asked: Choice) {
-  const [{ place, isWhole }, choose] = useState(asked);
+  const [{ dc, isWhole }, choose] = useState(asked);
   const [typedZone, setZone] = useState<string | null>(null);
   const target =
-    place === null ? null : { clusterId: place.clusterId, datacenter: isWhole ? null : place.datacenter };
+    dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
   const { query, draft, saved, isChanged, inheritedFrom, setDraft } = useRetentionDraft(target);
   const timeZone = typedZone ?? saved?.timeZone ?? "UTC";
   const { data: list } = useQuery(schedulesQuery);
@@ -45,10 +45,10 @@ export function RetentionForm(asked: Choice) {
     >
       <div>
         <ScheduleTargetPanel
-          place={place}
+          dc={dc}
           isWhole={isWhole}
           others="Those with their own rules keep them."
-          onChange={(next, whole) => choose({ place: next, isWhole: whole })}
+          onChange={(next, whole) => choose({ dc: next, isWhole: whole })}
         />
         <RetentionPanel value={draft} onChange={setDraft} inheritedFrom={inheritedFrom} error={errors.last}>
           <TimeZoneField

@@ -41,7 +41,7 @@ export function RetentionPreviewPanel({ target, draft, table, isChanged }: Props
 
 const yearMs = 365 * 24 * hourMs;
 /** The position on the scale, from 0 to 1,000. Recent times get more space. */
-const place = (agoMs: number): number =>
+const xOf = (agoMs: number): number =>
   (Math.log1p(Math.max(0, agoMs) / (3 * hourMs)) / Math.log1p(yearMs / (3 * hourMs))) * 1_000;
 const marks = [
   ["now", 0],
@@ -65,7 +65,7 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
         <span />
         <div className={css.axis} aria-hidden>
           {marks.map(([word, ago]) => (
-            <span key={word} style={{ left: `${place(ago) / 10}%` }}>
+            <span key={word} style={{ left: `${xOf(ago) / 10}%` }}>
               {word}
             </span>
           ))}
@@ -109,7 +109,7 @@ type LineProps = {
 };
 
 function Line({ word, count, kept, newest, all = false }: LineProps) {
-  const path = kept.map(({ at }) => `M${place(newest - Date.parse(at)).toFixed(1)} 0V16`).join("");
+  const path = kept.map(({ at }) => `M${xOf(newest - Date.parse(at)).toFixed(1)} 0V16`).join("");
   return (
     <>
       <span className={all ? "med" : "t2"}>{word}</span>

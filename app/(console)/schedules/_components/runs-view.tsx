@@ -6,21 +6,21 @@ import { Link } from "#app/_ui/link.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
-import { runsPlace, toRunsInput } from "../_lib/runs-place.ts";
+import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { runsQuery } from "../queries.ts";
 import { LastRetentionPanel } from "./last-retention-panel.tsx";
 import { RunsPanel } from "./runs-panel.tsx";
 
 export function RunsView() {
-  const [place, setPlace] = useUrlState(runsPlace);
-  const runs = useQuery(runsQuery(toRunsInput(place)));
+  const [scope, setParams] = useUrlState(runsParams);
+  const runs = useQuery(runsQuery(toRunsInput(scope)));
   return (
     <>
       <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: "Runs" }]} />
       <PageHead
         title="Scheduled runs"
-        sub={place.datacenter === null ? "newest first" : `of ${place.datacenter}, newest first`}
-        {...(place.datacenter === null
+        sub={scope.datacenter === null ? "newest first" : `of ${scope.datacenter}, newest first`}
+        {...(scope.datacenter === null
           ? {}
           : {
               actions: (
@@ -36,15 +36,15 @@ export function RunsView() {
         goesOn="This doesn't affect scheduled snapshots."
       >
         {(page) =>
-          page.rows.length === 0 && place.cursor === null ? (
+          page.rows.length === 0 && scope.cursor === null ? (
             <NothingYet title="No scheduled runs yet">
               Add a schedule to take snapshots automatically.
             </NothingYet>
           ) : (
             <RunsPanel
               page={page}
-              cursor={place.cursor}
-              onCursor={(cursor) => setPlace({ cursor }, "push")}
+              cursor={scope.cursor}
+              onCursor={(cursor) => setParams({ cursor }, "push")}
             />
           )
         }

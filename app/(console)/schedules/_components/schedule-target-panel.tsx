@@ -8,35 +8,35 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import type { ScheduleList } from "#core/schedules/contract.ts";
 
 type Props = {
-  place: DatacenterChoice | null;
+  dc: DatacenterChoice | null;
   isWhole: boolean;
   /** What happens to datacenters that have their own. */
   others: string;
-  onChange: (place: DatacenterChoice | null, isWhole: boolean) => void;
+  onChange: (dc: DatacenterChoice | null, isWhole: boolean) => void;
 };
 
 /** Asks first which datacenters a new schedule or retention rules apply to. */
-export function ScheduleTargetPanel({ place, isWhole, others, onChange }: Props) {
+export function ScheduleTargetPanel({ dc, isWhole, others, onChange }: Props) {
   const { data } = useQuery(schedulesQuery);
   const { data: known } = useQuery(clustersQuery);
-  const clusterName = known?.clusters.find(({ id }) => id === place?.clusterId)?.name;
+  const clusterName = known?.clusters.find(({ id }) => id === dc?.clusterId)?.name;
   return (
     <Panel>
       <PanelHeader title="What does it apply to?" />
       <PanelBody className="stack" style={{ gap: 16 }}>
-        <DatacenterSelect label="Datacenter" value={place} onChange={(chosen) => onChange(chosen, isWhole)} />
-        {place !== null && (
+        <DatacenterSelect label="Datacenter" value={dc} onChange={(chosen) => onChange(chosen, isWhole)} />
+        {dc !== null && (
           <Radio.Group
             aria-label="Applies to"
             value={isWhole ? "cluster" : "datacenter"}
-            onChange={(value) => onChange(place, value === "cluster")}
+            onChange={(value) => onChange(dc, value === "cluster")}
           >
             <div className="stack" style={{ gap: 8 }}>
-              <Radio value="datacenter" label={`Only ${place.datacenter}`} />
+              <Radio value="datacenter" label={`Only ${dc.datacenter}`} />
               <Radio
                 value="cluster"
                 label={`All datacenters in ${clusterName ?? "the cluster"}`}
-                description={`${coveredWords(data, place.clusterId)} ${others}`}
+                description={`${coveredWords(data, dc.clusterId)} ${others}`}
               />
             </div>
           </Radio.Group>

@@ -13,7 +13,7 @@ import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
 import { OldDatabaseNote } from "./old-database-note.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
-import { PlacesPanel } from "./places-panel.tsx";
+import { DatacentersPanel } from "./datacenters-panel.tsx";
 import css from "./watch.module.css";
 
 /** Says whether everything is backed up, and shows the next runs and recent problems. */
@@ -53,7 +53,7 @@ export function SchedulesView() {
           ) : (
             <>
               <Answer />
-              <PlacesPanel list={list} />
+              <DatacentersPanel list={list} />
             </>
           )
         }

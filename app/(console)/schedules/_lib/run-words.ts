@@ -38,9 +38,9 @@ export function runCells(runs: readonly RunMark[], now: number): StripCell[] {
     const spoken = runState(state).word;
     const cell = { outcome: outcomes[state], title: `${utcDay(dueAt, now)} ${utcMinute(dueAt)}`, spoken };
     const text = times === 1 ? spoken.toLowerCase() : `${spoken.toLowerCase()}, ${times} runs in a row`;
-    return Array.from({ length: Math.min(times, cellsMost) }, (_, place) => ({
+    return Array.from({ length: Math.min(times, cellsMost) }, (_, index) => ({
       ...cell,
-      key: `${dueAt} ${place}`,
+      key: `${dueAt} ${index}`,
       text,
     }));
   });

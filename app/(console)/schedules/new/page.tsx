@@ -6,7 +6,7 @@ import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { NewSchedule } from "../_components/new-schedule.tsx";
 import { minuteOfDay } from "../_lib/minute.ts";
-import { placeWithoutSchedule } from "../_lib/place-without-schedule.ts";
+import { firstWithoutSchedule } from "../_lib/first-without-schedule.ts";
 import { formQueries, retentionsQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "New schedule" };
@@ -17,13 +17,13 @@ export default async function NewSchedulePage(props: Search) {
   const { clusterId, datacenter, whole } = await readUrl(params, props);
   const named = clusterId === null || datacenter === null ? null : { clusterId, datacenter };
   const isWhole = named === null || whole === "1";
-  const place = named ?? placeWithoutSchedule(await prefetched(schedulesQuery));
+  const dc = named ?? firstWithoutSchedule(await prefetched(schedulesQuery));
   const table = { cron: `${minuteOfDay()} * * * *`, timeZone: "UTC" };
   const target =
-    place === null ? null : { clusterId: place.clusterId, datacenter: isWhole ? null : place.datacenter };
+    dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
   return (
     <Prefetch queries={[clustersQuery, ...formQueries(target, table, await prefetched(retentionsQuery))]}>
-      <NewSchedule place={named} isWhole={isWhole} table={table} />
+      <NewSchedule dc={named} isWhole={isWhole} table={table} />
     </Prefetch>
   );
 }

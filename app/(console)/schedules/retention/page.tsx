@@ -14,18 +14,18 @@ export default async function RetentionPage(props: Search) {
   const { clusterId, datacenter } = await readUrl({ clusterId: textParam, datacenter: textParam }, props);
   const list = await prefetched(schedulesQuery);
   const asked = clusterId === null || datacenter === null ? list?.places[0] : { clusterId, datacenter };
-  const place = asked === undefined ? null : { clusterId: asked.clusterId, datacenter: asked.datacenter };
-  const rules = rulesAt(await prefetched(retentionsQuery), place);
+  const dc = asked === undefined ? null : { clusterId: asked.clusterId, datacenter: asked.datacenter };
+  const rules = rulesAt(await prefetched(retentionsQuery), dc);
   // Opens the rules that apply there.
   const isWhole = rules?.datacenter === null;
-  const target = place === null ? null : { ...place, datacenter: isWhole ? null : place.datacenter };
+  const target = dc === null ? null : { ...dc, datacenter: isWhole ? null : dc.datacenter };
   const preview =
     target !== null && rules?.enabled
       ? [keepsQuery({ target, draft: toDraft(rules), table: timetableAt(list, target, rules.timeZone) })]
       : [];
   return (
     <Prefetch queries={[clustersQuery, schedulesQuery, retentionsQuery, ...preview]}>
-      <RetentionForm place={place} isWhole={isWhole} />
+      <RetentionForm dc={dc} isWhole={isWhole} />
     </Prefetch>
   );
 }

@@ -2,13 +2,13 @@ import type { Metadata } from "next";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { RunsView } from "../_components/runs-view.tsx";
-import { runsPlace, toRunsInput } from "../_lib/runs-place.ts";
+import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { retentionsQuery, runsQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "Scheduled runs" };
 
 export default async function RunsPage(props: Search) {
-  const input = toRunsInput(await readUrl(runsPlace, props));
+  const input = toRunsInput(await readUrl(runsParams, props));
   return (
     <Prefetch queries={[runsQuery(input), retentionsQuery]}>
       <RunsView />

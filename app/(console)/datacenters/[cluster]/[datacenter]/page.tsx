@@ -13,11 +13,11 @@ type Props = Search & { params: Promise<{ cluster: string; datacenter: string }>
 
 export default async function DatacenterPage(props: Props) {
   const { cluster, datacenter } = await props.params;
-  const place = { clusterId: decodeURIComponent(cluster), datacenter: decodeURIComponent(datacenter) };
+  const dc = { clusterId: decodeURIComponent(cluster), datacenter: decodeURIComponent(datacenter) };
   const url = await readUrl(datacenterParams, props);
   return (
-    <Prefetch queries={[approvalsQuery, datacenterQueries(place, url)]}>
-      <DatacenterView key={`${cluster}/${datacenter}`} place={place} demo={getRuntime().demo} />
+    <Prefetch queries={[approvalsQuery, datacenterQueries(dc, url)]}>
+      <DatacenterView key={`${cluster}/${datacenter}`} dc={dc} demo={getRuntime().demo} />
     </Prefetch>
   );
 }

@@ -3,7 +3,7 @@
 import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
 import { shortTitle } from "#app/_client/alert-queries.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { formatCount } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { ManualLink } from "#app/_ui/manual-link.tsx";
@@ -63,7 +63,7 @@ function Group({ group }: { group: AlertGroup }) {
         )}
       </p>
       <div className={css.where}>
-        {only !== undefined && <Link href={datacenterHref(only)}>{placeName(only)}</Link>}
+        {only !== undefined && <Link href={datacenterHref(only)}>{datacenterLabel(only)}</Link>}
         {datacenters.length > 1 && (
           <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {formatCount(datacenters.length, "datacenter")}
@@ -90,14 +90,14 @@ function Members({ group: { datacenters, alerts, action } }: { group: AlertGroup
   const firstOf = new Map(alerts.toReversed().map((alert) => [keyOf(alert), alert]));
   return (
     <ul className={css.members}>
-      {datacenters.map((place) => {
-        const alert = firstOf.get(keyOf(place));
+      {datacenters.map((dc) => {
+        const alert = firstOf.get(keyOf(dc));
         return (
-          <li key={keyOf(place)}>
+          <li key={keyOf(dc)}>
             {alert !== undefined && <StateIcon state={alert.severity} size={14} label={alert.severity} />}
             <p className="grow">
-              <Link className="link" href={datacenterHref(place)}>
-                {alert === undefined ? placeName(place) : <ShortTimes text={shortTitle(alert)} />}
+              <Link className="link" href={datacenterHref(dc)}>
+                {alert === undefined ? datacenterLabel(dc) : <ShortTimes text={shortTitle(alert)} />}
               </Link>{" "}
               <span className="t3">
                 <ShortTimes text={alert?.detail ?? ""} />

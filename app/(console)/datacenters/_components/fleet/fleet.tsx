@@ -17,7 +17,7 @@ type Props = { list: VerdictList; demo: string | null; isOld: boolean };
 /** One verdict for several datacenters, the alerts by cause, and a table with the five facts. */
 export function Fleet({ list, demo, isOld }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const demoPlace = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
+  const demoDc = list.datacenters.find(({ datacenter }) => datacenter === demoDatacenter);
   return (
     <>
       {/* An old verdict may no longer be true, so it isn't green. */}
@@ -28,7 +28,7 @@ export function Fleet({ list, demo, isOld }: Props) {
           </Button>
         )}
       </VerdictHead>
-      {demo !== null && demoPlace !== undefined && <TryIt demo={demo} place={demoPlace} />}
+      {demo !== null && demoDc !== undefined && <TryIt demo={demo} dc={demoDc} />}
       <Approvals />
       {list.groups.length > 0 && <AlertGroups groups={list.groups} />}
       {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} />}

@@ -11,7 +11,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { kindWords } from "#core/archive/names.ts";
-import type { ChangePlace, SnapshotChange } from "#core/changes/contract.ts";
+import type { PathChange, SnapshotChange } from "#core/changes/contract.ts";
 import { changeWords } from "#core/changes/names.ts";
 import classes from "./detail.module.css";
 
@@ -83,25 +83,25 @@ function Changes({ change }: { change: SnapshotChange }) {
       />
       {/* Otherwise the list below contains the same. */}
       {change.mostlyIn.some(({ added, changed }) => added + changed > 0) && (
-        <Places title="Most keys changed in" places={change.mostlyIn} />
+        <Paths title="Most keys changed in" keyPaths={change.mostlyIn} />
       )}
-      <Places title="Keys removed from" places={change.removedFrom} />
+      <Paths title="Keys removed from" keyPaths={change.removedFrom} />
     </>
   );
 }
 
-function Places({ title, places }: { title: string; places: readonly ChangePlace[] }) {
-  if (places.length === 0) return null;
+function Paths({ title, keyPaths }: { title: string; keyPaths: readonly PathChange[] }) {
+  if (keyPaths.length === 0) return null;
   return (
-    <div className={classes.places}>
+    <div className={classes.keyPaths}>
       <h3 className="fs12 t3">{title}</h3>
       <ul>
-        {places.map((place) => (
-          <li key={`${place.keyId} ${place.isFolder}`}>
-            <span className="mono trunc" title={place.text}>
-              {place.text === "" ? "all keys" : place.text}
+        {keyPaths.map((keyPath) => (
+          <li key={`${keyPath.keyId} ${keyPath.isFolder}`}>
+            <span className="mono trunc" title={keyPath.text}>
+              {keyPath.text === "" ? "all keys" : keyPath.text}
             </span>
-            <span className="tn nowrap t2">{changeWords(place)}</span>
+            <span className="tn nowrap t2">{changeWords(keyPath)}</span>
           </li>
         ))}
       </ul>

@@ -81,9 +81,9 @@ function Events({ events, id }: { events: readonly CustodyEvent[]; id: string })
   const today = utcDayKey(now);
   return (
     <ol className={classes.events}>
-      {events.map((event, place) => {
+      {events.map((event, index) => {
         const day = utcDayKey(event.at);
-        const newDay = day !== (place === 0 ? today : utcDayKey(events[place - 1]?.at));
+        const newDay = day !== (index === 0 ? today : utcDayKey(events[index - 1]?.at));
         return (
           <Fragment key={event.entry}>
             {newDay && <li className={classes.day}>{day === today ? "Today" : utcDay(event.at, now)}</li>}

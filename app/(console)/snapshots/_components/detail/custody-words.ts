@@ -43,13 +43,13 @@ const otherSide = ({ target }: CustodyEvent, id: string): string | null => {
   return others.length === 1 ? `with ${others[0]}` : null;
 };
 /** The datacenter in `dc1 in prod-us from s-1`. */
-const placeOf = ({ target }: CustodyEvent): string => target.split(" from ", 1)[0] ?? target;
-const toPlace = (event: CustodyEvent): string => `to ${placeOf(event)}`;
-const forPlace = (event: CustodyEvent): string => `for ${placeOf(event)}`;
+const targetOf = ({ target }: CustodyEvent): string => target.split(" from ", 1)[0] ?? target;
+const toTarget = (event: CustodyEvent): string => `to ${targetOf(event)}`;
+const forTarget = (event: CustodyEvent): string => `for ${targetOf(event)}`;
 /** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
 const intoOf = ({ target }: CustodyEvent): string | null => {
-  const [, place] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
-  return place === undefined ? null : `into ${place}`;
+  const [, into] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
+  return into === undefined ? null : `into ${into}`;
 };
 
 const kinds: Readonly<Record<string, Kind>> = {
@@ -99,27 +99,27 @@ const kinds: Readonly<Record<string, Kind>> = {
   "snapshot.pin": { icon: IconPinned, done: "Pinned", act: "Pinning" },
   "snapshot.note": { icon: IconPencil, done: "Note changed", act: "Note change" },
   "snapshot.delete": { icon: IconTrash, done: "Deleted", act: "Deletion" },
-  "restore.run": { icon: IconRestore, done: "Restored", act: "Restore", about: toPlace },
+  "restore.run": { icon: IconRestore, done: "Restored", act: "Restore", about: toTarget },
   "restore.cancel": { icon: IconRestore, done: "Restore cancelled", act: "Restore cancellation" },
-  "restore.preflight": { icon: IconClipboardCheck, done: "Preflight run", act: "Preflight", about: forPlace },
+  "restore.preflight": { icon: IconClipboardCheck, done: "Preflight run", act: "Preflight", about: forTarget },
   "restore.check_token": { icon: IconClipboardCheck, done: "Token checked", act: "Token check" },
   "restore.request": {
     icon: IconUsers,
     done: "Restore requested",
     act: "Restore request",
-    about: forPlace,
+    about: forTarget,
   },
   "restore.approve": {
     icon: IconUsers,
     done: "Restore approved",
     act: "Restore approval",
-    about: forPlace,
+    about: forTarget,
   },
   "restore.decline": {
     icon: IconUsers,
     done: "Restore declined",
     act: "Declining the restore request",
-    about: forPlace,
+    about: forTarget,
   },
   "restore.check": {
     icon: IconClipboardCheck,

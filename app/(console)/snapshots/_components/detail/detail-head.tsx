@@ -77,7 +77,7 @@ function Actions({ row, onDelete }: Props) {
     <>
       <GuardedButton
         permission="snapshot.download"
-        places={[row]}
+        scopes={[row]}
         reason={noArchive}
         leftSection={<IconDownload aria-hidden />}
         loading={download.isPending}
@@ -87,7 +87,7 @@ function Actions({ row, onDelete }: Props) {
       </GuardedButton>
       <GuardedButton
         permission="snapshot.read"
-        places={[row]}
+        scopes={[row]}
         reason={noArchive}
         leftSection={<IconGitCompare aria-hidden />}
         href={`/comparisons?a=${row.id}`}
@@ -96,7 +96,7 @@ function Actions({ row, onDelete }: Props) {
       </GuardedButton>
       <GuardedButton
         permission="snapshot.pin"
-        places={[row]}
+        scopes={[row]}
         reason={isKept(row) ? null : noArchive}
         leftSection={row.pinned ? <IconPinnedOff aria-hidden /> : <IconPinned aria-hidden />}
         loading={pin.isPending}
@@ -106,7 +106,7 @@ function Actions({ row, onDelete }: Props) {
       </GuardedButton>
       <GuardedButton
         permission="snapshot.delete"
-        places={[row]}
+        scopes={[row]}
         reason={row.pinned ? "Pinned snapshots can't be deleted" : running ? "Still in progress" : null}
         variant="danger-outline"
         leftSection={<IconTrash aria-hidden />}
@@ -116,7 +116,7 @@ function Actions({ row, onDelete }: Props) {
       </GuardedButton>
       <GuardedButton
         permission="restore.run"
-        places={[row]}
+        scopes={[row]}
         reason={whyNotRestorable(row)}
         variant="primary"
         leftSection={<IconRestore aria-hidden />}

@@ -97,10 +97,10 @@ export function Detail({ id }: { id: string }) {
 
 function useHasNotes(row: SnapshotDetail | undefined): boolean {
   const { data } = useQuery(datacentersQuery);
-  const place = data?.datacenters.find(
+  const dc = data?.datacenters.find(
     (one) => one.clusterId === row?.clusterId && one.datacenter === row.datacenter,
   );
-  return row !== undefined && (row.awayAt !== null || isNearLimit(row) || place?.removal != null);
+  return row !== undefined && (row.awayAt !== null || isNearLimit(row) || dc?.removal != null);
 }
 
 function Body({ row }: { row: SnapshotDetail }) {

@@ -46,7 +46,7 @@ function Again({ row }: { row: SnapshotDetail }) {
       {noLeader && (
         <GuardedButton
           permission="snapshot.take"
-          places={[row]}
+          scopes={[row]}
           size="xs"
           variant="primary"
           leftSection={<IconHourglassLow size={14} aria-hidden />}
@@ -57,7 +57,7 @@ function Again({ row }: { row: SnapshotDetail }) {
       )}
       <GuardedButton
         permission="snapshot.take"
-        places={[row]}
+        scopes={[row]}
         size="xs"
         leftSection={<IconCamera size={14} aria-hidden />}
         onClick={() => openTake(seed)}

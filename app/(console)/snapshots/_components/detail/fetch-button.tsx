@@ -11,7 +11,7 @@ export function FetchButton({ row }: { row: SnapshotDetail }) {
   return (
     <GuardedButton
       permission="snapshot.read"
-      places={[row]}
+      scopes={[row]}
       size="xs"
       loading={fetching.isPending}
       onClick={() => fetching.mutate()}

@@ -21,7 +21,7 @@ export function NoteField({ row }: { row: SnapshotDetail }) {
       {row.note !== "" && <span className="t2">{row.note}</span>}
       <GuardedButton
         permission="snapshot.pin"
-        places={[row]}
+        scopes={[row]}
         size="xs"
         variant="ghost"
         leftSection={<IconPencil size={14} aria-hidden />}

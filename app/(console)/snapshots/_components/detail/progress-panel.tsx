@@ -25,7 +25,7 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
         actions={
           <GuardedButton
             permission="snapshot.take"
-            places={[row]}
+            scopes={[row]}
             reason={cancellable ? null : "Can't be cancelled at this stage"}
             size="xs"
             variant="danger-outline"

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
@@ -16,18 +16,18 @@ import type { SnapshotDetail } from "#core/snapshots/contract.ts";
  */
 export function RemovalNote({ row }: { row: SnapshotDetail }) {
   const { data } = useQuery(datacentersQuery);
-  const place = data?.datacenters.find(
+  const dc = data?.datacenters.find(
     (one) => one.clusterId === row.clusterId && one.datacenter === row.datacenter,
   );
-  const removal = place?.removal ?? null;
+  const removal = dc?.removal ?? null;
   const isFull = removal?.lastFull?.id === row.id;
-  if (place === undefined || removal === null || (!isFull && row.takenAt < removal.before)) return null;
+  if (dc === undefined || removal === null || (!isFull && row.takenAt < removal.before)) return null;
   return (
     <Note
       tone="bad"
-      title={`${placeName(place)} has lost ${removal.lost}.`}
+      title={`${datacenterLabel(dc)} has lost ${removal.lost}.`}
       action={
-        <Button size="xs" component={Link} href={datacenterHref(place)}>
+        <Button size="xs" component={Link} href={datacenterHref(dc)}>
           Restore or mark as intended
         </Button>
       }

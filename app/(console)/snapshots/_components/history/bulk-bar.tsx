@@ -29,7 +29,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       <span className="grow" />
       <GuardedButton
         permission="snapshot.read"
-        places={rows}
+        scopes={rows}
         reason={compareReason(rows)}
         size="xs"
         leftSection={<IconGitCompare size={14} aria-hidden />}
@@ -39,7 +39,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       </GuardedButton>
       <GuardedButton
         permission="snapshot.download"
-        places={rows}
+        scopes={rows}
         reason={noArchive}
         size="xs"
         leftSection={<IconDownload size={14} aria-hidden />}
@@ -51,7 +51,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       </GuardedButton>
       <GuardedButton
         permission="snapshot.pin"
-        places={rows}
+        scopes={rows}
         reason={noArchive}
         size="xs"
         leftSection={<IconPinned size={14} aria-hidden />}
@@ -63,7 +63,7 @@ export function BulkBar({ selection, acts }: { selection: Selection; acts: RowAc
       </GuardedButton>
       <GuardedButton
         permission="snapshot.delete"
-        places={rows}
+        scopes={rows}
         reason={rows.some(isInProgress) ? "One of the selected snapshots is still in progress" : null}
         size="xs"
         variant="danger-outline"

@@ -27,7 +27,7 @@ export function ColumnsMenu({ choices, onChoices }: Props) {
       >
         <span className={classes.columnsLabel}>Columns</span>
       </Button>
-      <Popup id={id} anchor={anchor} role="menu" label="Columns" place="bottom-end" width={200}>
+      <Popup id={id} anchor={anchor} role="menu" label="Columns" placement="bottom-end" width={200}>
         {(close) => (
           <>
             {hideable.map((column) => (

@@ -1,4 +1,4 @@
-import type { PhonePlace } from "#app/_ui/table/column.ts";
+import type { PhoneSlot } from "#app/_ui/table/column.ts";
 
 /** The columns of the history in order. `from` is the minimum width of the table in px for the column. */
 export const columns = [
@@ -22,7 +22,7 @@ type ColumnSpec = {
   key: string;
   label: string;
   from: number;
-  phone: PhonePlace;
+  phone: PhoneSlot;
   numeric?: boolean;
   /** Can't be hidden, because it identifies the row. */
   fixed?: boolean;

@@ -95,8 +95,8 @@ function Checklist({ one }: { one: DatacenterHealth }) {
   const connected = one.state === "ok";
   const { data } = useQuery(schedulesQuery);
   const scheduled = data?.places.some(
-    (place) =>
-      place.datacenter === one.datacenter && place.clusterId === one.clusterId && place.nextAt !== null,
+    (dc) =>
+      dc.datacenter === one.datacenter && dc.clusterId === one.clusterId && dc.nextAt !== null,
   );
   const done = [connected, scheduled].filter(Boolean).length;
   return (

@@ -12,7 +12,7 @@ import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_clie
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/action-menu.tsx";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
-import type { Place } from "#core/kernel/permission.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 import type { SnapshotRow } from "#core/snapshots/contract.ts";
 
 /**
@@ -80,7 +80,7 @@ function useReasons(row: SnapshotRow) {
   };
 }
 
-function useReason(permission: Permission, place: Place, reason: string | null): string | null {
-  const verdict = useCan(permission, place);
+function useReason(permission: Permission, scope: Scope, reason: string | null): string | null {
+  const verdict = useCan(permission, scope);
   return verdict.allowed ? reason : verdict.reason;
 }

@@ -2,7 +2,7 @@
 
 import { IconCircleX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { datacenterHref } from "#core/clusters/names.ts";
@@ -21,7 +21,7 @@ export function TroubleBar() {
         <b className="med">{only?.verdict.headline ?? data.summary.headline}</b>{" "}
         {only === undefined && (
           <span className="t2 from-768">
-            {troubled.map((one) => `${placeName(one)}: ${one.verdict.label}`).join(" · ")}
+            {troubled.map((one) => `${datacenterLabel(one)}: ${one.verdict.label}`).join(" · ")}
           </span>
         )}
       </span>

@@ -6,9 +6,9 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 
 /** The latest good snapshot of a datacenter. null: it has none. undefined: that is unknown. */
-export function useLastGood(place: Datacenter | null): SnapshotDetail | null | undefined {
-  const path = apiPath`/clusters/${place?.clusterId ?? ""}/datacenters/${place?.datacenter ?? ""}`;
-  const page = useQuery({ ...apiQuery<DatacenterPage>("verdicts", path), enabled: place !== null });
+export function useLastGood(dc: Datacenter | null): SnapshotDetail | null | undefined {
+  const path = apiPath`/clusters/${dc?.clusterId ?? ""}/datacenters/${dc?.datacenter ?? ""}`;
+  const page = useQuery({ ...apiQuery<DatacenterPage>("verdicts", path), enabled: dc !== null });
   const last = page.data?.lastGood;
   const detail = useQuery({ ...snapshotDetailQuery(last?.id ?? ""), enabled: last != null });
   return last && detail.data;

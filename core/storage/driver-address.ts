@@ -2,7 +2,7 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { faultText, readInput } from "#core/kernel/input-words.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { type PlaceConfig, placeConfig } from "./place-config.ts";
+import { type DriverConfig, driverConfig } from "./driver-config.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -11,7 +11,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * and endpoint come from the variables of the clouds' own programs.
  * @throws AppError with what is missing.
  */
-export function placeOfAddress(address: string, given: Environment): PlaceConfig | null {
+export function configOfAddress(address: string, given: Environment): DriverConfig | null {
   // Templates of Helm and Nomad leave empty variables.
   const environment = Object.fromEntries(Object.entries(given).filter(([, value]) => value?.trim()));
   const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/i.exec(address.trim()) ?? [];
@@ -43,8 +43,8 @@ export function placeOfAddress(address: string, given: Environment): PlaceConfig
   });
 }
 
-function checked(address: string, typed: unknown): PlaceConfig {
-  const read = readInput(placeConfig, typed);
+function checked(address: string, typed: unknown): DriverConfig {
+  const read = readInput(driverConfig, typed);
   if (read.fault === null) return read.data;
   throw new AppError({
     code: "invalid_input",

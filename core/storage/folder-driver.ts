@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { AppError } from "#core/kernel/errors.ts";
 import { makeFolder } from "#core/kernel/owner.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import type { Listed, RemovablePlace } from "./contract.ts";
+import type { Listed, RemovableDriver } from "./contract.ts";
 
 const filesAtOnce = 128;
 /** The suffix of incomplete files. */
@@ -42,7 +42,7 @@ function faultOf(code: string, message: string, root: string): string {
  * A mount or a second disk. The folder must exist: if Snapkeep created it at a missing mount, copies would fill the
  * first disk.
  */
-export function createFolderPlace(root: string, signal: AbortSignal): RemovablePlace {
+export function createFolderDriver(root: string, signal: AbortSignal): RemovableDriver {
   async function assertThere(): Promise<void> {
     const found = await stat(root).catch(() => null);
     if (found?.isDirectory()) return;

@@ -2,7 +2,7 @@
 import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { placeName } from "#app/_client/place-name.ts";
+import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
 import { formatBytes, formatCount, formatDuration } from "#app/_ui/format.ts";
@@ -15,21 +15,21 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Until, Utc, useNow } from "#app/_ui/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
-import type { Schedule, ScheduledPlace, ScheduleList } from "#core/schedules/contract.ts";
+import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
-import css from "./places.module.css";
+import css from "./datacenters.module.css";
 
-type RowProps = { place: ScheduledPlace; schedule: Schedule | null };
+type RowProps = { dc: ScheduledDatacenter; schedule: Schedule | null };
 /** A schedule without a place applies to no datacenter: none is known yet, or each has its own. */
-type Row = RowProps | { place: null; schedule: Schedule };
+type Row = RowProps | { dc: null; schedule: Schedule };
 
-const nameOf = ({ place, schedule }: Row): string =>
-  place === null ? (schedule.datacenter ?? "all others") : placeName(place);
-const clusterOf = ({ place, schedule }: Row): string => (place ?? schedule).clusterName;
+const nameOf = ({ dc, schedule }: Row): string =>
+  dc === null ? (schedule.datacenter ?? "all others") : datacenterLabel(dc);
+const clusterOf = ({ dc, schedule }: Row): string => (dc ?? schedule).clusterName;
 const textOf = (row: Row): string => `${nameOf(row)} ${clusterOf(row)}`;
 
-const ofPlace = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.place && <Cell {...row} />;
+const ofDatacenter = (Cell: (props: RowProps) => ReactNode) => (row: Row) => row.dc && <Cell {...row} />;
 
 const columns: readonly Column<Row>[] = [
   {
@@ -48,28 +48,28 @@ const columns: readonly Column<Row>[] = [
     cell: (row) => <Timing {...row} />,
     sortBy: ({ schedule }) => (schedule === null ? "" : repeatWords(schedule.cron, schedule.words)),
   },
-  { head: "Last 30 runs", phone: "line", className: css.strip, cell: ofPlace(Strip) },
+  { head: "Last 30 runs", phone: "line", className: css.strip, cell: ofDatacenter(Strip) },
   {
     head: "Latest run",
-    cell: ofPlace(Latest),
-    sortBy: ({ place }) => place?.lastRun?.dueAt ?? null,
+    cell: ofDatacenter(Latest),
+    sortBy: ({ dc }) => dc?.lastRun?.dueAt ?? null,
     sortFirst: "descending",
   },
-  { head: "Next run", cell: ofPlace(Next), sortBy: ({ place }) => place?.nextAt ?? null },
-  { head: "Retention keeps", cell: ofPlace(Kept) },
-  { head: "Restore drills", cell: ({ place }) => place && <DrillScheduleCell place={place} /> },
+  { head: "Next run", cell: ofDatacenter(Next), sortBy: ({ dc }) => dc?.nextAt ?? null },
+  { head: "Retention keeps", cell: ofDatacenter(Kept) },
+  { head: "Restore drills", cell: ({ dc }) => dc && <DrillScheduleCell dc={dc} /> },
 ];
 
 /** The schedule and the latest runs of each datacenter. */
-export function PlacesPanel({ list: { schedules, places } }: { list: ScheduleList }) {
+export function DatacentersPanel({ list: { schedules, places: datacenters } }: { list: ScheduleList }) {
   const rows: Row[] = [
-    ...places.map((place) => ({
-      place,
-      schedule: schedules.find(({ id }) => id === place.scheduleId) ?? null,
+    ...datacenters.map((dc) => ({
+      dc,
+      schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
-      .filter(({ id }) => !places.some(({ scheduleId }) => scheduleId === id))
-      .map((schedule) => ({ place: null, schedule })),
+      .filter(({ id }) => !datacenters.some(({ scheduleId }) => scheduleId === id))
+      .map((schedule) => ({ dc: null, schedule })),
   ];
   return (
     <Panel>
@@ -78,11 +78,11 @@ export function PlacesPanel({ list: { schedules, places } }: { list: ScheduleLis
         density="tall"
         columns={columns}
         rows={rows}
-        rowKey={({ place, schedule }) =>
-          place === null ? schedule.id : keyOf(place)
+        rowKey={({ dc, schedule }) =>
+          dc === null ? schedule.id : keyOf(dc)
         }
         filter={{ label: "Filter datacenters", text: textOf }}
-        actions={ofPlace(Menu)}
+        actions={ofDatacenter(Menu)}
       />
     </Panel>
   );
@@ -95,10 +95,10 @@ const isAt = (one: Somewhere, { clusterId, datacenter }: Somewhere): boolean =>
 const newHref = ({ clusterId, datacenter }: Somewhere): string =>
   `/schedules/new?${new URLSearchParams({ clusterId, datacenter })}`;
 
-const useRecent = (place: ScheduledPlace) =>
-  useQuery(recentQuery).data?.places.find((one) => isAt(one, place));
+const useRecent = (dc: ScheduledDatacenter) =>
+  useQuery(recentQuery).data?.places.find((one) => isAt(one, dc));
 
-function Timing({ place, schedule }: Row) {
+function Timing({ dc, schedule }: Row) {
   if (schedule === null) {
     return (
       <>
@@ -107,7 +107,7 @@ function Timing({ place, schedule }: Row) {
       </>
     );
   }
-  const whose = schedule.datacenter === null ? `schedule of ${place?.clusterName}` : "own schedule";
+  const whose = schedule.datacenter === null ? `schedule of ${dc?.clusterName}` : "own schedule";
   const zone = schedule.timeZone === "UTC" ? "" : ` ${schedule.timeZone}`;
   return (
     <>
@@ -115,23 +115,23 @@ function Timing({ place, schedule }: Row) {
         {repeatWords(schedule.cron, schedule.words)}
         {zone}
       </Link>
-      <small>{place === null ? "applies to no datacenter yet" : whose}</small>
+      <small>{dc === null ? "applies to no datacenter yet" : whose}</small>
     </>
   );
 }
 
-function Strip({ place }: RowProps) {
+function Strip({ dc }: RowProps) {
   const now = useNow(86_400_000);
-  const cells = runCells(useRecent(place)?.runs ?? [], now);
+  const cells = runCells(useRecent(dc)?.runs ?? [], now);
   if (cells.length === 0) return null;
   return (
-    <OutcomeStrip cells={cells} label={`${placeName(place)}, last ${formatCount(cells.length, "run")}`} />
+    <OutcomeStrip cells={cells} label={`${datacenterLabel(dc)}, last ${formatCount(cells.length, "run")}`} />
   );
 }
 
-function Latest({ place }: RowProps) {
-  const recent = useRecent(place);
-  const { lastRun } = place;
+function Latest({ dc }: RowProps) {
+  const recent = useRecent(dc);
+  const { lastRun } = dc;
   if (lastRun === null) return <span className="t3">none yet</span>;
   const { name, word, tone } = runState(lastRun.state);
   const size = [
@@ -168,7 +168,7 @@ function Latest({ place }: RowProps) {
   );
 }
 
-function Next({ place: { nextAt }, schedule }: RowProps) {
+function Next({ dc: { nextAt }, schedule }: RowProps) {
   if (nextAt === null) {
     const word = schedule === null ? "none" : schedule.enabled ? "never" : "disabled";
     return <span className={schedule === null ? "t3" : "c-warn med"}>{word}</span>;
@@ -185,9 +185,9 @@ function Next({ place: { nextAt }, schedule }: RowProps) {
   );
 }
 
-function Kept({ place }: { place: ScheduledPlace }) {
+function Kept({ dc }: { dc: ScheduledDatacenter }) {
   const outlook = useQuery(outlookQuery(false)).data;
-  const kept = outlook?.places.find((one) => isAt(one, place));
+  const kept = outlook?.places.find((one) => isAt(one, dc));
   if (outlook === undefined) return null;
   if (kept === undefined || kept.kept === 0) return <span className="t3">nothing yet</span>;
   return (
@@ -206,14 +206,14 @@ function Kept({ place }: { place: ScheduledPlace }) {
   );
 }
 
-function Menu({ place, schedule }: RowProps) {
-  const may = useCan("schedule.manage", place);
+function Menu({ dc, schedule }: RowProps) {
+  const may = useCan("schedule.manage", dc);
   const disabledReason = may.allowed ? null : may.reason;
-  const { clusterId, datacenter } = place;
+  const { clusterId, datacenter } = dc;
   const isOwn = schedule !== null && schedule.datacenter !== null;
   return (
     <ActionMenu
-      label={`Actions for ${placeName(place)}`}
+      label={`Actions for ${datacenterLabel(dc)}`}
       actions={[
         ...(schedule === null ? [] : [{ label: "Open schedule", href: `/schedules/${schedule.id}` }]),
         ...(isOwn
@@ -221,7 +221,7 @@ function Menu({ place, schedule }: RowProps) {
           : [
               {
                 label: schedule === null ? "Add schedule" : "Add own schedule",
-                href: newHref(place),
+                href: newHref(dc),
                 disabledReason,
               },
             ]),

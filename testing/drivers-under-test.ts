@@ -2,8 +2,8 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { placeConfig } from "#core/storage/contract.ts";
-import { createSealedPlace, openPlace, type RemovablePlace } from "#core/storage/index.ts";
+import { driverConfig } from "#core/storage/contract.ts";
+import { createEncryptingDriver, openDriver, type RemovableDriver } from "#core/storage/index.ts";
 import { hasAzure, startAzureServer } from "./azure-server.ts";
 import { type FaultProxy, startFaultProxy } from "./fault-proxy.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
@@ -13,25 +13,25 @@ import { hasS3, startS3Server } from "./s3-server.ts";
  * A destination of one kind, with a real server if the kind has one, and variants without encryption or with a missing
  * folder or bucket.
  */
-export type PlaceRoom = {
-  open(signal?: AbortSignal): Promise<RemovablePlace>;
+export type DriverRoom = {
+  open(signal?: AbortSignal): Promise<RemovableDriver>;
   /** The same without encryption. */
-  openBare(): Promise<RemovablePlace>;
+  openBare(): Promise<RemovableDriver>;
   /** With a missing folder, bucket or container. */
-  openMissing(): Promise<RemovablePlace>;
+  openMissing(): Promise<RemovableDriver>;
   /** A proxy in front of its server, or null. */
   proxy: FaultProxy | null;
   /** Creates small objects directly on the server, which is faster than one request each. */
   fill?: (names: readonly string[]) => Promise<void>;
   stop(): Promise<void>;
 };
-export type PlaceKindUnderTest = {
+export type DriverUnderTest = {
   title: string;
   isHere: boolean;
   suffix: string;
   /** How many objects a list must support. */
   objects: number;
-  start(): Promise<PlaceRoom>;
+  start(): Promise<DriverRoom>;
 };
 /** One more than a server returns per page. */
 export const manyObjects = 1_001;
@@ -39,10 +39,10 @@ export const manyObjects = 1_001;
 const targets = createTargetPolicy(true);
 const openerOf =
   (config: object) =>
-  (signal = new AbortController().signal): Promise<RemovablePlace> =>
-    openPlace(placeConfig.parse(config), { targets, signal });
+  (signal = new AbortController().signal): Promise<RemovableDriver> =>
+    openDriver(driverConfig.parse(config), { targets, signal });
 
-async function startFolder(): Promise<PlaceRoom> {
+async function startFolder(): Promise<DriverRoom> {
   const folder = makeTempFolder("snapkeep-place-");
   const config = { kind: "folder" as const, path: path.join(folder, "there") };
   mkdirSync(config.path);
@@ -55,7 +55,7 @@ async function startFolder(): Promise<PlaceRoom> {
   };
 }
 
-async function startBucket(isLocked: boolean): Promise<PlaceRoom> {
+async function startBucket(isLocked: boolean): Promise<DriverRoom> {
   const s3 = await startS3Server();
   await s3.createBucket("copies", { isLocked });
   const proxy = await startFaultProxy({ target: s3.endpoint });
@@ -86,7 +86,7 @@ async function startBucket(isLocked: boolean): Promise<PlaceRoom> {
   };
 }
 
-async function startContainer(): Promise<PlaceRoom> {
+async function startContainer(): Promise<DriverRoom> {
   const azure = await startAzureServer();
   await azure.createContainer("copies");
   const proxy = await startFaultProxy({ target: new URL(azure.endpoint).origin });
@@ -105,19 +105,19 @@ async function startContainer(): Promise<PlaceRoom> {
 }
 
 /** Adds encryption to any destination. */
-async function sealed(room: PlaceRoom): Promise<PlaceRoom> {
+async function sealed(room: DriverRoom): Promise<DriverRoom> {
   const identity = await generateX25519Identity();
   const keys = { identities: [identity], recipients: [await identityToRecipient(identity)] };
   return {
     ...room,
-    open: async (signal) => createSealedPlace(await room.open(signal), keys),
-    openMissing: async () => createSealedPlace(await room.openMissing(), keys),
+    open: async (signal) => createEncryptingDriver(await room.open(signal), keys),
+    openMissing: async () => createEncryptingDriver(await room.openMissing(), keys),
   };
 }
 
 const plain = { suffix: ".snap", objects: manyObjects };
 const inSecret = { suffix: ".age", objects: 3 };
-export const placeKindsUnderTest: readonly PlaceKindUnderTest[] = [
+export const driversUnderTest: readonly DriverUnderTest[] = [
   { ...plain, title: "a folder", isHere: true, start: startFolder },
   { ...plain, title: "a bucket", isHere: hasS3, start: () => startBucket(false) },
   { ...plain, title: "a bucket with versions", isHere: hasS3, start: () => startBucket(true) },

@@ -15,7 +15,7 @@ const toAddress = (text: string): string =>
   text === "" ? "" : text.replace(/^(?!https?:\/\/)/i, "https://").replace(/\/\/[^/@]*@/, "//");
 
 /** A destination of copies, with the settings of its kind. */
-export const placeConfig = z.discriminatedUnion("kind", [
+export const driverConfig = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("folder"),
     /** A mount or a second disk. */
@@ -81,18 +81,18 @@ export const placeConfig = z.discriminatedUnion("kind", [
         context.addIssue({ code: "custom", path: [found.field], message: found.problem });
     }),
 ]);
-export type PlaceConfig = z.output<typeof placeConfig>;
+export type DriverConfig = z.output<typeof driverConfig>;
 
 /** Parses stored settings, also from versions without addressing styles. */
-export function storedPlace(text: string): PlaceConfig {
+export function storedConfig(text: string): DriverConfig {
   const stored = JSON.parse(text);
-  return placeConfig.parse(
+  return driverConfig.parse(
     stored.kind === "s3" ? { addressingStyle: styleBefore(stored), ...stored } : stored,
   );
 }
 
 /** The location of a destination, without secrets. */
-export function placeWords(config: PlaceConfig): string {
+export function locationWords(config: DriverConfig): string {
   switch (config.kind) {
     case "folder":
       return config.path;

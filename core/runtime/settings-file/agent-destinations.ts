@@ -1,10 +1,10 @@
 import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { readInput } from "#core/kernel/input-words.ts";
-import { type PlaceConfig, placeConfig } from "#core/storage/contract.ts";
+import { type DriverConfig, driverConfig } from "#core/storage/contract.ts";
 
 /** The agent's storage locations. Each becomes a destination. */
-export const agentPlaces = ["local_storage", "aws_storage", "azure_blob_storage", "google_storage"];
+export const agentDestinations = ["local_storage", "aws_storage", "azure_blob_storage", "google_storage"];
 
 /** The agent's names for the fields of a location. */
 const knownKeys: Record<string, Record<string, string>> = {
@@ -56,13 +56,13 @@ const azureClouds: Record<string, string> = {
 
 /** Whether the agent uses this location. The documented example lists all of them, with empty values. */
 export function isInUse(kind: string, found: Record<string, string>): boolean {
-  const place = {
+  const location = {
     local_storage: "path",
     aws_storage: "s3_bucket",
     azure_blob_storage: "container_name",
     google_storage: "bucket",
   }[kind];
-  return place === undefined || Boolean(found[place]);
+  return location === undefined || Boolean(found[location]);
 }
 
 /** Ignores keys that need a session token, because they expire within hours. */
@@ -81,12 +81,12 @@ export const otherKey = (key: string) => (Object.hasOwn(otherKeys, key) ? otherK
  * @returns the reason if Snapkeep can't use the location
  * @throws AppError with the name of an invalid value
  */
-export function placeOfAgent(kind: string, found: Record<string, string>): PlaceConfig | string {
+export function destinationOfAgent(kind: string, found: Record<string, string>): DriverConfig | string {
   const given = Object.fromEntries(
     Object.entries(knownKeys[kind] ?? {}).flatMap(([key, name]) => (found[key] ? [[name, found[key]]] : [])),
   );
-  const read = (config: object): PlaceConfig => {
-    const parsed = readInput(placeConfig, config);
+  const read = (config: object): DriverConfig => {
+    const parsed = readInput(driverConfig, config);
     if (parsed.fault === null) return parsed.data;
     const { fault } = parsed;
     const key = Object.entries(knownKeys[kind] ?? {}).find(([, name]) => name === fault.path[0])?.[0];
@@ -117,7 +117,7 @@ export function placeOfAgent(kind: string, found: Record<string, string>): Place
   }
 }
 
-export function nameOfPlace(config: PlaceConfig): string {
+export function nameOfDestination(config: DriverConfig): string {
   switch (config.kind) {
     case "folder":
       return config.path;

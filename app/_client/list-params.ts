@@ -1,12 +1,12 @@
 import { textParam } from "./url-params.ts";
 
 /** The part of a list that the address names: a page, and optionally one snapshot. */
-export const listPlace = { cursor: textParam, snapshot: textParam };
+export const listParams = { cursor: textParam, snapshot: textParam };
 
-type ListPlace = { cursor: string | null; snapshot: string | null };
+type ListParams = { cursor: string | null; snapshot: string | null };
 
 /** The input for the API. */
-export const toListInput = ({ cursor, snapshot }: ListPlace): { snapshotId?: string; cursor?: string } => ({
+export const toListInput = ({ cursor, snapshot }: ListParams): { snapshotId?: string; cursor?: string } => ({
   ...(snapshot === null ? {} : { snapshotId: snapshot }),
   ...(cursor === null ? {} : { cursor }),
 });

@@ -1,17 +1,17 @@
 // Counts changed keys per folder. Keys come in byte order, so a folder is complete as soon as a key outside of it
 // comes. Memory only holds the folders above the last key and the busiest entries of each.
 import { toKeyName } from "../contents-index/key-bytes.ts";
-import type { Change, PlaceChanges } from "./contract.ts";
+import type { Change, PathChanges } from "./contract.ts";
 
 type Counts = Record<Change, number>;
-type Place = Counts & {
+type PathNode = Counts & {
   readonly name: Buffer;
   readonly isFolder: boolean;
   /** Changes directly in this folder, not in its subfolders. */
   own: number;
   /** The keys of those changes, if there are few. */
-  readonly keys: Place[];
-  readonly folders: Place[];
+  readonly keys: PathNode[];
+  readonly folders: PathNode[];
 };
 
 /** Deeper folders count toward their parent at this depth. */
@@ -20,9 +20,9 @@ const foldersKept = 24;
 const keysNamed = 4;
 const slash = 47;
 
-const sum = (place: Counts): number => place.added + place.changed + place.removed;
-const busiest = (places: readonly Place[]): Place[] => [...places].sort((a, b) => sum(b) - sum(a));
-const newPlace = (name: Buffer, isFolder: boolean): Place => ({
+const sum = (node: Counts): number => node.added + node.changed + node.removed;
+const busiest = (keyPaths: readonly PathNode[]): PathNode[] => [...keyPaths].sort((a, b) => sum(b) - sum(a));
+const newNode = (name: Buffer, isFolder: boolean): PathNode => ({
   name,
   isFolder,
   added: 0,
@@ -33,10 +33,10 @@ const newPlace = (name: Buffer, isFolder: boolean): Place => ({
   folders: [],
 });
 
-export function createPlaceTally() {
-  const root = newPlace(Buffer.alloc(0), true);
+export function createPathTally() {
+  const root = newNode(Buffer.alloc(0), true);
   /** The folders above the last key. */
-  const open: Place[] = [];
+  const open: PathNode[] = [];
 
   function close(): void {
     const done = open.pop();
@@ -63,38 +63,38 @@ export function createPlaceTally() {
         const at = keys.indexOf(slash, from);
         if (at < 0 || at >= end) break;
         from = at + 1;
-        folder = newPlace(Buffer.from(keys.subarray(start, from)), true);
+        folder = newNode(Buffer.from(keys.subarray(start, from)), true);
         open.push(folder);
       }
-      const place = folder ?? root;
-      place[change] += 1;
-      place.own += 1;
-      if (place.own > keysNamed) return;
-      const key = newPlace(Buffer.from(keys.subarray(start, end)), false);
+      const node = folder ?? root;
+      node[change] += 1;
+      node.own += 1;
+      if (node.own > keysNamed) return;
+      const key = newNode(Buffer.from(keys.subarray(start, end)), false);
       key[change] = 1;
-      place.keys.push(key);
+      node.keys.push(key);
     },
 
     /**
      * Returns at most `most` folders and keys, the busiest first.
      * @param share replaces a folder by its contents if they have this share of its changes
      */
-    top(most: number, share: number): PlaceChanges[] {
+    top(most: number, share: number): PathChanges[] {
       while (open.length > 0) close();
       let chosen = sum(root) > 0 ? [root] : [];
       for (;;) {
         let left = most - chosen.length;
-        const finer = busiest(chosen).flatMap((place) => {
-          const inside = busiest([...place.folders, ...(place.own <= keysNamed ? place.keys : [])]).slice(
+        const finer = busiest(chosen).flatMap((node) => {
+          const inside = busiest([...node.folders, ...(node.own <= keysNamed ? node.keys : [])]).slice(
             0,
             left + 1,
           );
           const held = inside.reduce((total, one) => total + sum(one), 0);
-          if (inside.length === 0 || held < share * sum(place)) return [place];
+          if (inside.length === 0 || held < share * sum(node)) return [node];
           left -= inside.length - 1;
           return inside;
         });
-        if (finer.every((place) => chosen.includes(place))) break;
+        if (finer.every((node) => chosen.includes(node))) break;
         chosen = finer;
       }
       return busiest(chosen).map(({ name, isFolder, added, changed, removed }) => ({
@@ -108,7 +108,7 @@ export function createPlaceTally() {
   };
 }
 
-function isIn({ name }: Place, keys: Buffer, start: number, end: number): boolean {
+function isIn({ name }: PathNode, keys: Buffer, start: number, end: number): boolean {
   if (end - start < name.length) return false;
   // The end differs first.
   for (let at = name.length - 1; at >= 0; at -= 1) if (name[at] !== keys[start + at]) return false;

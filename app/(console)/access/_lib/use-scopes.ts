@@ -2,10 +2,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 
-export type ClusterPlaces = { id: string; name: string; datacenters: readonly string[] };
+export type ClusterScopes = { id: string; name: string; datacenters: readonly string[] };
 
 /** The user's accessible clusters with their datacenters. */
-export function usePlaces(): readonly ClusterPlaces[] {
+export function useScopes(): readonly ClusterScopes[] {
   const clusters = useQuery(clustersQuery);
   const { data } = useQuery(datacentersQuery);
   return (clusters.data?.clusters ?? []).map(({ id, name }) => ({

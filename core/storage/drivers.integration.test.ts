@@ -4,31 +4,31 @@ import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
   manyObjects,
-  type PlaceKindUnderTest,
-  type PlaceRoom,
-  placeKindsUnderTest,
-} from "#testing/copy-places.ts";
-import type { RemovablePlace } from "./contract.ts";
+  type DriverUnderTest,
+  type DriverRoom,
+  driversUnderTest,
+} from "#testing/drivers-under-test.ts";
+import type { RemovableDriver } from "./contract.ts";
 
 /** Larger than one part, for any type of location. */
 const severalParts = 20 * 1024 * 1024;
 
-for (const kind of placeKindsUnderTest) describe.skipIf(!kind.isHere)(kind.title, () => testContract(kind));
+for (const kind of driversUnderTest) describe.skipIf(!kind.isHere)(kind.title, () => testContract(kind));
 
-function testContract({ suffix, objects, start }: PlaceKindUnderTest): void {
-  let room: PlaceRoom;
-  let place: RemovablePlace;
+function testContract({ suffix, objects, start }: DriverUnderTest): void {
+  let room: DriverRoom;
+  let driver: RemovableDriver;
   beforeAll(async () => {
     room = await start();
-    place = await room.open();
+    driver = await room.open();
   });
   afterEach(() => room.proxy?.clear());
   afterAll(async () => {
-    place?.close();
+    driver?.close();
     await room?.stop();
   });
 
-  const put = (name: string, content: Buffer, isUnlocked = false, at = place) => {
+  const put = (name: string, content: Buffer, isUnlocked = false, at = driver) => {
     const source = Readable.from(content.length === 0 ? [] : [content], { objectMode: false });
     return at.put(`${name}${suffix}`, source, {
       bytes: content.length,
@@ -36,15 +36,15 @@ function testContract({ suffix, objects, start }: PlaceKindUnderTest): void {
     });
   };
   const read = async (name: string, version?: string | null): Promise<Buffer | null> => {
-    const source = await place.open(`${name}${suffix}`, version);
+    const source = await driver.open(`${name}${suffix}`, version);
     return source === null ? null : buffer(source);
   };
   const list = async (): Promise<string[]> => {
     const names: string[] = [];
-    for await (const { name } of place.list()) names.push(name.slice(0, -suffix.length));
+    for await (const { name } of driver.list()) names.push(name.slice(0, -suffix.length));
     return names;
   };
-  const remove = (name: string, version?: string | null) => place.remove(`${name}${suffix}`, version);
+  const remove = (name: string, version?: string | null) => driver.remove(`${name}${suffix}`, version);
 
   it.each([0, 1, severalParts])("gives back %i bytes as they were put", async (bytes) => {
     const content = randomBytes(bytes);
@@ -108,7 +108,7 @@ function testContract({ suffix, objects, start }: PlaceKindUnderTest): void {
           throw new Error("the disk broke");
         })(),
       );
-      await expect(place.put(`${name}${suffix}`, broken, { bytes: severalParts })).rejects.toThrow();
+      await expect(driver.put(`${name}${suffix}`, broken, { bytes: severalParts })).rejects.toThrow();
     }
     expect(await read("dc1/half")).toBeNull();
     expect(await list()).not.toContain("dc1/half");

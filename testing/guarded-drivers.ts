@@ -2,14 +2,14 @@ import path from "node:path";
 import { openDatabase } from "#core/db/index.ts";
 import { createDeletion } from "#core/deletion/index.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { placeConfig } from "#core/storage/contract.ts";
-import { type CopyPlace, openPlace, type RemovablePlace } from "#core/storage/index.ts";
+import { driverConfig } from "#core/storage/contract.ts";
+import { type Driver, openDriver, type RemovableDriver } from "#core/storage/index.ts";
 import { createLocalStore } from "#core/storage/local/index.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 /** Destinations for `core/copies` without a complete Snapkeep. */
-export async function startGuardedPlaces(clock = { nowMs: Date.now, monotonicMs: () => performance.now() }) {
+export async function startGuardedDrivers(clock = { nowMs: Date.now, monotonicMs: () => performance.now() }) {
   const folder = makeTempFolder("snapkeep-places-");
   const file = path.join(folder, "records.db");
   layFreshRecords(file);
@@ -18,10 +18,10 @@ export async function startGuardedPlaces(clock = { nowMs: Date.now, monotonicMs:
   const location = { id: "e-1", sealedConfig: "", sealedKeys: null };
   return {
     deletion,
-    guard: (place: RemovablePlace): CopyPlace => deletion.guardPlace(place, location),
-    async open(config: object): Promise<CopyPlace> {
+    guard: (driver: RemovableDriver): Driver => deletion.guardDriver(driver, location),
+    async open(config: object): Promise<Driver> {
       const options = { targets: createTargetPolicy(true), signal: AbortSignal.timeout(30_000) };
-      return deletion.guardPlace(await openPlace(placeConfig.parse(config), options), location);
+      return deletion.guardDriver(await openDriver(driverConfig.parse(config), options), location);
     },
     async stop(): Promise<void> {
       await db.close();

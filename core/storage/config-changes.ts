@@ -2,28 +2,28 @@ import { AppError } from "#core/kernel/errors.ts";
 import { faultText, readInput } from "#core/kernel/input-words.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { type AzureAccess, readAccess } from "./azure/access.ts";
-import { type PlaceConfig, placeConfig } from "./place-config.ts";
+import { type DriverConfig, driverConfig } from "./driver-config.ts";
 
 /** The entered settings of a destination, by field name. */
-export type PlaceFields = Record<string, string>;
-type AzureConfig = PlaceConfig & { kind: "azure" };
+export type ConfigFields = Record<string, string>;
+type AzureConfig = DriverConfig & { kind: "azure" };
 
 /** The field without which a destination can't be used. A session token belongs to its secret key. */
 const secretFields = { folder: null, s3: "secretAccessKey", azure: "key" } as const;
 const hiddenFields = ["secretAccessKey", "sessionToken", "key"];
 
 /** Whether the entered settings contain a value that is never shown again. */
-export const hasSecret = (fields: PlaceFields): boolean => hiddenFields.some((name) => Boolean(fields[name]));
+export const hasSecret = (fields: ConfigFields): boolean => hiddenFields.some((name) => Boolean(fields[name]));
 
 /** The settings of a destination for a form, without its secrets. */
-export function shownPlace(config: PlaceConfig): PlaceFields {
+export function shownConfig(config: DriverConfig): ConfigFields {
   const { kind, ...typed } = config.kind === "azure" ? inOwnFields(config) : config;
   const shown = Object.entries(typed).filter(([name]) => !hiddenFields.includes(name));
   return Object.fromEntries(shown.map(([name, value]) => [name, String(value)]));
 }
 
-/** The settings that `shownPlace` leaves out. */
-export function placeSecrets(config: PlaceConfig): Record<string, unknown> {
+/** The settings that `shownConfig` leaves out. */
+export function configSecrets(config: DriverConfig): Record<string, unknown> {
   const fields = Object.entries(config.kind === "azure" ? inOwnFields(config) : config);
   return Object.fromEntries(fields.filter(([name]) => hiddenFields.includes(name)));
 }
@@ -34,7 +34,7 @@ export function placeSecrets(config: PlaceConfig): Record<string, unknown> {
  *
  * @throws AppError `invalid_input` with the field.
  */
-export function changedPlace(saved: PlaceConfig, changes: PlaceFields): PlaceConfig {
+export function changedConfig(saved: DriverConfig, changes: ConfigFields): DriverConfig {
   const secret = secretFields[saved.kind];
   // Without its own access key, a bucket uses that of the environment.
   const dropped = {
@@ -42,7 +42,7 @@ export function changedPlace(saved: PlaceConfig, changes: PlaceFields): PlaceCon
     ...(changes.accessKeyId === undefined && !changes.secretAccessKey ? {} : { sessionToken: "" }),
   };
   const base = saved.kind === "azure" ? inOwnFields(saved) : saved;
-  const parsed = readInput(placeConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
+  const parsed = readInput(driverConfig, { ...base, ...dropped, ...changes, kind: saved.kind });
   if (parsed.fault !== null) throw invalid(parsed.fault.path[0] ?? "place", faultText(parsed.fault));
   const isKept = secret !== null && !changes[secret] && secretOf(parsed.data) !== "";
   if (isKept && holderOf(parsed.data) !== holderOf(saved))
@@ -54,7 +54,7 @@ export function changedPlace(saved: PlaceConfig, changes: PlaceFields): PlaceCon
  * Applies completely new settings. Programs and the settings file don't know an addressing style that was chosen for
  * copies of an earlier version, so it stays for the same address.
  */
-export function retypedPlace(saved: PlaceConfig | null, typed: PlaceConfig): PlaceConfig {
+export function retypedConfig(saved: DriverConfig | null, typed: DriverConfig): DriverConfig {
   if (saved?.kind !== "s3" || typed.kind !== "s3" || typed.addressingStyle !== "auto") return typed;
   const isSame = saved.bucket === typed.bucket && saved.endpoint === typed.endpoint;
   return isSame ? { ...typed, addressingStyle: saved.addressingStyle } : typed;
@@ -63,13 +63,13 @@ export function retypedPlace(saved: PlaceConfig | null, typed: PlaceConfig): Pla
 const invalid = (field: string, why: string): AppError =>
   new AppError({ code: "invalid_input", field, userMessage: sentence(why) });
 
-const secretOf = (config: PlaceConfig): string => {
+const secretOf = (config: DriverConfig): string => {
   if (config.kind === "folder") return "";
   return config.kind === "s3" ? config.secretAccessKey : config.key;
 };
 
 /** The address that uses a secret, and the name that it is used with. */
-function holderOf(config: PlaceConfig): string {
+function holderOf(config: DriverConfig): string {
   if (config.kind === "folder") return "";
   if (config.kind === "s3") return `${config.accessKeyId} ${config.endpoint}`;
   const access = readAccess(config);

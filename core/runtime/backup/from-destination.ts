@@ -2,31 +2,31 @@ import { parseCopyName } from "#core/copies/index.ts";
 import { noteInCopy } from "#core/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { type PlaceConfig, placeWords } from "#core/storage/contract.ts";
-import { type Listed, openPlace, withOwnRegion } from "#core/storage/index.ts";
+import { type DriverConfig, locationWords } from "#core/storage/contract.ts";
+import { type Listed, openDriver, withOwnRegion } from "#core/storage/index.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { databaseName, keyName } from "./held.ts";
 import { landDataFolder } from "./land.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
 
-export type PlaceRestore = ChosenBackup & {
+export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
   hasKey: boolean;
   /** Snapshots that were copied there later. */
   laterCopies: number;
 };
 
-type Options = SeriesChoice & { env: Env; config: PlaceConfig };
+type Options = SeriesChoice & { env: Env; config: DriverConfig };
 
 /**
  * Creates a data folder from a backup in a destination. Archives stay there and are downloaded when needed.
  * @throws AppError with an explanation. No files are left then.
  */
-export async function restoreFromPlace(options: Options): Promise<PlaceRestore> {
+export async function restoreFromDestination(options: Options): Promise<DestinationRestore> {
   const { env, config } = options;
-  const where = placeWords(config);
+  const where = locationWords(config);
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
-  const opened = await openPlace(await withOwnRegion(config, targets), {
+  const opened = await openDriver(await withOwnRegion(config, targets), {
     targets,
     signal: new AbortController().signal,
   });

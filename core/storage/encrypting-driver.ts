@@ -1,8 +1,8 @@
 import { Readable } from "node:stream";
 import { seal, sealedBytes, unseal } from "./age.ts";
-import type { RemovablePlace } from "./contract.ts";
+import type { RemovableDriver } from "./contract.ts";
 
-export type PlaceKeys = {
+export type DriverKeys = {
   /** Who can decrypt new copies. */
   recipients: readonly string[];
   /** The keys that decrypt copies, including those from before a change of keys. */
@@ -33,19 +33,19 @@ function madeOf(source: Readable, made: AsyncGenerator<Buffer>): Readable {
 }
 
 /** A destination that encrypts copies with names ending in `.age`. Other objects stay unencrypted. */
-export function createSealedPlace(
-  place: RemovablePlace,
-  { recipients, identities }: PlaceKeys,
-): RemovablePlace {
+export function createEncryptingDriver(
+  driver: RemovableDriver,
+  { recipients, identities }: DriverKeys,
+): RemovableDriver {
   return {
-    ...place,
+    ...driver,
     put(name, source, options) {
-      if (!name.endsWith(sealedSuffix)) return place.put(name, source, options);
+      if (!name.endsWith(sealedSuffix)) return driver.put(name, source, options);
       const sealed = madeOf(source, seal(source, recipients));
-      return place.put(name, sealed, { ...options, bytes: sealedBytes(options.bytes) });
+      return driver.put(name, sealed, { ...options, bytes: sealedBytes(options.bytes) });
     },
     async open(name, version) {
-      const source = await place.open(name, version);
+      const source = await driver.open(name, version);
       if (source === null || !name.endsWith(sealedSuffix)) return source;
       return madeOf(source, unseal(source, identities));
     },

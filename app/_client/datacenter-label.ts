@@ -2,7 +2,7 @@ import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 
 type Listed = Pick<DatacenterHealth, "clusterId" | "clusterName" | "datacenter">;
-type Place = { datacenter: string } & ({ clusterName: string } | { clusterId: string | null });
+type Labelled = { datacenter: string } & ({ clusterName: string } | { clusterId: string | null });
 
 /** Datacenters with the same name in different clusters: Consul calls each `dc1` by default. */
 type Known = { namesakes?: ReadonlyMap<string, readonly Listed[]> };
@@ -23,13 +23,13 @@ export function noteDatacenters(all: readonly Listed[]): void {
 }
 
 /** `dc1`, or `staging/dc1` if another cluster also has a `dc1`. */
-export function placeName(place: Place): string {
-  const { datacenter } = place;
+export function datacenterLabel(dc: Labelled): string {
+  const { datacenter } = dc;
   const others = known().namesakes?.get(datacenter) ?? [];
   if (others.length < 2) return datacenter;
   const clusterName =
-    "clusterName" in place
-      ? place.clusterName
-      : others.find(({ clusterId }) => clusterId === place.clusterId)?.clusterName;
+    "clusterName" in dc
+      ? dc.clusterName
+      : others.find(({ clusterId }) => clusterId === dc.clusterId)?.clusterName;
   return clusterName === undefined ? datacenter : `${clusterName}/${datacenter}`;
 }

@@ -1,26 +1,26 @@
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import type { PlaceConfig, RemovablePlace } from "./contract.ts";
-import { createFolderPlace } from "./folder-place.ts";
+import type { DriverConfig, RemovableDriver } from "./contract.ts";
+import { createFolderDriver } from "./folder-driver.ts";
 
 /** Opens a destination for copies. A cloud's SDK is only loaded if it is used. */
-export async function openPlace(
-  config: PlaceConfig,
+export async function openDriver(
+  config: DriverConfig,
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
-): Promise<RemovablePlace> {
+): Promise<RemovableDriver> {
   switch (config.kind) {
     case "folder":
-      return createFolderPlace(config.path, signal);
+      return createFolderDriver(config.path, signal);
     case "s3":
-      return (await import("./s3/index.ts")).createS3Place(config, { targets, signal });
+      return (await import("./s3/index.ts")).createS3Driver(config, { targets, signal });
     case "azure":
-      return (await import("./azure/index.ts")).createAzurePlace(config, { targets, signal });
+      return (await import("./azure/index.ts")).createAzureDriver(config, { targets, signal });
     default:
       return config satisfies never;
   }
 }
 
 /** For an address without a region, or with that of the new host: the settings with the bucket's own region. */
-export async function withOwnRegion(config: PlaceConfig, targets: TargetPolicy): Promise<PlaceConfig> {
+export async function withOwnRegion(config: DriverConfig, targets: TargetPolicy): Promise<DriverConfig> {
   if (config.kind !== "s3") return config;
   return { ...config, region: await (await import("./s3/region.ts")).findRegion(config, targets) };
 }

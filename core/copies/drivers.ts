@@ -4,15 +4,15 @@ import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type PlaceConfig, storedPlace } from "#core/storage/contract.ts";
-import { type CopyPlace, createReadOnlyPlace, createSealedPlace, openPlace } from "#core/storage/index.ts";
-import { type DestinationKeys, lostKeys, placeKeysOf, readKeys } from "./keys.ts";
+import { type DriverConfig, storedConfig } from "#core/storage/contract.ts";
+import { type Driver, createReadOnlyDriver, createEncryptingDriver, openDriver } from "#core/storage/index.ts";
+import { type DestinationKeys, lostKeys, driverKeysOf, readKeys } from "./keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
-export type Places = ReturnType<typeof createPlaces>;
+export type Drivers = ReturnType<typeof createDrivers>;
 
 /** Opens destinations and decrypts their settings. */
-export function createPlaces({
+export function createDrivers({
   box,
   targets,
   deletion,
@@ -20,12 +20,12 @@ export function createPlaces({
 }: {
   box: SecretBox;
   targets: TargetPolicy;
-  deletion: Pick<Deletion, "guardPlace">;
+  deletion: Pick<Deletion, "guardDriver">;
   isRehearsal: boolean;
 }) {
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
-  const configOf = ({ id, sealedConfig }: DestinationRecord): PlaceConfig =>
-    storedPlace(box.open(sealedConfig, contextOf(id)));
+  const configOf = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
+    storedConfig(box.open(sealedConfig, contextOf(id)));
   const keysOf = ({
     id,
     sealedKeys,
@@ -50,9 +50,9 @@ export function createPlaces({
         : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
     },
     /** null where the key of its settings is lost. */
-    knownConfigOf({ id, sealedConfig }: DestinationRecord): PlaceConfig | null {
+    knownConfigOf({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
       const text = openIfFits(box, sealedConfig, contextOf(id));
-      return text === null ? null : storedPlace(text);
+      return text === null ? null : storedConfig(text);
     },
     /** Whether locks follow the retention rules. */
     locksByRules(destination: DestinationRecord): boolean {
@@ -61,14 +61,14 @@ export function createPlaces({
     },
     sealKeys: (id: string, keys: DestinationKeys): string =>
       box.seal(JSON.stringify(keys), keysContextOf(id)),
-    seal: (id: string, config: PlaceConfig): string => box.seal(JSON.stringify(config), contextOf(id)),
+    seal: (id: string, config: DriverConfig): string => box.seal(JSON.stringify(config), contextOf(id)),
     /** @param signal aborts all its operations. */
-    async open(destination: DestinationRecord, signal: AbortSignal): Promise<CopyPlace> {
-      const whole = await openPlace(configOf(destination), { targets, signal });
-      const place = isRehearsal ? createReadOnlyPlace(whole, () => notInRehearsal("destinations")) : whole;
+    async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
+      const whole = await openDriver(configOf(destination), { targets, signal });
+      const driver = isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
       const keys = keysOf(destination);
-      const held = keys === null ? null : await placeKeysOf(keys);
-      return deletion.guardPlace(held === null ? place : createSealedPlace(place, held), destination);
+      const held = keys === null ? null : await driverKeysOf(keys);
+      return deletion.guardDriver(held === null ? driver : createEncryptingDriver(driver, held), destination);
     },
   };
 }

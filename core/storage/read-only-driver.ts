@@ -1,9 +1,9 @@
-import type { RemovablePlace } from "./contract.ts";
+import type { RemovableDriver } from "./contract.ts";
 
 /** A destination that is only read. It names what it passes on, so that a new way to write isn't passed on. */
-export function createReadOnlyPlace(place: RemovablePlace, refusal: () => Error): RemovablePlace {
+export function createReadOnlyDriver(driver: RemovableDriver, refusal: () => Error): RemovableDriver {
   const refuse = () => Promise.reject(refusal());
-  const { signal, open, list, readLock, close } = place;
+  const { signal, open, list, readLock, close } = driver;
   return {
     signal,
     open,

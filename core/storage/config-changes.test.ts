@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { placeOfAddress } from "./place-address.ts";
-import { changedPlace, hasSecret, type PlaceFields, shownPlace } from "./place-changes.ts";
-import { placeConfig } from "./place-config.ts";
+import { configOfAddress } from "./driver-address.ts";
+import { changedConfig, hasSecret, type ConfigFields, shownConfig } from "./config-changes.ts";
+import { driverConfig } from "./driver-config.ts";
 
 const accountKey = `${"a".repeat(86)}==`;
-const bucket = placeConfig.parse({
+const bucket = driverConfig.parse({
   kind: "s3",
   bucket: "acme-consul",
   endpoint: "minio.example.com:9000",
@@ -12,7 +12,7 @@ const bucket = placeConfig.parse({
   secretAccessKey: "hush",
   lockBy: "rules",
 });
-const container = placeConfig.parse({
+const container = driverConfig.parse({
   kind: "azure",
   key: `DefaultEndpointsProtocol=https;AccountName=acme;AccountKey=${accountKey};EndpointSuffix=core.windows.net`,
   container: "consul",
@@ -20,7 +20,7 @@ const container = placeConfig.parse({
 
 describe("the visible fields of a location", () => {
   it("is everything but the secret", () => {
-    expect(shownPlace(bucket)).toEqual({
+    expect(shownConfig(bucket)).toEqual({
       bucket: "acme-consul",
       region: "us-east-1",
       endpoint: "https://minio.example.com:9000",
@@ -36,7 +36,7 @@ describe("the visible fields of a location", () => {
   });
 
   it("has each part of an account in its own field, wherever it was typed", () => {
-    expect(shownPlace(container)).toEqual({
+    expect(shownConfig(container)).toEqual({
       account: "acme",
       container: "consul",
       prefix: "snapkeep/",
@@ -46,66 +46,66 @@ describe("the visible fields of a location", () => {
       kind: "azure",
       account: "https://acme.blob.core.windows.net/consul?sp=rwdl&sr=c&sig=hush",
     };
-    expect(JSON.stringify(shownPlace(placeConfig.parse(bySas)))).not.toContain("hush");
+    expect(JSON.stringify(shownConfig(driverConfig.parse(bySas)))).not.toContain("hush");
   });
 
   it("has no secret of an address that only a connection string explains", () => {
     const key = `BlobEndpoint=https://blobs.example.com;AccountName=acme;AccountKey=${accountKey}`;
-    const own = placeConfig.parse({ kind: "azure", key, container: "consul" });
-    expect(shownPlace(own)).toMatchObject({ account: "", container: "consul" });
-    expect(changedPlace(own, { prefix: "" })).toMatchObject({ key, prefix: "" });
+    const own = driverConfig.parse({ kind: "azure", key, container: "consul" });
+    expect(shownConfig(own)).toMatchObject({ account: "", container: "consul" });
+    expect(changedConfig(own, { prefix: "" })).toMatchObject({ key, prefix: "" });
   });
 });
 
 describe("a location with changed fields", () => {
   it("has a session token only with the keys that it came with", () => {
     const temporary = { ...bucket, sessionToken: "token" };
-    expect(shownPlace(temporary)).toEqual(shownPlace(bucket));
+    expect(shownConfig(temporary)).toEqual(shownConfig(bucket));
     expect(hasSecret({ sessionToken: "token" })).toBe(true);
-    expect(changedPlace(temporary, { prefix: "" })).toMatchObject({ sessionToken: "token" });
-    const others: PlaceFields[] = [
+    expect(changedConfig(temporary, { prefix: "" })).toMatchObject({ sessionToken: "token" });
+    const others: ConfigFields[] = [
       { secretAccessKey: "new" },
       { accessKeyId: "AKIA2", secretAccessKey: "new" },
       { accessKeyId: "" },
     ];
-    for (const keys of others) expect(changedPlace(temporary, keys)).toMatchObject({ sessionToken: "" });
+    for (const keys of others) expect(changedConfig(temporary, keys)).toMatchObject({ sessionToken: "" });
     const renewed = { accessKeyId: "ASIA2", secretAccessKey: "new", sessionToken: "newer" };
-    expect(changedPlace(temporary, renewed)).toMatchObject(renewed);
+    expect(changedConfig(temporary, renewed)).toMatchObject(renewed);
   });
 
   it("keeps the others, and its secret", () => {
-    expect(changedPlace(bucket, { lockBy: "days", lockDays: "7", bucket: "other" })).toEqual({
+    expect(changedConfig(bucket, { lockBy: "days", lockDays: "7", bucket: "other" })).toEqual({
       ...bucket,
       bucket: "other",
       lockBy: "days",
       lockDays: 7,
     });
-    expect(changedPlace(container, { container: "other" })).toMatchObject({
+    expect(changedConfig(container, { container: "other" })).toMatchObject({
       key: accountKey,
       container: "other",
     });
   });
 
-  it.each<PlaceFields>([{ endpoint: "https://s3.example.org" }, { endpoint: "" }, { accessKeyId: "AKIA2" }])(
+  it.each<ConfigFields>([{ endpoint: "https://s3.example.org" }, { endpoint: "" }, { accessKeyId: "AKIA2" }])(
     "uses a stored secret nowhere else: %j",
     (changes) => {
-      expect(() => changedPlace(bucket, changes)).toThrow("Enter the secret again");
-      expect(changedPlace(bucket, { ...changes, secretAccessKey: "new" })).toMatchObject({
+      expect(() => changedConfig(bucket, changes)).toThrow("Enter the secret again");
+      expect(changedConfig(bucket, { ...changes, secretAccessKey: "new" })).toMatchObject({
         secretAccessKey: "new",
       });
     },
   );
 
   it("uses a stored key of Azure for no other account", () => {
-    expect(() => changedPlace(container, { account: "evil" })).toThrow("Enter the secret again");
+    expect(() => changedConfig(container, { account: "evil" })).toThrow("Enter the secret again");
   });
 
   it("forgets the secret with its access key", () => {
-    expect(changedPlace(bucket, { accessKeyId: "", endpoint: "" })).toMatchObject({ secretAccessKey: "" });
+    expect(changedConfig(bucket, { accessKeyId: "", endpoint: "" })).toMatchObject({ secretAccessKey: "" });
   });
 
   it("reports an error with its field", () => {
-    expect(() => changedPlace(bucket, { bucket: "s3://acme" })).toThrow(
+    expect(() => changedConfig(bucket, { bucket: "s3://acme" })).toThrow(
       expect.objectContaining({ code: "invalid_input", field: "bucket" }),
     );
   });
@@ -124,16 +124,16 @@ it("knows which fields are secret", () => {
 
 it("a mistake names the field and its limit", () => {
   const long = "a".repeat(501);
-  expect(() => changedPlace(bucket, { lockDays: "9999" })).toThrow(/^"lockDays" must be at most 3650\.$/);
-  expect(() => changedPlace(bucket, { region: long })).toThrow("A region can have at most 500 characters.");
-  expect(() => changedPlace(bucket, { bucket: " " })).toThrow("A bucket is required.");
-  expect(() => placeOfAddress(`s3://acme/${long}`, {})).toThrow(
+  expect(() => changedConfig(bucket, { lockDays: "9999" })).toThrow(/^"lockDays" must be at most 3650\.$/);
+  expect(() => changedConfig(bucket, { region: long })).toThrow("A region can have at most 500 characters.");
+  expect(() => changedConfig(bucket, { bucket: " " })).toThrow("A bucket is required.");
+  expect(() => configOfAddress(`s3://acme/${long}`, {})).toThrow(
     ': "prefix" must have at most 500 characters.',
   );
 });
 
 it("AWS_CA_BUNDLE can be a relative path, as for the programs of AWS", () => {
-  expect(placeOfAddress("s3://acme/", { AWS_CA_BUNDLE: "ca.pem" })).toMatchObject({
+  expect(configOfAddress("s3://acme/", { AWS_CA_BUNDLE: "ca.pem" })).toMatchObject({
     caFile: `${process.cwd()}/ca.pem`,
   });
 });

@@ -3,18 +3,18 @@ import type { KvEntry } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { keyBytesOfId } from "./key-bytes.ts";
 
-type Place = Pick<KvEntry, "partition" | "namespace">;
+type Namespace = Pick<KvEntry, "partition" | "namespace">;
 
-const nameOf = (place: string): string => (place === "" ? "default" : place);
+const nameOf = (ns: string): string => (ns === "" ? "default" : ns);
 /** Neither name can hold a slash. */
-const placeOf = ({ partition, namespace }: Place): string => `${nameOf(partition)}/${nameOf(namespace)}`;
+const namespaceOf = ({ partition, namespace }: Namespace): string => `${nameOf(partition)}/${nameOf(namespace)}`;
 
 /**
  * Returns the last record of a key for each partition and namespace, which is what a restore leaves. If there are
  * several, the `keyId` of each entry includes its partition and namespace.
  */
-export function byPlace(records: readonly KvEntry[]): KvEntry[] {
-  const entries = [...new Map(records.map((record) => [placeOf(record), record])).values()];
+export function byNamespace(records: readonly KvEntry[]): KvEntry[] {
+  const entries = [...new Map(records.map((record) => [namespaceOf(record), record])).values()];
   if (entries.length < 2) return entries;
   return entries.map((entry) => ({
     ...entry,
@@ -25,21 +25,21 @@ export function byPlace(records: readonly KvEntry[]): KvEntry[] {
 }
 
 /** The ID of a key in one of several partitions and namespaces. */
-export const keyIdIn = (keyId: string, place: Place): string =>
-  `${keyId}.${Buffer.from(placeOf(place)).toString("base64url")}`;
+export const keyIdIn = (keyId: string, ns: Namespace): string =>
+  `${keyId}.${Buffer.from(namespaceOf(ns)).toString("base64url")}`;
 
 /** `place` is null unless the ID contains one. */
-export type WantedKey = { key: Buffer; place: Place | null };
+export type WantedKey = { key: Buffer; ns: Namespace | null };
 
 /** Parses a `keyId`. @throws ContentsQueryError if it is invalid */
 export function parseKeyId(keyId: string): WantedKey {
-  const [id = "", placeId, ...more] = keyId.split(".");
+  const [id = "", namespaceId, ...more] = keyId.split(".");
   const key = keyBytesOfId(id);
-  if (placeId === undefined) return { key, place: null };
-  const [partition, namespace, ...rest] = Buffer.from(placeId, "base64url").toString("utf8").split("/");
+  if (namespaceId === undefined) return { key, ns: null };
+  const [partition, namespace, ...rest] = Buffer.from(namespaceId, "base64url").toString("utf8").split("/");
   if (more.length + rest.length > 0 || partition === undefined || namespace === undefined)
     throw new ContentsQueryError("key", "This is not the id of a key.");
-  return { key, place: { partition, namespace } };
+  return { key, ns: { partition, namespace } };
 }
 
-export const isSamePlace = (a: Place, b: Place): boolean => placeOf(a) === placeOf(b);
+export const isSameNamespace = (a: Namespace, b: Namespace): boolean => namespaceOf(a) === namespaceOf(b);

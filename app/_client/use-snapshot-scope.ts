@@ -1,0 +1,12 @@
+"use client";
+import { useQuery } from "@tanstack/react-query";
+import type { Scope } from "#core/kernel/permission.ts";
+import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import { snapshotDetailQuery } from "./snapshot-queries.ts";
+
+/** The datacenter of a snapshot, if the page has already loaded it. Sends no request. */
+export function useSnapshotScope(id: string): Scope | undefined {
+  return useQuery({ ...snapshotDetailQuery(id), enabled: false, select: toScope }).data;
+}
+
+const toScope = ({ clusterId, datacenter }: SnapshotDetail): Scope => ({ clusterId, datacenter });

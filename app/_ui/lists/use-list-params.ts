@@ -1,0 +1,13 @@
+"use client";
+import { listParams, toListInput } from "#app/_client/list-params.ts";
+import { useUrlState } from "#app/_client/use-url-state.ts";
+
+/** The part of a list that the URL names, with the `input` for its query. */
+export function useListParams() {
+  const [params, setParams] = useUrlState(listParams);
+  return {
+    ...params,
+    input: toListInput(params),
+    toCursor: (next: string | null) => setParams({ cursor: next }, "push"),
+  };
+}
