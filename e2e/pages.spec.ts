@@ -45,7 +45,7 @@ const pages: Record<string, Row> = {
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
   keys: { address: "keys?cluster=c-environment&datacenter=dc1&name=removed/", says: "Would come back" },
   recoveries: { address: "recoveries", says: "dc1" },
-  "recoveries/[id]": { address: ({ recovery }) => `recoveries/${recovery}`, says: "read/without/scripts" },
+  "recoveries/[id]": { address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`, says: "read/without/scripts" },
   restores: { address: "restores", says: "dc1" },
   "restores/[id]": { address: ({ restore }) => `restores/${restore}`, says: "Accepted warnings" },
   "restores/new": {
@@ -234,8 +234,8 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
   await send(page, "put", "/schedules", { clusterId, cron: "0 3 * * *" });
   const { schedules } = await stored<ScheduleList>(page, "/api/v1/schedules");
   const selections = [{ keyId: Buffer.from(key).toString("base64url") }];
-  const recovery = await send<{ id: string }>(page, "post", "/recoveries", { ...into, selections });
-  await ended(page, `/recoveries/${recovery.id}`);
+  const partialRestore = await send<{ id: string }>(page, "post", "/recoveries", { ...into, selections });
+  await ended(page, `/recoveries/${partialRestore.id}`);
   const drill = await send<{ id: string }>(page, "post", "/drills", { snapshotId });
   await ended(page, `/drills/${drill.id}`);
 
@@ -260,7 +260,7 @@ async function makeOneOfEach(page: Page, dc1: ConsulTarget): Promise<Ids> {
     schedule: schedules[0]?.id ?? "",
     restore: restore.id,
     preflight: preflight.id,
-    recovery: recovery.id,
+    recovery: partialRestore.id,
     drill: drill.id,
     comparison: comparison.id,
   };

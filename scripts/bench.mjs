@@ -30,7 +30,7 @@ import { measureHistory } from "./bench/history-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryRows } from "./bench/memory.mjs";
 import { measurePages } from "./bench/page-figures.mjs";
-import { measureRecover } from "./bench/recover-figures.mjs";
+import { measurePartialRestore } from "./bench/partial-restore-figures.mjs";
 import { measureSchedules } from "./bench/schedule-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
@@ -285,7 +285,7 @@ async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
   }
   if (wanted("recover")) {
     const environment = room.environment();
-    await add("Partial restore", () => measureRecover({ runs, keys: size.recovered, environment }));
+    await add("Partial restore", () => measurePartialRestore({ runs, keys: size.recovered, environment }));
   }
   if (wanted("memory", "download")) {
     const options = { name: "large", kind: "noise", keys: size.large };

@@ -13,7 +13,7 @@ export type ClusterWorld = {
   comparisonId: string;
   restoreId: string;
   preflightId: string;
-  recoveryId: string;
+  partialRestoreId: string;
   drillId: string;
   drillScheduleId: string;
   scheduleId: string;
@@ -96,7 +96,7 @@ async function addRows(
       finishedAt: startedAt,
       correlationId: "x-2",
     }),
-    recoveryId: await add("Recovery", "v", {
+    partialRestoreId: await add("Recovery", "v", {
       state: "planned",
       selectionJson: "[]",
       byName,

@@ -155,7 +155,7 @@ export const writes = (written: number, all = 100) => ({
 });
 
 /** A partial restore of one key in dc1 that ada has planned. */
-export const recoveryRow = (id: string, more: Partial<Prisma.RecoveryUncheckedCreateInput> = {}) => ({
+export const partialRestoreRow = (id: string, more: Partial<Prisma.RecoveryUncheckedCreateInput> = {}) => ({
   ...({ id, state: "planned", snapshotId: "s-1", selectionJson: '[{"prefix":""}]' } as const),
   ...{ ...dc1, clusterName: "prod", byUserId: "ada", byName: "ada", ...writes(1) },
   ...{ plannedAt: at(0), clusterUpdatedAt: at(0), correlationId: id },

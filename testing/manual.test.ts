@@ -7,7 +7,7 @@ import { commandTable } from "#core/cli/commands/index.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/notifications/conditions.ts";
-import { recovery } from "#core/recoveries/contract.ts";
+import { partialRestore } from "#core/recoveries/contract.ts";
 import { preflightNames } from "#core/restore/names.ts";
 import { readPage } from "./manual.ts";
 
@@ -123,7 +123,7 @@ it("lists every check of the preflight, and every warning of a partial restore",
     .split("\n## Partial restore\n")
     .map((part) => [...part.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name).toSorted());
   expect(full).toEqual(preflightNames.toSorted());
-  expect(partial).toEqual(recovery.shape.warnings.element.shape.name.options.toSorted());
+  expect(partial).toEqual(partialRestore.shape.warnings.element.shape.name.options.toSorted());
 });
 
 it("lists every command, every finding of a verification, and every error with its status", () => {

@@ -23,7 +23,7 @@ import { datedArchive } from "./dated-archive.ts";
 import { createHold } from "./hold.ts";
 import { startKillableServer } from "./killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
-import { writeKeys } from "./recovery-room.ts";
+import { writeKeys } from "./partial-restore-room.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "./runtime.ts";
 import { copyTestDatabase } from "./test-records.ts";
 

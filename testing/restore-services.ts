@@ -19,7 +19,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { createRecoveryService, createRecoveryStore } from "#core/recoveries/index.ts";
+import { createPartialRestoreService, createPartialRestoreStore } from "#core/recoveries/index.ts";
 import {
   createPreflightChecks,
   createPreflights,
@@ -57,7 +57,7 @@ function createBase(db: Database, clock: SeenClock, folder: string) {
 export function createRestoreServices(db: Database, clock: SeenClock, folder: string) {
   const base = createBase(db, clock, folder);
   const filesIn = (name: string) => createLocalStore(path.join(folder, name));
-  const stores = { restores: createRestoreStore(db), recoveries: createRecoveryStore(db) };
+  const stores = { restores: createRestoreStore(db), partialRestores: createPartialRestoreStore(db) };
   const deletion = createDeletion({ db, clock, archives: filesIn("archives") });
   const snapshots = createSnapshotService({
     ...{ ...base, deletion, archives: deletion.archives, mayBeNew: true, recordsFault: () => null },
@@ -73,22 +73,22 @@ export function createRestoreServices(db: Database, clock: SeenClock, folder: st
     live: filesIn("live"),
     results: filesIn("results"),
   });
-  const running = async () => ({ restores: 0, recoveries: 0 });
+  const running = async () => ({ restores: 0, partialRestores: 0 });
   const checks = createPreflightChecks({ ...reading, comparisons, running });
   const deps = {
     ...reading,
     store: stores.restores,
     preflights: createPreflights({ ...reading, store: stores.restores, comparisons, checks }),
-    recoveriesIn: stores.recoveries.writingIn,
+    partialRestoresIn: stores.partialRestores.writingIn,
     checks: filesIn("checks"),
     ...{ idleTimeoutMs: minuteMs, answerTimeoutMs: minuteMs, watchMs: 10 * minuteMs, settleMs: 0 },
   };
   return {
     ...deps,
     restores: createRestoreService(deps),
-    recoveries: createRecoveryService({
+    partialRestores: createPartialRestoreService({
       ...reading,
-      store: stores.recoveries,
+      store: stores.partialRestores,
       restores: stores.restores,
       folder: path.join(folder, "recoveries"),
       timeouts: { firstByteMs: minuteMs, idleMs: minuteMs },

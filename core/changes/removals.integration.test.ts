@@ -4,7 +4,7 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { recoveryWords, writeKeys } from "#testing/recovery-room.ts";
+import { partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import { clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -126,16 +126,16 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
     "this is the last snapshot that has them",
   );
 
-  const recovery = recoveryWords(() => snapkeep, full);
-  const { id } = await recovery.plan([{ prefix: "" }]);
-  expect((await recovery.apply(id)).state).toBe("applied");
+  const partialRestore = partialRestoreWords(() => snapkeep, full);
+  const { id } = await partialRestore.plan([{ prefix: "" }]);
+  expect((await partialRestore.apply(id)).state).toBe("applied");
   await checkRemovals();
   expect([await removal(), await states()]).toEqual([null, ["over"]]);
   expect((await alerts()).condition).toBe("recoverable");
   await snapkeep.runtime.sweep();
   expect(await snapkeep.listRows()).toHaveLength(1);
   // Undoing a partial restore isn't reported as a removal.
-  expect((await recovery.undo(id)).state).toBe("undone");
+  expect((await partialRestore.undo(id)).state).toBe("undone");
   await take(60 * minuteMs);
   expect(await removal()).toBeNull();
 });

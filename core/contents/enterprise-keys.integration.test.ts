@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -90,7 +90,7 @@ describe("a key that several partitions and namespaces have", () => {
   });
 
   it("is left out of a partial restore, which says why", async () => {
-    const words = recoveryWords(() => snapkeep, id);
+    const words = partialRestoreWords(() => snapkeep, id);
     const plan = await words.plan([{ prefix: "" }]);
     expect((await words.items(plan.id)).map(({ label }) => label)).toEqual(["plain"]);
     expect(plan.notes).toEqual([

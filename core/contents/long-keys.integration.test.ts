@@ -5,7 +5,7 @@ import { kvRecord, makeIndex } from "#core/archive/contents-index/index-for-test
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { readTree, recoveryWords } from "#testing/recovery-room.ts";
+import { readTree, partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -76,7 +76,7 @@ it("a key with 60,000 folder levels is only missing once it is deleted, and come
   const { missing } = await snapkeep.execute("changes.list", dc);
   expect(missing?.places).toMatchObject([{ keys: 1, text: expect.stringMatching(note) }]);
   const selections = [{ keyId: missing?.places[0]?.keyId ?? "" }, { prefix: "long/" }];
-  const { plan, items, apply } = recoveryWords(() => snapkeep, id);
+  const { plan, items, apply } = partialRestoreWords(() => snapkeep, id);
   const planned = await plan(selections);
   expect(bytesOf(await items(planned.id))).toBeLessThan(600_000);
   expect(await apply(planned.id)).toMatchObject({ state: "applied" });

@@ -188,7 +188,7 @@ export function createCopier(deps: CopierDeps) {
     runRound,
     /** Resolves when nothing is being copied. */
     idle: (): Promise<void> => lastRound.then(lanes.idle),
-    recover: () => store.resumeInterrupted(),
+    cleanUpAfterCrash: () => store.resumeInterrupted(),
     start: () => rounds.start({ atOnce: true }),
     async stop(): Promise<void> {
       stopping.abort();

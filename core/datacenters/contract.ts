@@ -32,7 +32,7 @@ export const serverState = serverAnswer.extend({
 });
 export type ServerState = z.infer<typeof serverState>;
 
-export const recoveryStep = z.object({
+export const outageStep = z.object({
   name: z.enum(["stale", "start", "wait", "peers", "new_servers"]),
   title: z.string(),
   text: z.string(),
@@ -40,7 +40,7 @@ export const recoveryStep = z.object({
   code: z.string().nullable(),
   action: datacenterAction.nullable(),
 });
-export type RecoveryStep = z.infer<typeof recoveryStep>;
+export type OutageStep = z.infer<typeof outageStep>;
 
 /** The first row of the timeline. */
 export const liveState = z.object({
@@ -61,7 +61,7 @@ export type LiveState = z.infer<typeof liveState>;
 export const datacenterPage = datacenterRow.extend({
   now: liveState,
   /** Only without a leader, or if no server responds. */
-  steps: z.array(recoveryStep),
+  steps: z.array(outageStep),
   /** The latest good snapshot. During a loss, the last one that has everything lost. */
   pickedId: z.string().nullable(),
 });

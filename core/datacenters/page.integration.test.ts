@@ -2,14 +2,14 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { clusterId, personWith } from "#testing/runtime.ts";
 import type { DatacenterAction, TimelineInput } from "./contract.ts";
 import { textOf } from "./phrase.ts";
 
 // One story in its order.
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 let aheadMs = 0;
 const dc = { clusterId, datacenter: "dc1" };
 const snapkeep = () => room.snapkeep();
@@ -31,12 +31,12 @@ async function look() {
 async function restore(action: DatacenterAction | undefined): Promise<void> {
   if (action?.kind !== "restorePart") throw new Error(`Not a partial restore: ${JSON.stringify(action)}`);
   const { snapshotId, selections } = action;
-  const { plan, apply } = recoveryWords(snapkeep, snapshotId);
+  const { plan, apply } = partialRestoreWords(snapkeep, snapshotId);
   expect(await apply((await plan(selections)).id)).toMatchObject({ state: "applied" });
 }
 
 beforeAll(async () => {
-  room = await openRecoveryRoom(
+  room = await openPartialRestoreRoom(
     async (target) => {
       for (const [folder, count] of [
         ["payments/routes/", 30],

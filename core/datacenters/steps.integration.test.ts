@@ -10,7 +10,7 @@ import { lookUp, newAddress, oldAddress } from "#testing/rebuilt-cluster.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { DatacenterPage, RecoveryStep } from "./contract.ts";
+import type { DatacenterPage, OutageStep } from "./contract.ts";
 
 // One story in its order. Names, paths and files come from the texts that the page shows.
 
@@ -30,7 +30,7 @@ const connection = (token: string) => ({
   token,
 });
 const consul = (token = tokens.management): ConsulTarget => ({ ...cluster.target(), token });
-const stepOf = (name: RecoveryStep["name"]) => page.steps.find((one) => one.name === name) as RecoveryStep;
+const stepOf = (name: OutageStep["name"]) => page.steps.find((one) => one.name === name) as OutageStep;
 /** The servers that a part of a text names. */
 function serversIn(text: string, pattern: RegExp): ConsulAgent[] {
   const part = pattern.exec(text)?.[1] ?? "";

@@ -1,7 +1,7 @@
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import { environmentClusterId } from "#core/clusters/names.ts";
 import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
-import type { DatacenterAction, RecoveryStep } from "./contract.ts";
+import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { type Peer, type Quorum, votersOf } from "./quorum.ts";
 
 type Health = Pick<DatacenterHealth, "clusterId" | "consulVersion" | "isListed" | "state">;
@@ -16,14 +16,14 @@ const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ name }) => na
  * with real servers.
  * @param quorum null: the servers haven't been asked yet
  */
-export function stepsOf(health: Health, quorum: Quorum | null): RecoveryStep[] {
+export function stepsOf(health: Health, quorum: Quorum | null): OutageStep[] {
   if (health.state === "unreachable" && health.isListed) return [startAny, newServersStep(health)];
   if (health.state !== "no_leader") return [];
   const voters = votersOf(quorum ?? { peers: [] });
   return [staleStep(voters), ...quorumSteps(voters, quorum !== null), newServersStep(health)];
 }
 
-const startAny: RecoveryStep = {
+const startAny: OutageStep = {
   name: "start",
   title: "Start the servers that are down",
   text: "Keep their data folders. If they are running, check the network and the cluster's addresses.",
@@ -31,13 +31,13 @@ const startAny: RecoveryStep = {
   action: null,
 };
 
-function staleStep({ responding }: Voters): RecoveryStep {
+function staleStep({ responding }: Voters): OutageStep {
   const who = responding.length === 0 ? "a server" : anyOf(namesOf(responding));
   const text = `It saves what ${who} has now, before you change anything.`;
   return { ...plain, name: "stale", title: "Take a stale snapshot", text, action: takeStale };
 }
 
-function quorumSteps(voters: Voters, wasAsked: boolean): RecoveryStep[] {
+function quorumSteps(voters: Voters, wasAsked: boolean): OutageStep[] {
   const { all, responding, silent, unknown, needed } = voters;
   if (all.length === 0) {
     const why = wasAsked
@@ -59,14 +59,14 @@ function quorumSteps(voters: Voters, wasAsked: boolean): RecoveryStep[] {
   return [{ ...startAny, title, text }, peersStep(voters)];
 }
 
-const withoutFile = (why: string): RecoveryStep => ({
+const withoutFile = (why: string): OutageStep => ({
   ...plain,
   name: "peers",
   title: "If they are gone for good, use peers.json",
   text: `${why} Snapkeep can't fill in the file, because a wrong one splits the datacenter. Follow the disaster recovery guide.`,
 });
 
-function peersStep({ responding, silent, unknown }: Voters): RecoveryStep {
+function peersStep({ responding, silent, unknown }: Voters): OutageStep {
   if (unknown.length > 0) return withoutFile(`The state of ${allOf(namesOf(unknown))} is unknown.`);
   if (responding.length === 0) return withoutFile("No voting server responds.");
   // Before raft protocol 3, the ID is the address, and the file has another format.
@@ -87,7 +87,7 @@ function peersStep({ responding, silent, unknown }: Voters): RecoveryStep {
   };
 }
 
-function newServersStep({ clusterId, consulVersion }: Health): RecoveryStep {
+function newServersStep({ clusterId, consulVersion }: Health): OutageStep {
   const consul = consulVersion === null ? "the same version of Consul" : `Consul ${consulVersion}`;
   const hasForm = clusterId !== environmentClusterId;
   const connect = hasForm

@@ -10,7 +10,7 @@ import type { CopyState, DatabaseChoice, HeldFor } from "#core/copies/names.ts";
 import type { DrillPhase, DrillState } from "#core/drills/names.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { ConditionName } from "#core/notifications/find-conditions.ts";
-import type { RecoveryState } from "#core/recoveries/names.ts";
+import type { PartialRestoreState } from "#core/recoveries/names.ts";
 import type { RestorePhase, RestoreState, RestoreStep } from "#core/restore/names.ts";
 import type { RunState } from "#core/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/snapshots/names.ts";
@@ -67,7 +67,7 @@ it("the schema and the features have the same lists", () => {
   }>();
   expectTypeOf<ColumnTypes["Drill"]["state"]>().toEqualTypeOf<DrillState>();
   expectTypeOf<ColumnTypes["Drill"]["phase"]>().toEqualTypeOf<DrillPhase>();
-  expectTypeOf<ColumnTypes["Recovery"]["state"]>().toEqualTypeOf<RecoveryState>();
+  expectTypeOf<ColumnTypes["Recovery"]["state"]>().toEqualTypeOf<PartialRestoreState>();
   expectTypeOf<ColumnTypes["Removal"]["state"]>().toEqualTypeOf<(typeof removalStates)[number]>();
   expectTypeOf<ColumnTypes["Restore"]>().toEqualTypeOf<{
     state: RestoreState;

@@ -168,7 +168,7 @@ export function createDrillService(deps: DrillDeps) {
     },
 
     /** Runs once at start: ends the Consul servers of a killed process and marks their drills as failed. */
-    async recover(): Promise<number> {
+    async cleanUpAfterCrash(): Promise<number> {
       try {
         const folders = await removeLeftovers(deps.folder);
         if (folders > 0) log.warn({ folders }, "cleaned up after interrupted drills");

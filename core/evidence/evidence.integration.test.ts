@@ -6,7 +6,7 @@ import { startClosedServer } from "#testing/closed-server.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { endedPreflight, quickRestores } from "#testing/restore-room.ts";
 import { personWith, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -262,7 +262,7 @@ describe("a report over a quarter", () => {
 
 it("lists a partial restore and its undoing, each with its reason and who approved it", async () => {
   await writeKey(consul.target(), "payments/route", "old");
-  const words = recoveryWords(() => snapkeep, "");
+  const words = partialRestoreWords(() => snapkeep, "");
   const { id: snapshotId } = await snapkeep.take(dc);
   await writeKey(consul.target(), "payments/route", "new");
   const selections = [{ prefix: "payments/" }];

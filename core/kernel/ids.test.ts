@@ -5,7 +5,7 @@ import {
   newDrillId,
   newDrillScheduleId,
   newPreflightId,
-  newRecoveryId,
+  newPartialRestoreId,
   newRequestId,
   newRestoreId,
   newSnapshotId,
@@ -22,7 +22,7 @@ const makers = [
   ["p", newPreflightId],
   ["l", newDrillId],
   ["ls", newDrillScheduleId],
-  ["v", newRecoveryId],
+  ["v", newPartialRestoreId],
 ] as const;
 
 it.each(makers)("an id of kind %s has the right prefix and no ambiguous characters", (prefix, make) => {

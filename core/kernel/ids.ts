@@ -41,7 +41,7 @@ export const newDestinationId = (): string => randomId("e");
 export const newRetentionId = (): string => randomId("g");
 export const newRetentionRunId = (): string => randomId("gr");
 export const newRemovalId = (): string => randomId("m");
-export const newRecoveryId = (): string => randomId("v");
+export const newPartialRestoreId = (): string => randomId("v");
 export const newRequestId = (): RequestId => randomId("req") as RequestId;
 export const newCorrelationId = (): string => randomId("x");
 export const newTokenId = (): string => randomId("k");

@@ -5,16 +5,16 @@ import {
   type ApprovalRoom,
   at,
   openApprovalRoom,
-  recoveryRow,
+  partialRestoreRow,
   request,
   restoreRow,
   user,
   writes,
 } from "#testing/approval-room.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createRecoveryOperations } from "./operations.ts";
+import { createPartialRestoreOperations } from "./operations.ts";
 
-type Row = Parameters<typeof recoveryRow>[1];
+type Row = Parameters<typeof partialRestoreRow>[1];
 const [ada, bob] = [user("ada"), user("bob")];
 const input = { id: "v-1", reason: "a test of approvals" };
 const needsApproval = "someone else must approve";
@@ -37,14 +37,14 @@ function run(
   caller: Caller,
   cause?: RequestContext["cause"],
 ): Promise<unknown> {
-  const operation = createRecoveryOperations({ ...room.services, approvals: approvals() })[name];
+  const operation = createPartialRestoreOperations({ ...room.services, approvals: approvals() })[name];
   return room.act(
     caller,
     async (context) => operation.run(context, { ...input, accepted: [], strict: false }),
     cause,
   );
 }
-const plan = (more: Row, id = input.id) => room.prisma.recovery.create({ data: recoveryRow(id, more) });
+const plan = (more: Row, id = input.id) => room.prisma.recovery.create({ data: partialRestoreRow(id, more) });
 const selecting = (...kinds: string[]) => ({
   selectionJson: JSON.stringify([{ prefix: "" }, ...kinds.map((kind) => ({ kind, identity: "one" }))]),
 });
@@ -151,7 +151,7 @@ describe("a partial restore that needs approval", () => {
       () => plan({ state: "applying", clusterId: "c-other" }, "v-2"),
       null,
     ],
-    ["isn't applied while Snapkeep stops", () => room.services.recoveries.stop(), "stopping"],
+    ["isn't applied while Snapkeep stops", () => room.services.partialRestores.stop(), "stopping"],
     ["isn't applied during a restore", () => addRestore({ state: "running" }), "A restore of dc1"],
     [
       "isn't applied during another partial restore",

@@ -6,11 +6,11 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { parseFacts, parseSelections } from "./rows.ts";
 import { selectsAcls } from "./selection.ts";
-import type { RecoveryRecord, RecoveryStore } from "./store.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 /** Whether a partial restore needs approval like a full one: if it changes permissions or many keys. */
 export function createApprovalCheck(deps: {
-  store: RecoveryStore;
+  store: PartialRestoreStore;
   clusters: ClusterService;
   snapshots: SnapshotService;
   clock: Clock;
@@ -29,7 +29,7 @@ export function createApprovalCheck(deps: {
    * @param userId includes this user's other partial restores.
    * @returns why someone else must approve it, or null.
    */
-  async function neededFor(found: RecoveryRecord, userId = found.byUserId): Promise<string | null> {
+  async function neededFor(found: PartialRestoreRecord, userId = found.byUserId): Promise<string | null> {
     const { clusterId, datacenter } = found;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
@@ -51,7 +51,7 @@ export function createApprovalCheck(deps: {
   return {
     neededFor,
     /** @throws AppError `conflict` if someone else must approve it. */
-    async assertNone(found: RecoveryRecord, userId: string | null): Promise<void> {
+    async assertNone(found: PartialRestoreRecord, userId: string | null): Promise<void> {
       const text = await neededFor(found, userId);
       if (text !== null) throw conflict(text);
     },

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { openRecoveryRoom, type RecoveryRoom, readTree, writeKeys } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, readTree, writeKeys } from "#testing/partial-restore-room.ts";
 import { refuseWrites } from "#testing/refuse-writes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -11,11 +11,11 @@ const names = Array.from({ length: 100 }, (_, at) => `part/${String(at).padStart
 const asSnapshot = names.map((key) => ({ key, value: `snapshot ${key}` }));
 const writes = { path: /^\/v1\/txn\?dc=dc1$/ };
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 let allow: () => Promise<void> = async () => undefined;
 
 beforeAll(async () => {
-  room = await openRecoveryRoom((target) => writeKeys(target, asSnapshot));
+  room = await openPartialRestoreRoom((target) => writeKeys(target, asSnapshot));
 });
 afterAll(() => room?.close());
 beforeEach(async () => {

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { keyName } from "#core/contents/contract.ts";
 import {
   consulsOwn,
-  recoverableKinds,
-  recoveryActions,
-  recoveryResults,
-  recoveryStates,
+  restorableKinds,
+  partialRestoreActions,
+  partialRestoreResults,
+  partialRestoreStates,
   selectionsMax,
 } from "./names.ts";
 
@@ -26,9 +26,9 @@ export const selection = z.union([
   z.object({ keyId: z.string().min(1).max(200_000), onlyMissing }),
   /** All keys with this prefix. An empty prefix means every key. */
   z.object({ prefix: z.string().max(2_000), onlyMissing }),
-  z.object({ kind: z.enum(recoverableKinds), identity: z.string().min(1).max(20_000), onlyMissing }),
+  z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing }),
   /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
-  z.strictObject({ kind: z.enum(recoverableKinds), onlyMissing: z.literal(true) }),
+  z.strictObject({ kind: z.enum(restorableKinds), onlyMissing: z.literal(true) }),
 ]);
 export type Selection = z.infer<typeof selection>;
 
@@ -43,14 +43,14 @@ export const planInput = z.object({
 });
 export type PlanInput = z.input<typeof planInput>;
 
-export const recoveryItem = z.object({
+export const partialRestoreItem = z.object({
   /** `kv:<keyId>` or `<kind>:<identity>`. */
   key: z.string(),
-  kind: z.enum(["kv", ...recoverableKinds]),
+  kind: z.enum(["kv", ...restorableKinds]),
   label: z.string(),
   /** Only for keys. */
   name: keyName.nullable(),
-  action: z.enum(recoveryActions),
+  action: z.enum(partialRestoreActions),
   /** The size of the value in the datacenter and in the snapshot; for other kinds, that of the record as JSON. */
   liveBytes: z.number().nullable(),
   snapshotBytes: z.number().nullable(),
@@ -61,11 +61,11 @@ export const recoveryItem = z.object({
   /** The permissions of an ACL token. Otherwise empty. */
   detail: z.string(),
   /** null until the plan was applied. */
-  result: z.enum(recoveryResults).nullable(),
+  result: z.enum(partialRestoreResults).nullable(),
   /** Consul's own words, or a note about another change. Otherwise empty. */
   resultText: z.string(),
 });
-export type RecoveryItem = z.infer<typeof recoveryItem>;
+export type PartialRestoreItem = z.infer<typeof partialRestoreItem>;
 
 /** Checks that the preflight of a full restore has, too, have its names. Never rename one: programs accept them by name. */
 const planWarning = z.object({
@@ -98,10 +98,10 @@ const counts = z.object({
   undone: z.number(),
   undoConflict: z.number(),
 });
-export type RecoveryCounts = z.infer<typeof counts>;
-export const recovery = z.object({
+export type PartialRestoreCounts = z.infer<typeof counts>;
+export const partialRestore = z.object({
   id: z.string(),
-  state: z.enum(recoveryStates),
+  state: z.enum(partialRestoreStates),
   /** From 0 to 1 while it is running, if known. */
   progress: z.number().nullable(),
   /** Why it is currently waiting: Consul asks to slow down. */
@@ -132,34 +132,34 @@ export const recovery = z.object({
   valuesKeptUntil: z.string(),
   correlationId: z.string(),
 });
-export type Recovery = z.infer<typeof recovery>;
-export const oneRecovery = recovery.extend({
+export type PartialRestore = z.infer<typeof partialRestore>;
+export const onePartialRestore = partialRestore.extend({
   /** Why someone else must approve the plan before it can be applied, or null. */
   approvalText: z.string().nullable(),
 });
-export type OneRecovery = z.infer<typeof oneRecovery>;
-export const recoveryPage = z.object({ rows: z.array(recovery), nextCursor: z.string().nullable() });
-export type RecoveryPage = z.infer<typeof recoveryPage>;
-export const recoveryListInput = z.object({
+export type OnePartialRestore = z.infer<typeof onePartialRestore>;
+export const partialRestorePage = z.object({ rows: z.array(partialRestore), nextCursor: z.string().nullable() });
+export type PartialRestorePage = z.infer<typeof partialRestorePage>;
+export const partialRestoreListInput = z.object({
   snapshotId: z.string().max(60).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });
-export type RecoveryListInput = z.input<typeof recoveryListInput>;
+export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
 
-export const recoveryRef = z.object({ id: z.string().min(1).max(60) });
-export const recoveryItemsInput = recoveryRef.extend({
+export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
+export const partialRestoreItemsInput = partialRestoreRef.extend({
   /** A list with commas of create, update, unchanged, conflict, refused, applied, undone, undo_conflict, unknown. */
   show: z.string().max(120).optional(),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
 });
-export const recoveryItemsPage = z.object({ rows: z.array(recoveryItem), nextCursor: z.string().nullable() });
-export type RecoveryItemsPage = z.infer<typeof recoveryItemsPage>;
+export const partialRestoreItemsPage = z.object({ rows: z.array(partialRestoreItem), nextCursor: z.string().nullable() });
+export type PartialRestoreItemsPage = z.infer<typeof partialRestoreItemsPage>;
 
 const reason = z.string().trim().min(3, "Enter a reason").max(500);
 /** Without a token, because waiting requests are stored. */
-export const requestInput = recoveryRef.extend({
+export const requestInput = partialRestoreRef.extend({
   reason,
   /** The names of the plan's warnings. */
   accepted: z.array(z.string().max(40)).max(100).default([]),
@@ -167,4 +167,4 @@ export const requestInput = recoveryRef.extend({
   strict: z.boolean().default(false),
 });
 export const applyInput = requestInput.extend({ token });
-export const undoInput = recoveryRef.extend({ reason, token });
+export const undoInput = partialRestoreRef.extend({ reason, token });

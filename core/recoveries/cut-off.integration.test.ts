@@ -2,12 +2,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { type KillableServer, startKillableServer } from "#testing/killable-server.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import {
-  openRecoveryRoom,
-  type RecoveryRoom,
+  openPartialRestoreRoom,
+  type PartialRestoreRoom,
   readTree,
-  recoveryWords,
+  partialRestoreWords,
   writeKeys,
-} from "#testing/recovery-room.ts";
+} from "#testing/partial-restore-room.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -18,9 +18,9 @@ const changed = names.filter((_, at) => at % 2 === 0).map((key) => ({ key, value
 /** Matches transactions that write. Those that read have a consistency parameter. */
 const writes = { path: /^\/v1\/txn\?dc=dc1$/ };
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom((target) => writeKeys(target, asSnapshot));
+  room = await openPartialRestoreRoom((target) => writeKeys(target, asSnapshot));
 });
 afterAll(() => room?.close());
 beforeEach(() => room.proxy.clear());
@@ -174,7 +174,7 @@ describe("Snapkeep killed with SIGKILL", () => {
     const { id: snapshotId } = await victim.take();
     await damage();
     const server = victim;
-    return { server, words: recoveryWords(() => after ?? server, snapshotId) };
+    return { server, words: partialRestoreWords(() => after ?? server, snapshotId) };
   }
 
   async function restart(server: KillableServer): Promise<TestRuntime> {
@@ -196,7 +196,7 @@ describe("Snapkeep killed with SIGKILL", () => {
   });
 
   /** The result of each item matches the datacenter. */
-  async function expectTrue(words: ReturnType<typeof recoveryWords>, id: string): Promise<void> {
+  async function expectTrue(words: ReturnType<typeof partialRestoreWords>, id: string): Promise<void> {
     const now = await valuesNow();
     for (const { label, result } of await words.items(id))
       expect([label, now.get(label) === `snapshot ${label}`]).toEqual([label, result === "applied"]);

@@ -1,15 +1,15 @@
 import type { AuditService, AuditSubject } from "#core/audit/index.ts";
 import type { JobEnd } from "#core/jobs/index.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import type { Outcome } from "./outcome.ts";
 import { parsePlanItem } from "./plan-item.ts";
 import { loadResults } from "./results.ts";
 import { type Facts, parseSelections, toFactsJson } from "./rows.ts";
 import { selectionNames } from "./selection-names.ts";
-import type { RecoveryRecord, RecoveryStore } from "./store.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
-export type EndDeps = { store: RecoveryStore; files: RecoveryFiles; audit: AuditService };
-type Ended = { row: RecoveryRecord; outcome: Outcome; facts: Facts; subject: AuditSubject };
+export type EndDeps = { store: PartialRestoreStore; files: PartialRestoreFiles; audit: AuditService };
+type Ended = { row: PartialRestoreRecord; outcome: Outcome; facts: Facts; subject: AuditSubject };
 
 /** The audit log cuts longer texts. */
 const entryCharsMax = 2_000;
@@ -37,7 +37,7 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
 }
 
 /** What a search of the audit log has to find besides the target: the rest of the selection, and each written record. */
-async function namesOf(files: RecoveryFiles, { row, subject }: Ended, isUndo: boolean): Promise<string[]> {
+async function namesOf(files: PartialRestoreFiles, { row, subject }: Ended, isUndo: boolean): Promise<string[]> {
   const selections = parseSelections(row);
   const selected = selectionNames(selections).filter((name) => !subject.target.label.includes(name));
   const names = selected.map((name) => `Selected: ${name}`);

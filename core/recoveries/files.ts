@@ -14,20 +14,20 @@ export type Line = { text: string; at: number; next: number };
  * other than keys are encrypted, because they can contain tokens.
  * - `results`: one line per sent request and result.
  */
-export type RecoveryFile = "items" | "plan" | "results";
-const all: readonly RecoveryFile[] = ["items", "plan", "results"];
+export type PartialRestoreFile = "items" | "plan" | "results";
+const all: readonly PartialRestoreFile[] = ["items", "plan", "results"];
 const flushBytes = 1024 * 1024;
 
-export type RecoveryFiles = ReturnType<typeof createRecoveryFiles>;
-export type Appender = Awaited<ReturnType<RecoveryFiles["append"]>>;
+export type PartialRestoreFiles = ReturnType<typeof createPartialRestoreFiles>;
+export type Appender = Awaited<ReturnType<PartialRestoreFiles["append"]>>;
 export type ValueSink = Pick<Appender, "add" | "isFull" | "flush">;
-export type ValueReader = Awaited<ReturnType<RecoveryFiles["openValues"]>>;
+export type ValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>;
 
 /** The files of partial restores, in a folder that only Snapkeep can read. */
-export function createRecoveryFiles(folder: string, box: SecretBox) {
+export function createPartialRestoreFiles(folder: string, box: SecretBox) {
   const contextOf = (id: string) => `recovery:${id}:record`;
-  const fileOf = (id: string, which: RecoveryFile) => path.join(folder, `${id}.${which}`);
-  const has = (id: string, which: RecoveryFile) =>
+  const fileOf = (id: string, which: PartialRestoreFile) => path.join(folder, `${id}.${which}`);
+  const has = (id: string, which: PartialRestoreFile) =>
     stat(fileOf(id, which)).then(
       () => true,
       () => false,
@@ -37,7 +37,7 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
     has,
 
     /** Opens a file for adding at its end. `sync` returns once everything added is on the disk. */
-    async append(id: string, which: RecoveryFile) {
+    async append(id: string, which: PartialRestoreFile) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const handle = await open(fileOf(id, which), "a", 0o600);
       await syncFolder(folder);
@@ -56,7 +56,7 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
     },
 
     /** Yields the lines from a position on. An incomplete last line comes from a crash. */
-    async *lines(id: string, which: RecoveryFile, from = 0): AsyncGenerator<Line> {
+    async *lines(id: string, which: PartialRestoreFile, from = 0): AsyncGenerator<Line> {
       if (!(await has(id, which))) return;
       let at = from;
       let rest: Buffer = Buffer.alloc(0);
@@ -105,7 +105,7 @@ export function createRecoveryFiles(folder: string, box: SecretBox) {
       return names.filter((name) => name.endsWith(".plan")).map((name) => name.slice(0, -".plan".length));
     },
 
-    async bytesOf(id: string, which: RecoveryFile): Promise<number> {
+    async bytesOf(id: string, which: PartialRestoreFile): Promise<number> {
       return (await stat(fileOf(id, which)).catch(() => null))?.size ?? 0;
     },
 

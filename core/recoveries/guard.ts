@@ -1,7 +1,7 @@
 import { type ClusterService, hasOtherAddresses } from "#core/clusters/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
-import type { RecoveryRecord } from "./store.ts";
+import type { PartialRestoreRecord } from "./store.ts";
 
 /** What partial restores need to know about full restores. */
 export type RestoresThere = {
@@ -17,7 +17,7 @@ export type RestoresThere = {
   ) => Promise<number>;
 };
 type Found = Pick<
-  RecoveryRecord,
+  PartialRestoreRecord,
   "clusterId" | "datacenter" | "clusterUpdatedAt" | "addressesJson" | "sendsBefore"
 >;
 

@@ -3,34 +3,34 @@ import type { JobEnd } from "#core/jobs/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type EndDeps, endOf } from "./end.ts";
-import type { RecoveryState } from "./names.ts";
+import type { PartialRestoreState } from "./names.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import type { Reading } from "./read-keys.ts";
-import { parseFacts, parseSelections, type RecoveryProgress } from "./rows.ts";
+import { parseFacts, parseSelections, type PartialRestoreProgress } from "./rows.ts";
 import { labelOf } from "./selection-names.ts";
 import { settleOpen } from "./settle-open.ts";
-import type { RecoveryRecord } from "./store.ts";
+import type { PartialRestoreRecord } from "./store.ts";
 
 /** How long reading continues, and where it reports its waiting time. */
 type ReadingOptions = Pick<Reading, "token" | "signal"> & {
   stopping: AbortSignal;
-  progress?: RecoveryProgress;
+  progress?: PartialRestoreProgress;
 };
 
-export type ReadingFor = (row: RecoveryRecord, options: ReadingOptions) => Promise<Reading>;
+export type ReadingFor = (row: PartialRestoreRecord, options: ReadingOptions) => Promise<Reading>;
 
 /** Short, because the console must also start if Consul doesn't respond. */
 const askForMs = 5_000;
 
-export const activeStates: readonly RecoveryState[] = ["planning", "applying", "undoing"];
+export const activeStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
 type Deps = EndDeps & {
   planCleanup: PlanCleanup;
   readingFor: ReadingFor;
   log: Logger;
 };
-type Left = { row: RecoveryRecord; token: string | undefined; subject: AuditSubject };
+type Left = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /**
  * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
@@ -72,13 +72,13 @@ export async function readTransactionResult(
   }
 }
 
-const actions: Partial<Record<RecoveryState, string>> = {
+const actions: Partial<Record<PartialRestoreState, string>> = {
   planning: "recovery.plan",
   applying: "recovery.apply",
   undoing: "recovery.undo",
 };
 
-export function subjectOfInterrupted(row: RecoveryRecord): AuditSubject {
+export function subjectOfInterrupted(row: PartialRestoreRecord): AuditSubject {
   const { id, snapshotId, clusterId, datacenter, correlationId } = row;
   const label = labelOf({ ...row, selections: parseSelections(row) });
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };

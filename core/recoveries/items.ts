@@ -2,25 +2,25 @@ import type { z } from "zod";
 import { pageKeyBytesFull, toShortName } from "#core/archive/contents-index/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
-  type RecoveryItem,
-  type RecoveryItemsPage,
-  recoveryActions,
-  type recoveryItemsInput,
-  recoveryResults,
+  type PartialRestoreItem,
+  type PartialRestoreItemsPage,
+  partialRestoreActions,
+  type partialRestoreItemsInput,
+  partialRestoreResults,
 } from "./contract.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import { type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { type ItemResult, loadResults } from "./results.ts";
 
 /** Reads one page of a plan from its file. The cursor is the position of the next line. */
 export async function readItems(
-  files: RecoveryFiles,
-  input: z.output<typeof recoveryItemsInput>,
-): Promise<RecoveryItemsPage> {
+  files: PartialRestoreFiles,
+  input: z.output<typeof partialRestoreItemsInput>,
+): Promise<PartialRestoreItemsPage> {
   const from = toOffset(input.cursor, await files.bytesOf(input.id, "items"));
   const show = toShown(input.show);
   const results = await loadResults(files, input.id);
-  const rows: RecoveryItem[] = [];
+  const rows: PartialRestoreItem[] = [];
   let nameBytes = 0;
   for await (const { text, at } of files.lines(input.id, "items", from)) {
     const item = parsePlanItem(text);
@@ -34,7 +34,7 @@ export async function readItems(
   return { rows, nextCursor: null };
 }
 
-function toRow(item: PlanItem, result: ItemResult | undefined): RecoveryItem {
+function toRow(item: PlanItem, result: ItemResult | undefined): PartialRestoreItem {
   const { kind, id, label, action, liveBytes, snapshotBytes, closed, parts } = item;
   const name = kind === "kv" ? toShortName(id) : null;
   return {
@@ -59,7 +59,7 @@ function toOffset(cursor: string | undefined, fileBytes: number): number {
   throw new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page." });
 }
 
-const shown: readonly string[] = [...recoveryActions, ...recoveryResults];
+const shown: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
 
 function toShown(show: string | undefined): ReadonlySet<string> | null {
   const words = (show ?? "").split(",").flatMap((word) => (word.trim() === "" ? [] : [word.trim()]));

@@ -13,7 +13,7 @@ import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { applyPlan } from "./apply.ts";
 import type { planInput } from "./contract.ts";
 import { endOf } from "./end.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import {
   activeStates,
   outcomeOfInterrupted,
@@ -27,31 +27,31 @@ import { makePlan } from "./plan.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import { createRetryingClient } from "./rate-limits.ts";
 import { firstRefusalIn, type Journal } from "./results.ts";
-import { parseFacts, parseSelections, type RecoveryProgress, toFactsJson } from "./rows.ts";
+import { parseFacts, parseSelections, type PartialRestoreProgress, toFactsJson } from "./rows.ts";
 import { countResults, noCounts } from "./run.ts";
-import type { RecoveryRecord, RecoveryStore } from "./store.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { undoPlan } from "./undo.ts";
 
 type Deps = {
   db: Database;
-  store: RecoveryStore;
+  store: PartialRestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;
   audit: AuditService;
   log: Logger;
-  files: RecoveryFiles;
+  files: PartialRestoreFiles;
   planCleanup: PlanCleanup;
   clock: Clock;
   timeouts: SnapshotTimeouts;
 };
-type RecoveryJob = Job<RecoveryProgress>;
+type PartialRestoreJob = Job<PartialRestoreProgress>;
 /** A running operation with its typed token, which stays in memory. */
-type Act = { row: RecoveryRecord; token: string | undefined; subject: AuditSubject };
+type Act = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /** Plans, writes and ways back that this process works on. */
-export function createRecoveryJobs(deps: Deps) {
+export function createPartialRestoreJobs(deps: Deps) {
   const { store, snapshots, clusters, log, files, planCleanup } = deps;
-  const jobs = createJobs<RecoveryProgress>({ ...deps, noun: "recovery" });
+  const jobs = createJobs<PartialRestoreProgress>({ ...deps, noun: "recovery" });
 
   const readingFor: ReadingFor = async (row, { token, signal, stopping, progress }) => {
     const client = createRetryingClient(await clusters.client(row.clusterId ?? ""), {
@@ -65,10 +65,10 @@ export function createRecoveryJobs(deps: Deps) {
   const interruptedDeps = { ...deps, readingFor };
 
   /** If the run fails, its results show how far it came. */
-  function begin(act: Act, run: (job: RecoveryJob) => Promise<void>): Promise<void> {
+  function begin(act: Act, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
     const { id } = act.row;
     const progress = { progress: null, waitingText: null, counts: null };
-    const resume = async (job: RecoveryJob): Promise<void> => {
+    const resume = async (job: PartialRestoreJob): Promise<void> => {
       const row = await store.find(id);
       // The row may already have its outcome.
       if (row === null || !activeStates.includes(row.state)) return;
@@ -86,7 +86,7 @@ export function createRecoveryJobs(deps: Deps) {
   async function plan(
     { row, token, subject }: Act,
     selections: z.output<typeof planInput>["selections"],
-    job: RecoveryJob,
+    job: PartialRestoreJob,
   ): Promise<void> {
     const facts = parseFacts(row);
     const { signal, stopping, progress } = job;
@@ -116,7 +116,7 @@ export function createRecoveryJobs(deps: Deps) {
     await job.end(end);
   }
 
-  async function write(act: Act, isUndo: boolean, job: RecoveryJob): Promise<void> {
+  async function write(act: Act, isUndo: boolean, job: PartialRestoreJob): Promise<void> {
     const { row, token, subject } = act;
     const { progress, stopping } = job;
     let facts = parseFacts(row);

@@ -11,14 +11,14 @@ import { createToken } from "#testing/consul-token.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import {
   deleteTree,
-  openRecoveryRoom,
-  type RecoveryRoom,
+  openPartialRestoreRoom,
+  type PartialRestoreRoom,
   readTree,
   writeKeys,
-} from "#testing/recovery-room.ts";
+} from "#testing/partial-restore-room.ts";
 import { personWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "./contract.ts";
-import { createRecoveryFiles } from "./files.ts";
+import { createPartialRestoreFiles } from "./files.ts";
 import { readWanted } from "./plan-archive.ts";
 import { toChoice } from "./selection.ts";
 
@@ -26,9 +26,9 @@ const secret = "a-value-that-nobody-may-read";
 const names = Array.from({ length: 150 }, (_, at) => `keep/${String(at).padStart(3, "0")}`);
 const writes = { path: /^\/v1\/txn\?dc=dc1$/ };
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom((target) =>
+  room = await openPartialRestoreRoom((target) =>
     writeKeys(
       target,
       names.map((key) => ({ key, value: secret })),
@@ -254,7 +254,7 @@ it("refuses a plan of more keys than it may have", async () => {
   const writer = await store.create("s-many");
   await writer.write(writeArchive({ state: Buffer.concat([encodeMsgpack({ LastIndex: 9 }), ...records]) }));
   await writer.commit();
-  const plan = await createRecoveryFiles(folder, createSecretBox("a key")).append("v-many", "plan");
+  const plan = await createPartialRestoreFiles(folder, createSecretBox("a key")).append("v-many", "plan");
   const archive = { id: "s-many", store, stateSha256: "" };
   const signal = new AbortController().signal;
   await expect(readWanted(archive, toChoice([{ prefix: "many/" }]), plan, signal)).rejects.toMatchObject({

@@ -4,11 +4,11 @@ import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
 import {
   deleteTree,
-  openRecoveryRoom,
-  type RecoveryRoom,
+  openPartialRestoreRoom,
+  type PartialRestoreRoom,
   readTree,
   writeKeys,
-} from "#testing/recovery-room.ts";
+} from "#testing/partial-restore-room.ts";
 import { clusterId } from "#testing/runtime.ts";
 
 const allFlags = "18446744073709551615";
@@ -26,9 +26,9 @@ const odd = [
 ];
 const large = Buffer.alloc(512 * 1024, 7);
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom(async (target) => {
+  room = await openPartialRestoreRoom(async (target) => {
     await writeKeys(target, odd);
     await writeKey(target, "large/one", large);
     await callConsul(target, "PUT", `/v1/kv/large/flags?flags=${allFlags}`, large.subarray(1));

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ConsulAgent } from "#testing/consul-agent.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
-import { deleteTree, readTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -11,7 +11,7 @@ let consul: SingleServer;
 let client: ConsulAgent;
 let target: ConsulTarget;
 let snapkeep: TestRuntime;
-let words: ReturnType<typeof recoveryWords>;
+let words: ReturnType<typeof partialRestoreWords>;
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true, acl: true });
@@ -21,7 +21,7 @@ beforeAll(async () => {
   const limits = { rpc_rate: 4, rpc_max_burst: 8 };
   client = await startConsulClient(consul, "limited", { limits });
   snapkeep = await startRuntime({ consulAddress: client.httpAddress, token: target.token });
-  words = recoveryWords(() => snapkeep, (await snapkeep.take()).id);
+  words = partialRestoreWords(() => snapkeep, (await snapkeep.take()).id);
 });
 afterAll(async () => {
   await snapkeep?.remove();

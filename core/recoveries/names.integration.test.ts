@@ -4,16 +4,16 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
-import { openRecoveryRoom, type RecoveryRoom, readTree, recoveryWords } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, readTree, partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import type { Selection } from "./contract.ts";
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 /** Consul 2.0 and later checks the names of keys in transactions, too. */
 let checksNames: boolean;
 beforeAll(async () => {
-  room = await openRecoveryRoom(async () => undefined);
+  room = await openPartialRestoreRoom(async () => undefined);
   checksNames = isAtLeast(room.consul.server.version, 2, 0);
 });
 afterAll(() => room?.close());
@@ -32,10 +32,10 @@ async function snapshotOf(names: readonly string[], snapkeep = room.snapkeep()) 
   const archive = writeArchive({ lastIndex: names.length, records });
   const id = await uploadArchive(snapkeep, archive, { clusterId, datacenter: "dc1" });
   await snapkeep.waitForSnapshot(id);
-  return recoveryWords(() => snapkeep, id);
+  return partialRestoreWords(() => snapkeep, id);
 }
 
-async function recover(names: readonly string[], selections: Selection[]) {
+async function cleanUpAfterCrash(names: readonly string[], selections: Selection[]) {
   const words = await snapshotOf(names);
   const plan = await words.plan(selections);
   expect(plan.state).toBe("planned");
@@ -75,7 +75,7 @@ it("any name is restored exactly or listed as left out, and no other key is writ
   const names = fc.uniqueArray(name, { minLength: 30, maxLength: 90 });
   const property = fc.asyncProperty(names, async (all) => {
     await deleteAll();
-    const { words, plan, items, live } = await recover(all, [{ prefix: "" }]);
+    const { words, plan, items, live } = await cleanUpAfterCrash(all, [{ prefix: "" }]);
     expect(items.filter(({ result }) => result !== "applied")).toEqual([]);
     expect([...live.keys()].sort()).toEqual(items.map(({ label }) => label).sort());
     for (const [key, { value }] of live) expect(value.toString()).toBe(key);
@@ -96,7 +96,7 @@ it("a prefix with spaces and special characters is used literally", async () => 
   const prefixes = ["my app/", "my ", "50%", "a b#c?d+e/", 'quote\'s "x"/', "ünï/ключ "];
   const names = prefixes.flatMap((prefix) => [`${prefix}one`, `${prefix}two three`]);
   for (const [at, prefix] of prefixes.entries()) {
-    const { plan, live } = await recover([...names, "my", "other"], [{ prefix }]);
+    const { plan, live } = await cleanUpAfterCrash([...names, "my", "other"], [{ prefix }]);
     expect(plan.selections).toEqual([{ prefix }]);
     expect(live.has(`${prefix}one`), prefix).toBe(true);
     expect(live.has(`${prefix}two three`), prefix).toBe(true);
@@ -109,7 +109,7 @@ it("a rejected name doesn't affect other keys, and the plan lists it with a solu
   await deleteAll();
   const odd = [" first", "last ", "a%20b", "/slash", "up/../down"];
   const names = [...Array.from({ length: 200 }, (_, at) => `plain/${at}`), ...odd];
-  const { plan, applied, live } = await recover(names, [{ prefix: "" }]);
+  const { plan, applied, live } = await cleanUpAfterCrash(names, [{ prefix: "" }]);
   expect(applied).toMatchObject({ state: "applied" });
   expect(live.size).toBe(checksNames ? 200 : 205);
   if (!checksNames) return expect(plan.notes).toEqual([]);

@@ -1,7 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
 /** The kinds besides keys. Each has its own endpoint in Consul. */
-export const recoverableKinds = [
+export const restorableKinds = [
   "prepared-query",
   "acl-policy",
   "acl-role",
@@ -11,7 +11,7 @@ export const recoverableKinds = [
   "acl-auth-method",
   "acl-binding-rule",
 ] as const;
-export type RecoverableKind = (typeof recoverableKinds)[number];
+export type RestorableKind = (typeof restorableKinds)[number];
 
 export const isAclKind = (kind: string): boolean => kind.startsWith("acl-");
 
@@ -30,7 +30,7 @@ export const consulsOwn = {
  * stopped responding; the items show what is known.
  * - `undone`, `undone-partial`: it was undone, completely or partly.
  */
-export const recoveryStates = [
+export const partialRestoreStates = [
   "planning",
   "planned",
   "applying",
@@ -42,7 +42,7 @@ export const recoveryStates = [
   "undone",
   "undone-partial",
 ] as const;
-export type RecoveryState = (typeof recoveryStates)[number];
+export type PartialRestoreState = (typeof partialRestoreStates)[number];
 
 /**
  * If a cluster's restores require approval, a partial restore of more than this share of its keys requires it, too. The
@@ -61,9 +61,9 @@ export const planKeptDays = 1;
 export const plannedKeysMax = 200_000;
 export const plannedBytesMax = 512 * 1024 * 1024;
 
-export const recoveryActions = ["create", "update", "unchanged"] as const;
+export const partialRestoreActions = ["create", "update", "unchanged"] as const;
 /** The result of an item. `conflict`: it was skipped, because it has changed since the plan was created. */
-export const recoveryResults = [
+export const partialRestoreResults = [
   "applied",
   "conflict",
   "refused",

@@ -1,6 +1,6 @@
 import type { StoredArchive } from "#core/snapshots/index.ts";
 import type { Selection } from "./contract.ts";
-import type { RecoveryFiles, ValueSink } from "./files.ts";
+import type { PartialRestoreFiles, ValueSink } from "./files.ts";
 import { isLockIn } from "./plan.ts";
 import { readWanted } from "./plan-archive.ts";
 import { parsePlanItem } from "./plan-item.ts";
@@ -10,7 +10,7 @@ import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
 import { type Choice, nameOfKey, toChoice } from "./selection.ts";
 
-type Deps = { files: RecoveryFiles; id: string; reading: Reading; archive: () => Promise<StoredArchive> };
+type Deps = { files: PartialRestoreFiles; id: string; reading: Reading; archive: () => Promise<StoredArchive> };
 
 /** These notes say that the values of locks are restored. */
 const olderLockNote = /^[\d,]+ keys? [a-z ]*\blocked\b/;

@@ -8,31 +8,31 @@ import { createRestoreTarget, type SnapshotService } from "#core/snapshots/index
 import { checkAccepted } from "./accepted.ts";
 import {
   applyInput,
-  oneRecovery,
+  onePartialRestore,
   planInput,
-  recoveryItemsInput,
-  recoveryItemsPage,
-  recoveryListInput,
-  recoveryPage,
-  recoveryRef,
+  partialRestoreItemsInput,
+  partialRestoreItemsPage,
+  partialRestoreListInput,
+  partialRestorePage,
+  partialRestoreRef,
   requestInput,
   undoInput,
 } from "./contract.ts";
 import { selectsAcls } from "./selection.ts";
 import { labelOf } from "./selection-names.ts";
-import type { RecoveryService } from "./service.ts";
+import type { PartialRestoreService } from "./service.ts";
 
 const all = { kind: "recovery", id: null, label: "recoveries" };
 
-export function createRecoveryOperations(deps: {
-  recoveries: RecoveryService;
+export function createPartialRestoreOperations(deps: {
+  partialRestores: PartialRestoreService;
   clusters: ClusterService;
   snapshots: SnapshotService;
   approvals: Pick<ApprovalService, "hold">;
 }) {
-  const { recoveries, clusters, snapshots, approvals } = deps;
+  const { partialRestores, clusters, snapshots, approvals } = deps;
   const targetOf = async (id: string) => {
-    const row = await recoveries.get(id);
+    const row = await partialRestores.get(id);
     const { snapshotId, clusterId, datacenter } = row;
     return { kind: "recovery", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
   };
@@ -55,35 +55,35 @@ export function createRecoveryOperations(deps: {
   return {
     "recoveries.list": operation({
       api: ["GET /recoveries", "List partial restores, newest first"],
-      input: recoveryListInput,
-      output: recoveryPage,
+      input: partialRestoreListInput,
+      output: partialRestorePage,
       permission: "restore.read",
       audit: "none",
       auditAction: "recovery.list",
       target: () => all,
-      run: (context, input) => recoveries.page(input, context.reach),
+      run: (context, input) => partialRestores.page(input, context.reach),
     }),
     "recoveries.get": operation({
       api: ["GET /recoveries/{id}", "Get a partial restore"],
       ...seen,
-      input: recoveryRef,
-      output: oneRecovery,
+      input: partialRestoreRef,
+      output: onePartialRestore,
       auditAction: "recovery.get",
-      run: (_, input) => recoveries.get(input.id),
+      run: (_, input) => partialRestores.get(input.id),
     }),
     "recoveries.items": operation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
       ...seen,
-      input: recoveryItemsInput,
-      output: recoveryItemsPage,
+      input: partialRestoreItemsInput,
+      output: partialRestoreItemsPage,
       auditAction: "recovery.items",
-      run: (_, input) => recoveries.items(input),
+      run: (_, input) => partialRestores.items(input),
     }),
     "recoveries.plan": operation({
       api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
       uses: "restore",
       input: planInput,
-      output: recoveryRef,
+      output: partialRestoreRef,
       permission: "restore.run",
       audit: "long-act",
       auditAction: "recovery.plan",
@@ -92,13 +92,13 @@ export function createRecoveryOperations(deps: {
         createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
       before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
       run: async (context, input) =>
-        beginAfterCommit(context, await recoveries.preparePlan(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await partialRestores.preparePlan(input, startedBy(context), context.tx)),
     }),
     "recoveries.apply": operation({
       api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
       uses: "restore",
       input: applyInput,
-      output: recoveryRef,
+      output: partialRestoreRef,
       permission: "restore.run",
       audit: "long-act",
       signIn: "recent",
@@ -110,7 +110,7 @@ export function createRecoveryOperations(deps: {
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
         const by = { ...startedBy(context), isApproved };
-        return beginAfterCommit(context, await recoveries.prepareApply(input, by, context.tx));
+        return beginAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
       },
     }),
     "recoveries.request": operation({
@@ -125,7 +125,7 @@ export function createRecoveryOperations(deps: {
       target: (_, input) => bothTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) => {
-        const found = await recoveries.get(input.id);
+        const found = await partialRestores.get(input.id);
         const { clusterId, datacenter, counts, snapshotId } = found;
         if (clusterId === null || !found.canApply)
           throw conflict("This plan can no longer be applied. Create a new one.");
@@ -152,7 +152,7 @@ export function createRecoveryOperations(deps: {
       api: ["POST /recoveries/{id}/undo", "Undo a partial restore", { status: 202 }],
       uses: "restore",
       input: undoInput,
-      output: recoveryRef,
+      output: partialRestoreRef,
       permission: "restore.run",
       audit: "long-act",
       auditAction: "recovery.undo",
@@ -160,7 +160,7 @@ export function createRecoveryOperations(deps: {
       target: (_, input) => targetOf(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await recoveries.prepareUndo(input, startedBy(context), context.tx)),
+        beginAfterCommit(context, await partialRestores.prepareUndo(input, startedBy(context), context.tx)),
     }),
   };
 }

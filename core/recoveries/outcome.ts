@@ -1,16 +1,16 @@
 import { sentence } from "#core/kernel/sentence.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import type { RecoveryCounts, RecoveryState } from "./contract.ts";
+import type { PartialRestoreCounts, PartialRestoreState } from "./contract.ts";
 import type { Ended } from "./run.ts";
 
-export type Outcome = { state: RecoveryState; text: string; audit: "ok" | "failed" | "unknown" };
+export type Outcome = { state: PartialRestoreState; text: string; audit: "ok" | "failed" | "unknown" };
 /** `stopped`: Snapkeep was stopped, in order or not. `firstRefusal`: Consul's reason for the first rejected item. */
 export type How = Ended & { stopped: boolean; firstRefusal?: string | null };
 
 const stoppedWords = "Interrupted because Snapkeep stopped.";
 
 /** Describes the result of applying a plan: what was written and what wasn't. */
-export function toApplyOutcome(counts: RecoveryCounts, how: How): Outcome {
+export function toApplyOutcome(counts: PartialRestoreCounts, how: How): Outcome {
   const { stoppedBy, stopped } = how;
   const total = counts.create + counts.update;
   const words = [
@@ -42,7 +42,7 @@ function refusedWords(count: number, { stoppedBy, firstRefusal = null }: How): s
 }
 
 /** Describes the result of undoing. Items that are still `applied` were not undone. */
-export function toUndoOutcome(counts: RecoveryCounts, { stoppedBy, stopped }: How): Outcome {
+export function toUndoOutcome(counts: PartialRestoreCounts, { stoppedBy, stopped }: How): Outcome {
   const words = [
     `${formatCount(counts.undone)} undone.`,
     counts.undoConflict > 0 ? `${formatCount(counts.undoConflict)} skipped because of later changes.` : "",

@@ -12,8 +12,8 @@ import {
   isAclKind,
   plannedBytesMax,
   plannedKeysMax,
-  type RecoverableKind,
-  recoverableKinds,
+  type RestorableKind,
+  restorableKinds,
 } from "./contract.ts";
 import type { ValueSink } from "./files.ts";
 import { isLock } from "./locks.ts";
@@ -22,7 +22,7 @@ import type { PlainFields } from "./records/kind.ts";
 import { type Choice, nameOfKey } from "./selection.ts";
 
 export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
-export type WantedRecord = { kind: RecoverableKind; identity: string; fields: PlainFields };
+export type WantedRecord = { kind: RestorableKind; identity: string; fields: PlainFields };
 export type Wanted = {
   keys: Map<string, WantedKey>;
   /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
@@ -103,7 +103,7 @@ export async function readWanted(
 
 /** Returns null for the kinds that can't be restored. */
 export function toWantedRecord({ kind, identity, fields }: OtherRecord): WantedRecord | null {
-  const known = recoverableKinds.find((one) => one === kind);
+  const known = restorableKinds.find((one) => one === kind);
   return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
 }
 

@@ -1,19 +1,19 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { RecoveryCounts } from "./contract.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreCounts } from "./contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import { loadResults, type ResultName } from "./results.ts";
 import { valuesKeptUntilMs } from "./rows.ts";
 import { countResults } from "./run.ts";
-import type { RecoveryStore } from "./store.ts";
+import type { PartialRestoreStore } from "./store.ts";
 
 const sweepEveryMs = 3_600_000;
 
 /** Deletes expired values. Files without a row stay. */
 export function createPlanCleanup(deps: {
-  store: RecoveryStore;
-  files: RecoveryFiles;
+  store: PartialRestoreStore;
+  files: PartialRestoreFiles;
   clock: Clock;
   log: Logger;
 }) {
@@ -36,7 +36,7 @@ export function createPlanCleanup(deps: {
 
   return {
     /** Counts the results on disk. A sent request without a result is unknown. */
-    async count(id: string, planned: RecoveryCounts): Promise<RecoveryCounts> {
+    async count(id: string, planned: PartialRestoreCounts): Promise<PartialRestoreCounts> {
       const { of, open } = await loadResults(files, id);
       const results = new Map<number, { result: ResultName }>(of);
       for (const n of open) results.set(n, { result: "unknown" });

@@ -1,4 +1,4 @@
-import type { RecoveryItem, recoveryActions } from "./contract.ts";
+import type { PartialRestoreItem, partialRestoreActions } from "./contract.ts";
 import type { PlainFields } from "./records/kind.ts";
 
 /** A range in a file: its first byte and its length. */
@@ -13,11 +13,11 @@ export type StoredRecord = { body: PlainFields; ref: string; atCreation?: PlainF
 /** An item of the plan, as stored in its line. */
 export type PlanItem = {
   n: number;
-  kind: RecoveryItem["kind"];
+  kind: PartialRestoreItem["kind"];
   /** The key's bytes in base64url, or the record's identity. */
   id: string;
   label: string;
-  action: (typeof recoveryActions)[number];
+  action: (typeof partialRestoreActions)[number];
   parts: string[];
   closed: string | null;
   /** The ModifyIndex in the datacenter at the time of the plan. 0: it didn't exist. */

@@ -1,6 +1,6 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import type { RecoverableKind } from "./contract.ts";
+import type { RestorableKind } from "./contract.ts";
 import type { Appender } from "./files.ts";
 import { withMissingRules } from "./missing-rules.ts";
 import type { WantedRecord } from "./plan-archive.ts";
@@ -11,7 +11,7 @@ import { type PlainFields, textIn, without } from "./records/kind.ts";
 
 /** A record as it should be and as it is. */
 export type Compared = {
-  kind: RecoverableKind;
+  kind: RestorableKind;
   identity: string;
   label: string;
   wanted: StoredRecord;

@@ -3,7 +3,7 @@ import { credentialRule } from "#core/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/snapshots/index.ts";
 import { isAclKind, type PlanWarning, type Selection } from "./contract.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
 import type { NewItem } from "./plan-item.ts";
@@ -20,7 +20,7 @@ type Planned = Pick<Facts, "notes" | "keys" | "created"> & {
   warnings: PlanWarning[];
 };
 type PlanDeps = RecordSources & {
-  files: RecoveryFiles;
+  files: PartialRestoreFiles;
   id: string;
   archive: StoredArchive;
   origin: Origin;

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { openRecoveryRoom, type RecoveryRoom } from "#testing/recovery-room.ts";
-import type { RecoverableKind, Selection } from "./contract.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom } from "#testing/partial-restore-room.ts";
+import type { RestorableKind, Selection } from "./contract.ts";
 
 type Fields = Record<string, unknown>;
 const rules = 'key_prefix "shop/" { policy = "read" }';
@@ -60,16 +60,16 @@ async function makeRecords(target: ConsulTarget): Promise<void> {
   });
 }
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 /** From 1.9 on, all intentions of a destination are one config entry. */
 let isOneEntry: boolean;
 let before: Record<string, unknown>;
 let selections: Selection[];
 beforeAll(async () => {
-  room = await openRecoveryRoom(makeRecords);
+  room = await openPartialRestoreRoom(makeRecords);
   isOneEntry = isAtLeast(room.consul.server.version, 1, 9);
   before = await all();
-  const kinds: [RecoverableKind, string][] = [
+  const kinds: [RestorableKind, string][] = [
     ["config-entry", "service-splitter/web"],
     ["config-entry", "service-resolver/web"],
     ["config-entry", "service-defaults/web"],

@@ -4,7 +4,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { preflightNames } from "#core/restore/contract.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { deleteTree, openRecoveryRoom, type RecoveryRoom, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
 import { quickRestores } from "#testing/restore-room.ts";
 import { administrator, clusterId, personWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
@@ -16,10 +16,10 @@ const selections: Selection[] = [{ prefix: "held/" }];
 const others = Array.from({ length: 10 }, (_, at) => ({ key: `other/${at}`, value: "from the snapshot" }));
 const muchText = "This plan changes more than 20% of the keys in dc1, so someone else must approve it.";
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 let policyId: string;
 beforeAll(async () => {
-  room = await openRecoveryRoom(
+  room = await openPartialRestoreRoom(
     async (target) => {
       await writeKeys(target, [...keys, ...others]);
       const body = { Name: "held", Rules: 'key_prefix "held/" { policy = "read" }' };

@@ -1,11 +1,11 @@
 import { parseFacts, parseSelections } from "./rows.ts";
-import type { RecoveryRecord } from "./store.ts";
+import type { PartialRestoreRecord } from "./store.ts";
 
 /**
  * The maximum number of keys, ACL records and config entries that an undo removed: those that the partial restore had
  * created.
  */
-export function removedByUndo(row: Pick<RecoveryRecord, "countsJson" | "selectionJson">) {
+export function removedByUndo(row: Pick<PartialRestoreRecord, "countsJson" | "selectionJson">) {
   const { counts, created } = parseFacts(row);
   const made = Math.min(counts.create, counts.undone);
   // Plans of older versions have one record per selection.

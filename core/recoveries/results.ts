@@ -1,7 +1,7 @@
-import type { recoveryResults } from "./contract.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { partialRestoreResults } from "./contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 
-export type ResultName = (typeof recoveryResults)[number];
+export type ResultName = (typeof partialRestoreResults)[number];
 export type ItemResult = {
   result: ResultName;
   /** The ModifyIndex of our write. 0: unknown, so it can't be undone. */
@@ -27,7 +27,7 @@ function parseLine(text: string): Line | null {
   }
 }
 
-export async function loadResults(files: RecoveryFiles, id: string): Promise<Results> {
+export async function loadResults(files: PartialRestoreFiles, id: string): Promise<Results> {
   const results: Results = { of: new Map(), open: [], openIsUndo: false };
   let open = new Set<number>();
   for await (const { text } of files.lines(id, "results")) {
@@ -55,7 +55,7 @@ export function firstRefusalIn({ of }: Results): string | null {
 export type Journal = Awaited<ReturnType<typeof openJournal>>;
 
 /** Each result is saved to disk before the next request is sent to Consul. */
-export async function openJournal(files: RecoveryFiles, id: string, isUndo: boolean) {
+export async function openJournal(files: PartialRestoreFiles, id: string, isUndo: boolean) {
   const results = await loadResults(files, id);
   const file = await files.append(id, "results");
   // The last line may be incomplete after a crash.

@@ -5,14 +5,14 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { deleteTree, readTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const keys = ["app/a", "app/b", "app/secret/one", "app/secret/two"].map((key) => ({ key, value: key }));
 let consul: SingleServer;
 let target: ConsulTarget;
 let snapkeep: TestRuntime;
-let words: ReturnType<typeof recoveryWords>;
+let words: ReturnType<typeof partialRestoreWords>;
 let queryId: string;
 let intention: { kind: "intention" | "config-entry"; identity: string };
 
@@ -41,7 +41,7 @@ beforeAll(async () => {
     ? { kind: "config-entry", identity: "service-intentions/db" }
     : { kind: "intention", identity: intentionId };
   snapkeep = await startRuntime({ consulAddress: target.httpAddress, token });
-  words = recoveryWords(() => snapkeep, (await snapkeep.take()).id);
+  words = partialRestoreWords(() => snapkeep, (await snapkeep.take()).id);
 });
 afterAll(async () => {
   await snapkeep?.remove();

@@ -3,17 +3,17 @@ import { dayMs } from "#core/kernel/durations.ts";
 import {
   type PlanWarning,
   planKeptDays,
-  type Recovery,
-  type RecoveryCounts,
-  recovery,
+  type PartialRestore,
+  type PartialRestoreCounts,
+  partialRestore,
   type Selection,
   valuesKeptDays,
 } from "./contract.ts";
-import type { RecoveryState } from "./names.ts";
+import type { PartialRestoreState } from "./names.ts";
 import { noCounts } from "./run.ts";
-import type { RecoveryRecord } from "./store.ts";
+import type { PartialRestoreRecord } from "./store.ts";
 
-export const undoableStates: readonly RecoveryState[] = [
+export const undoableStates: readonly PartialRestoreState[] = [
   "applied",
   "partial",
   "interrupted",
@@ -22,7 +22,7 @@ export const undoableStates: readonly RecoveryState[] = [
 
 /** The data of a row outside of its columns: the counts, the plan's notes, and facts about the snapshot. */
 export type Facts = {
-  counts: RecoveryCounts;
+  counts: PartialRestoreCounts;
   notes: string[];
   warnings: PlanWarning[];
   /** The warnings that the caller who applied it didn't have to accept, for the audit log. Empty if there are none. */
@@ -39,9 +39,9 @@ export type Facts = {
 };
 
 /** Written by Snapkeep alone. */
-export function parseFacts(row: Pick<RecoveryRecord, "countsJson">): Facts {
+export function parseFacts(row: Pick<PartialRestoreRecord, "countsJson">): Facts {
   const { notes, warnings, unacceptedText, created, keys, snapshotTakenAt, snapshotDatacenter, ...counts } =
-    JSON.parse(row.countsJson) as Partial<RecoveryCounts & Omit<Facts, "counts">>;
+    JSON.parse(row.countsJson) as Partial<PartialRestoreCounts & Omit<Facts, "counts">>;
   return {
     counts: { ...noCounts, ...counts },
     notes: notes ?? [],
@@ -62,24 +62,24 @@ export function toFactsJson({ counts, ...rest }: Facts): string {
 export function valuesKeptUntilMs({
   plannedAt,
   appliedAt,
-}: Pick<RecoveryRecord, "plannedAt" | "appliedAt">): number {
+}: Pick<PartialRestoreRecord, "plannedAt" | "appliedAt">): number {
   if (appliedAt === null) return plannedAt.getTime() + planKeptDays * dayMs;
   return appliedAt.getTime() + valuesKeptDays * dayMs;
 }
 
-export type RecoveryProgress = {
+export type PartialRestoreProgress = {
   progress: number | null;
   waitingText: string | null;
-  counts: RecoveryCounts | null;
+  counts: PartialRestoreCounts | null;
 };
 
-export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, nowMs: number): Recovery {
+export function toPartialRestore(row: PartialRestoreRecord, live: PartialRestoreProgress | null, nowMs: number): PartialRestore {
   const { counts: stored, notes, warnings, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;
   const isKept = valuesKeptUntilMs(row) > nowMs;
   const couldUndo = undoableStates.includes(state) && counts.applied + counts.unknown > 0;
-  return toJson(recovery, {
+  return toJson(partialRestore, {
     ...row,
     state,
     progress: live?.progress ?? null,
@@ -99,6 +99,6 @@ export function toRecovery(row: RecoveryRecord, live: RecoveryProgress | null, n
 }
 
 /** Written by Snapkeep alone. */
-export function parseSelections(row: Pick<RecoveryRecord, "selectionJson">): Selection[] {
+export function parseSelections(row: Pick<PartialRestoreRecord, "selectionJson">): Selection[] {
   return JSON.parse(row.selectionJson) as Selection[];
 }

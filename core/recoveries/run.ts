@@ -1,11 +1,11 @@
-import type { RecoveryCounts } from "./contract.ts";
-import type { RecoveryFiles } from "./files.ts";
+import type { PartialRestoreCounts } from "./contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
 import type { Reading } from "./read-keys.ts";
 import type { ResultName } from "./results.ts";
 
 /** For applying and undoing. */
 export type RunDeps = {
-  files: RecoveryFiles;
+  files: PartialRestoreFiles;
   id: string;
   reading: Reading;
   isStopping: () => boolean;
@@ -20,7 +20,7 @@ export const movedSinceText = "Skipped. Changed since it was restored.";
 export const unknownIndexText =
   "It is unknown whether Snapkeep wrote the current value, so it can't be undone safely.";
 
-type Counted = Exclude<keyof RecoveryCounts, "create" | "update" | "unchanged">;
+type Counted = Exclude<keyof PartialRestoreCounts, "create" | "update" | "unchanged">;
 const countOf: Record<ResultName, Counted> = {
   applied: "applied",
   conflict: "conflict",
@@ -30,7 +30,7 @@ const countOf: Record<ResultName, Counted> = {
   undo_conflict: "undoConflict",
 };
 
-export const noCounts: RecoveryCounts = {
+export const noCounts: PartialRestoreCounts = {
   create: 0,
   update: 0,
   unchanged: 0,
@@ -44,9 +44,9 @@ export const noCounts: RecoveryCounts = {
 
 /** The number of items per result. */
 export function countResults(
-  planned: RecoveryCounts,
+  planned: PartialRestoreCounts,
   results: Iterable<{ result: ResultName }>,
-): RecoveryCounts {
+): PartialRestoreCounts {
   const { create, update, unchanged } = planned;
   const counts = { ...noCounts, create, update, unchanged };
   for (const { result } of results) counts[countOf[result]] += 1;

@@ -6,7 +6,7 @@ import type { Database, Tx } from "#core/db/index.ts";
 import type { Prepared, StartedBy } from "#core/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
-import { newRecoveryId } from "#core/kernel/ids.ts";
+import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
@@ -16,28 +16,28 @@ import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
 import type {
   applyInput,
-  OneRecovery,
+  OnePartialRestore,
   planInput,
-  Recovery,
-  RecoveryItemsPage,
-  RecoveryPage,
-  RecoveryState,
-  recoveryItemsInput,
-  recoveryListInput,
+  PartialRestore,
+  PartialRestoreItemsPage,
+  PartialRestorePage,
+  PartialRestoreState,
+  partialRestoreItemsInput,
+  partialRestoreListInput,
   undoInput,
 } from "./contract.ts";
-import { createRecoveryFiles } from "./files.ts";
+import { createPartialRestoreFiles } from "./files.ts";
 import { createGuard, type RestoresThere } from "./guard.ts";
 import { readItems } from "./items.ts";
-import { createRecoveryJobs } from "./jobs.ts";
+import { createPartialRestoreJobs } from "./jobs.ts";
 import { createPlanCleanup } from "./plan-cleanup.ts";
-import { type Facts, parseFacts, toFactsJson, toRecovery, undoableStates } from "./rows.ts";
+import { type Facts, parseFacts, toFactsJson, toPartialRestore, undoableStates } from "./rows.ts";
 import { noCounts } from "./run.ts";
-import type { RecoveryRecord, RecoveryStore } from "./store.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
-export type RecoveryServiceDeps = {
+export type PartialRestoreServiceDeps = {
   db: Database;
-  store: RecoveryStore;
+  store: PartialRestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;
   audit: AuditService;
@@ -50,32 +50,32 @@ export type RecoveryServiceDeps = {
   folder: string;
   restores: RestoresThere;
 };
-export type RecoveryService = ReturnType<typeof createRecoveryService>;
+export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
-export function createRecoveryService(deps: RecoveryServiceDeps) {
+export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
-  const files = createRecoveryFiles(deps.folder, deps.box);
+  const files = createPartialRestoreFiles(deps.folder, deps.box);
   const planCleanup = createPlanCleanup({ store, files, clock, log });
   const guard = createGuard(deps);
   const approval = createApprovalCheck(deps);
-  const jobs = createRecoveryJobs({ ...deps, files, planCleanup });
+  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
 
-  async function row(id: string, tx?: Tx): Promise<RecoveryRecord> {
+  async function row(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
     const found = await store.find(id, tx);
     if (found === null) throw noSuch("recovery");
     return found;
   }
 
-  const view = (found: RecoveryRecord): Recovery =>
-    toRecovery(found, jobs.get(found.id)?.progress ?? null, clock.nowMs());
+  const view = (found: PartialRestoreRecord): PartialRestore =>
+    toPartialRestore(found, jobs.get(found.id)?.progress ?? null, clock.nowMs());
 
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
   async function claim(
     id: string,
-    from: readonly RecoveryState[],
-    to: Partial<RecoveryRecord> & { state: RecoveryState },
+    from: readonly PartialRestoreState[],
+    to: Partial<PartialRestoreRecord> & { state: PartialRestoreState },
     tx: Tx,
-  ): Promise<RecoveryRecord> {
+  ): Promise<PartialRestoreRecord> {
     jobs.assertNotStopping();
     const found = await row(id, tx);
     if ((await store.writingIn(found.clusterId, found.datacenter, tx)) > 0) {
@@ -92,19 +92,19 @@ export function createRecoveryService(deps: RecoveryServiceDeps) {
   }
 
   return {
-    async page(input: z.output<typeof recoveryListInput>, reach: Reach = null): Promise<RecoveryPage> {
+    async page(input: z.output<typeof partialRestoreListInput>, reach: Reach = null): Promise<PartialRestorePage> {
       const { snapshotId, limit } = input;
       const found = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ plannedAt }) => plannedAt);
       return { rows: rows.map(view), nextCursor };
     },
 
-    async get(id: string): Promise<OneRecovery> {
+    async get(id: string): Promise<OnePartialRestore> {
       const found = await row(id);
       const isPlanned = found.state === "planned";
       return { ...view(found), approvalText: isPlanned ? await approval.neededFor(found) : null };
     },
-    items: (input: z.output<typeof recoveryItemsInput>): Promise<RecoveryItemsPage> =>
+    items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readItems(files, input),
 
     /** Writes the row. Call `start` after the commit. */
@@ -125,7 +125,7 @@ export function createRecoveryService(deps: RecoveryServiceDeps) {
       const now = new Date(clock.nowMs());
       const created = await store.create(
         {
-          id: newRecoveryId(),
+          id: newPartialRestoreId(),
           state: "planning",
           snapshotId: input.snapshotId,
           clusterId: cluster.id,
@@ -189,7 +189,7 @@ export function createRecoveryService(deps: RecoveryServiceDeps) {
   };
 }
 
-function notNow(state: RecoveryState, { withoutUndoText, state: now }: Recovery): AppError {
+function notNow(state: PartialRestoreState, { withoutUndoText, state: now }: PartialRestore): AppError {
   const words =
     state === "undoing"
       ? (withoutUndoText ?? "There is nothing to undo.")

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readKey } from "#testing/consul-http.ts";
-import { deleteTree, openRecoveryRoom, type RecoveryRoom, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
 import { refusal } from "#testing/refusal.ts";
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom((target) =>
+  room = await openPartialRestoreRoom((target) =>
     writeKeys(target, [{ key: "moved/a", value: "from the snapshot" }]),
   );
 });

@@ -3,12 +3,12 @@ import type { Prisma, Recovery as Row } from "#core/db/generated/client.ts";
 import type { Database, Tx } from "#core/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import type { RecoveryState } from "./contract.ts";
+import type { PartialRestoreState } from "./contract.ts";
 
-export type RecoveryRecord = Row;
-export type RecoveryStore = ReturnType<typeof createRecoveryStore>;
+export type PartialRestoreRecord = Row;
+export type PartialRestoreStore = ReturnType<typeof createPartialRestoreStore>;
 
-export function createRecoveryStore(db: Database) {
+export function createPartialRestoreStore(db: Database) {
   const { prisma } = db;
   return {
     create: (row: Prisma.RecoveryUncheckedCreateInput, tx: Tx = prisma) => tx.recovery.create({ data: row }),
@@ -19,11 +19,11 @@ export function createRecoveryStore(db: Database) {
     /** @returns whether the row was in one of these states and was changed */
     updateIf: async (
       id: string,
-      states: readonly RecoveryState[],
+      states: readonly PartialRestoreState[],
       data: Prisma.RecoveryUncheckedUpdateInput,
       tx: Tx,
     ) => (await tx.recovery.updateMany({ where: { id, state: { in: [...states] } }, data })).count === 1,
-    inStates: (states: readonly RecoveryState[]) =>
+    inStates: (states: readonly PartialRestoreState[]) =>
       prisma.recovery.findMany({ where: { state: { in: [...states] } } }),
     /** A user's recent or running writes to a datacenter. */
     appliedBy: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>

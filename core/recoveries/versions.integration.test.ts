@@ -2,14 +2,14 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
-import { recoverableKinds, type Selection } from "./contract.ts";
+import { restorableKinds, type Selection } from "./contract.ts";
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom(async () => undefined);
+  room = await openPartialRestoreRoom(async () => undefined);
 });
 afterAll(() => room?.close());
 
@@ -22,13 +22,13 @@ async function snapshotOf(version: string) {
   const id = await uploadArchive(room.snapkeep(), readFileSync(file), dc);
   await room.snapkeep().waitForSnapshot(id);
   const chosen: Selection[] = [];
-  for (const kind of recoverableKinds) {
+  for (const kind of restorableKinds) {
     const { rows } = await room.snapkeep().execute("contents.records", { id, kind, limit: 500 });
     chosen.push(
       ...rows.filter(({ identity }) => identity !== anonymousId).map(({ identity }) => ({ kind, identity })),
     );
   }
-  return { chosen, ...recoveryWords(() => room.snapkeep(), id) };
+  return { chosen, ...partialRestoreWords(() => room.snapkeep(), id) };
 }
 
 /** Consul rejects these in every version: its own records, a query of a deleted session, and some tokens. */

@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import {
   deleteTree,
-  openRecoveryRoom,
-  type RecoveryRoom,
+  openPartialRestoreRoom,
+  type PartialRestoreRoom,
   readTree,
   writeKeys,
-} from "#testing/recovery-room.ts";
+} from "#testing/partial-restore-room.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
@@ -18,9 +18,9 @@ async function lock(target: ConsulTarget, key: string, value: string): Promise<s
 }
 const named = (key: string) => ({ keyId: Buffer.from(key).toString("base64url") });
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 beforeAll(async () => {
-  room = await openRecoveryRoom(async (target) => {
+  room = await openPartialRestoreRoom(async (target) => {
     await writeKeys(target, [
       ...["db/config", "db/later", "late/key"].map((key) => ({ key, value: "old" })),
       { key: "db/.lock", value: "old", flags: String(0x2ddccbc058a50c18n) },

@@ -7,7 +7,7 @@ import {
   at,
   dc1,
   openApprovalRoom,
-  recoveryRow,
+  partialRestoreRow,
   restoreRow,
   system,
   tokenOf,
@@ -58,8 +58,8 @@ const stored = (id: string) => room.services.restores.row(id);
 const changeRow = (data: object) => (id: string) => room.prisma.restore.update({ where: { id }, data });
 const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
   room.prisma.restore.create({ data: restoreRow("r-other", more) });
-const addRecovery = (more: Parameters<typeof recoveryRow>[1]) =>
-  room.prisma.recovery.create({ data: recoveryRow("v-other", more) });
+const addPartialRestore = (more: Parameters<typeof partialRestoreRow>[1]) =>
+  room.prisma.recovery.create({ data: partialRestoreRow("v-other", more) });
 
 describe("a new restore", () => {
   it.each([
@@ -166,7 +166,7 @@ describe("a requested restore", () => {
       () => addRestore({ state: "running", ...otherCluster }),
       null,
     ],
-    ["doesn't start during a partial restore", () => addRecovery({ state: "applying" }), "A partial restore"],
+    ["doesn't start during a partial restore", () => addPartialRestore({ state: "applying" }), "A partial restore"],
     ["doesn't start while Snapkeep stops", () => room.services.restores.stop(0), "stopping"],
   ])("%s", async (_, meanwhile, refused) => {
     const id = await begin("request");

@@ -21,7 +21,7 @@ export type NewRowDeps = {
   /** Identifies this process in its rows. */
   runner: string;
   /** The number of partial restores that are currently writing to a datacenter. */
-  recoveriesIn: (clusterId: string, datacenter: string) => Promise<number>;
+  partialRestoresIn: (clusterId: string, datacenter: string) => Promise<number>;
 };
 
 export type NewRow = {
@@ -63,7 +63,7 @@ export function createNewRows(deps: NewRowDeps) {
     async assertAlone(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
       if ((await store.busyIn(clusterId, datacenter, tx)) > 0)
         throw conflict(`Another restore of ${datacenter} is running. Wait until it finishes.`);
-      if ((await deps.recoveriesIn(clusterId, datacenter)) > 0)
+      if ((await deps.partialRestoresIn(clusterId, datacenter)) > 0)
         throw conflict(`A partial restore of ${datacenter} is running. Wait until it finishes.`);
     },
 

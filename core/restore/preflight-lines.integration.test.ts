@@ -4,7 +4,7 @@ import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import {
   createLookingToken,
   endedPreflight,
@@ -188,8 +188,8 @@ describe("room in the store", () => {
 describe("other activity there", () => {
   it("a part that is being recovered blocks, until it has ended", async () => {
     await writeKey(dc1(), "kept", "changed since");
-    const recoveries = recoveryWords(() => room.snapkeep(), room.snapshotId);
-    const plan = await recoveries.plan([{ prefix: "kept" }]);
+    const partialRestores = partialRestoreWords(() => room.snapkeep(), room.snapshotId);
+    const plan = await partialRestores.plan([{ prefix: "kept" }]);
     expect(plan.state).toBe("planned");
     let goOn: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
@@ -199,7 +199,7 @@ describe("other activity there", () => {
       { kind: "at-response-byte", atByte: 0, run: () => held },
       { path: /^\/v1\/txn\?dc=dc1$/, times: 1 },
     );
-    const applied = recoveries.apply(plan.id);
+    const applied = partialRestores.apply(plan.id);
     const others = async () => line(await room.preflight(), "others");
     await waitFor("the recovery to write", async () =>
       room.proxy.requests.some(({ url }) => url === "/v1/txn?dc=dc1") ? true : null,

@@ -280,7 +280,7 @@ export function createPreflights(deps: PreflightsDeps) {
     },
 
     /** Ends the preflights of an earlier process. */
-    async recover(): Promise<number> {
+    async cleanUpAfterCrash(): Promise<number> {
       const left = await store.runningPreflights();
       for (const each of left) {
         const failureText = "Snapkeep stopped during the preflight. Run the checks again.";

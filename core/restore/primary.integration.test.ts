@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { aclWords } from "#testing/consul-acls.ts";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { createLookingToken, openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
@@ -97,7 +97,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
   });
 
   it("gets no policy back in part: Consul would change it in dc1, for every datacenter", async () => {
-    const words = recoveryWords(() => room.snapkeep(), snapshotId);
+    const words = partialRestoreWords(() => room.snapkeep(), snapshotId);
     const selections = [{ kind: "config-entry" as const, identity: "service-defaults/web" }];
     const planIn = (datacenter: string) => words.plan(selections, undefined, datacenter);
     expect(await planIn("dc2")).toMatchObject({
@@ -121,7 +121,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     const NodeIdentities = [{ NodeName: "web-1", Datacenter: "dc1" }];
     const copied = await first.token(["shared"], [], { Local: true, NodeIdentities });
     const taken = await room.snapkeep().take({ datacenter: "dc1" });
-    const words = recoveryWords(() => room.snapkeep(), taken.id);
+    const words = partialRestoreWords(() => room.snapkeep(), taken.id);
     await first.remove(`policy/${identity}`);
     await inDc2(false);
     const selections = [{ kind: "acl-policy" as const, identity }];

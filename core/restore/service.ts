@@ -30,7 +30,7 @@ import type { RestoreRecord } from "./store.ts";
 import { assertMayGoWithout, mayGoWithout } from "./without-safety.ts";
 
 export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "checkRepairs"> &
-  Pick<NewRowDeps, "runner" | "recoveriesIn"> & { box: SecretBox; health: HealthMonitor };
+  Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox; health: HealthMonitor };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLines = 200;
@@ -257,9 +257,9 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     /** Runs once at start. */
-    async recover(): Promise<{ settled: number; openActs: Set<string> }> {
+    async cleanUpAfterCrash(): Promise<{ settled: number; openActs: Set<string> }> {
       const left = await resumeInterrupted({ ...deps, jobs });
-      return { ...left, settled: left.settled + (await preflights.recover()) };
+      return { ...left, settled: left.settled + (await preflights.cleanUpAfterCrash()) };
     },
 
     start(): void {

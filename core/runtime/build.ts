@@ -53,7 +53,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const base = await openBase(options, opened);
   const { access, audit, baseUrl, box, changes, clusters, dataFolder, db, env, log } = base;
   const services = createServices(base, options);
-  const { comparisons, drills, health, proxy, recoveries, restores, snapshots, stores } = services;
+  const { comparisons, drills, health, proxy, partialRestores, restores, snapshots, stores } = services;
   const approvals = createApprovalService({
     ...base,
     store: stores.approvals,
@@ -94,7 +94,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         ),
       ),
   });
-  await scheduler.recover();
+  await scheduler.cleanUpAfterCrash();
   const workers = [
     base.seenTime,
     reserve,
@@ -103,7 +103,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     openActs,
     scheduler,
     restores,
-    recoveries,
+    partialRestores,
     audit.anchors,
     audit.feeds,
     chainWatch,
@@ -178,7 +178,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       await scheduler.halt();
       await comparisons.stop();
       await Promise.all([
-        ...[drills, reserve, health, openActs, chainWatch, snapshots, recoveries].map((one) => one.stop()),
+        ...[drills, reserve, health, openActs, chainWatch, snapshots, partialRestores].map((one) => one.stop()),
         restoring,
       ]);
       await scheduler.stop();

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { recoverableKinds, type Selection } from "#core/recoveries/contract.ts";
+import { restorableKinds, type Selection } from "#core/recoveries/contract.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
@@ -11,7 +11,7 @@ import { seedWorld } from "#testing/consul-seed-world.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { readCommands } from "#testing/manual.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -88,11 +88,11 @@ it("restores each kind of record alone, and undoes it", async () => {
   const id = await uploadArchive(snapkeep, readFileSync(file), { clusterId, datacenter: "dc1" });
   await snapkeep.waitForSnapshot(id);
   const selections: Selection[] = [{ prefix: "" }];
-  for (const kind of recoverableKinds) {
+  for (const kind of restorableKinds) {
     const { rows } = await snapkeep.execute("contents.records", { id, kind, limit: 500 });
     selections.push(...rows.map(({ identity }) => ({ kind, identity })));
   }
-  const words = recoveryWords(() => snapkeep, id);
+  const words = partialRestoreWords(() => snapkeep, id);
   const plan = await words.plan(selections);
   expect(plan.notes.filter((note) => /denied/i.test(note))).toEqual([]);
   await words.apply(plan.id);

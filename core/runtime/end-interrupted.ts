@@ -6,16 +6,16 @@ import type { Services } from "./services.ts";
  * Restores whose datacenter has to be compared continue.
  */
 export async function endInterrupted(
-  { comparisons, drills, log, recoveries, restores, snapshots }: Services,
+  { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
   openActs: ReturnType<typeof createOpenActs>,
 ): Promise<void> {
   await comparisons.sweep();
-  const snapshotsLeft = await snapshots.recover();
-  const restoresLeft = await restores.recover();
+  const snapshotsLeft = await snapshots.cleanUpAfterCrash();
+  const restoresLeft = await restores.cleanUpAfterCrash();
   const settled = {
     ...snapshotsLeft,
-    recoveries: await recoveries.resumeInterrupted(),
-    drills: await drills.recover(),
+    recoveries: await partialRestores.resumeInterrupted(),
+    drills: await drills.cleanUpAfterCrash(),
     restores: restoresLeft.settled + restoresLeft.openActs.size,
   };
   // If a row couldn't be updated, its audit entry stays open until the next start.

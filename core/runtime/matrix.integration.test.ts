@@ -148,7 +148,7 @@ describe("a role for one cluster", () => {
         comparisonId: "d-nothing",
         restoreId: "r-nothing",
         preflightId: "p-nothing",
-        recoveryId: "v-nothing",
+        partialRestoreId: "v-nothing",
         drillId: "l-nothing",
         drillScheduleId: "ls-nothing",
         scheduleId: "h-nothing",

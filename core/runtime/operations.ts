@@ -17,7 +17,7 @@ import { createEvidenceOperations } from "#core/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createNotificationOperations, createSilenceOperations } from "#core/notifications/index.ts";
 import { createProtectionOperations } from "#core/protection/index.ts";
-import { createRecoveryOperations } from "#core/recoveries/index.ts";
+import { createPartialRestoreOperations } from "#core/recoveries/index.ts";
 import { createRestoreOperations } from "#core/restore/index.ts";
 import { createOutlookOperations, createRetentionOperations } from "#core/retention/index.ts";
 import { createScheduleOperations } from "#core/schedules/index.ts";
@@ -71,7 +71,7 @@ export function createOperations(deps: OperationDeps) {
     ...createRemovalOperations({ ...deps, onMarked: () => deps.changes.tell(["datacenters"]) }),
     ...createLossOperations(deps),
     ...createComparisonOperations(deps),
-    ...createRecoveryOperations(deps),
+    ...createPartialRestoreOperations(deps),
     ...createDrillOperations(deps),
     ...createRestoreOperations(deps),
   });

@@ -1,20 +1,20 @@
 import type { OwnWrites } from "#core/changes/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { type RecoveryStore, removedByUndo } from "#core/recoveries/index.ts";
+import { type PartialRestoreStore, removedByUndo } from "#core/recoveries/index.ts";
 import type { RestoreStore } from "#core/restore/index.ts";
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWrites({
   restores,
-  recoveries,
+  partialRestores,
 }: {
   restores: Pick<RestoreStore, "lastReplacing">;
-  recoveries: Pick<RecoveryStore, "lastApplied" | "undoneIn">;
+  partialRestores: Pick<PartialRestoreStore, "lastApplied" | "undoneIn">;
 }) {
   return {
     async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
       const restore = await restores.lastReplacing(dc, since, until);
-      const undone = await recoveries.undoneIn(dc, since, until);
+      const undone = await partialRestores.undoneIn(dc, since, until);
       return {
         restored:
           restore?.firstByteSentAt == null
@@ -29,7 +29,7 @@ export function createOwnWrites({
     /** When something was last written back. */
     async writtenAt(dc: Datacenter, since: Date, until: Date): Promise<Date | null> {
       const restored = await restores.lastReplacing(dc, since, until);
-      const applied = await recoveries.lastApplied(dc, since);
+      const applied = await partialRestores.lastApplied(dc, since);
       const times = [restored?.firstByteSentAt, applied?.appliedAt].flatMap((at) => at?.getTime() ?? []);
       return times.length === 0 ? null : new Date(Math.max(...times));
     },

@@ -13,7 +13,7 @@ import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openLocal } from "./local.ts";
 
@@ -155,7 +155,7 @@ describe("a rehearsal with production's settings", () => {
 
   it("plans a partial restore, but doesn't apply it", async () => {
     await callConsul(consul.target(), "DELETE", "/v1/kv/k");
-    const words = recoveryWords(() => rehearsal, ids[0] ?? "");
+    const words = partialRestoreWords(() => rehearsal, ids[0] ?? "");
     const { id, state } = await words.plan([{ prefix: "k" }]);
     expect(state).toBe("planned");
     await expect(words.apply(id)).rejects.toThrow("is a rehearsal");

@@ -94,9 +94,9 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     /** A schedule was changed. */
     reschedule: schedules.reschedule,
     /** Once at start, after the snapshots were settled. */
-    async recover(): Promise<void> {
-      await schedules.recover();
-      await copier.recover();
+    async cleanUpAfterCrash(): Promise<void> {
+      await schedules.cleanUpAfterCrash();
+      await copier.cleanUpAfterCrash();
     },
     start(): void {
       watch.start();

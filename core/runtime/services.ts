@@ -38,7 +38,7 @@ import {
   createProtectionStore,
   createSettingsReader,
 } from "#core/protection/index.ts";
-import { createRecoveryService, createRecoveryStore } from "#core/recoveries/index.ts";
+import { createPartialRestoreService, createPartialRestoreStore } from "#core/recoveries/index.ts";
 import {
   createPreflightChecks,
   createPreflights,
@@ -71,7 +71,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     drills: createDrillStore(db),
     found: createFoundStore(db),
     notifications: createNotificationStore(db),
-    recoveries: createRecoveryStore(db),
+    partialRestores: createPartialRestoreStore(db),
     removals: createRemovalStore(db),
     restores: createRestoreStore(db),
     retention: createRetentionStore(db),
@@ -114,7 +114,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
   snapshots.addChangeGuard(removals.whyNeeded);
   const restoringDatacenters = async (): Promise<ReadonlySet<string>> =>
-    new Set([...(await stores.restores.busyDatacenters()), ...(await stores.recoveries.writingDatacenters())]);
+    new Set([...(await stores.restores.busyDatacenters()), ...(await stores.partialRestores.writingDatacenters())]);
   const losses = createLosses({
     ...shared,
     store: createLossStore(db),
@@ -150,7 +150,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     results: filesIn("comparisons", "differences"),
   });
 
-  const recoveriesIn = stores.recoveries.writingIn;
+  const partialRestoresIn = stores.partialRestores.writingIn;
   const preflights = createPreflights({
     ...shared,
     store: stores.restores,
@@ -160,7 +160,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
       comparisons,
       running: async (clusterId, datacenter) => ({
         restores: await stores.restores.busyIn(clusterId, datacenter),
-        recoveries: await recoveriesIn(clusterId, datacenter),
+        partialRestores: await partialRestoresIn(clusterId, datacenter),
       }),
     }),
     onNews: () => changes.tell(["preflights"]),
@@ -169,16 +169,16 @@ export function createServices(base: Base, options: RuntimeOptions) {
     ...shared,
     store: stores.restores,
     preflights,
-    recoveriesIn,
+    partialRestoresIn,
     checks: filesIn("restores", "checks"),
     idleTimeoutMs: env.SNAPKEEP_IDLE_TIMEOUT_MS,
     answerTimeoutMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
     watchMs: env.SNAPKEEP_RESTORE_WATCH_MS,
     settleMs: env.SNAPKEEP_RESTORE_SETTLE_MS,
   });
-  const recoveries = createRecoveryService({
+  const partialRestores = createPartialRestoreService({
     ...shared,
-    store: stores.recoveries,
+    store: stores.partialRestores,
     restores: stores.restores,
     folder: path.join(dataFolder, "recoveries"),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
@@ -285,7 +285,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     comparisons,
     preflights,
     restores,
-    recoveries,
+    partialRestores,
     drills,
     schedules,
     retention,

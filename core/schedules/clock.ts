@@ -223,7 +223,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
       plannedAtMs = Number.NEGATIVE_INFINITY;
     },
     /** Runs once at start, after the snapshots were handled: finishes runs of ended processes. */
-    async recover(): Promise<number> {
+    async cleanUpAfterCrash(): Promise<number> {
       const left = (await store.openRuns()).filter(({ state }) => state === "running");
       for (const run of left) await endInterrupted(running, run);
       return left.length;

@@ -112,7 +112,7 @@ async function live(troubles: readonly Trouble[]) {
     }
     if (isDown) {
       clock = start();
-      await clock.recover();
+      await clock.cleanUpAfterCrash();
       isDown = false;
     }
     for (const [id, { untilMs, end }] of waiting)

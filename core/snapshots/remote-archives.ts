@@ -136,7 +136,7 @@ export function createRemoteArchives(deps: {
      * An archive can exist although its row says otherwise: after a stop, or with an older database. It stays, and is
      * among the first to be verified again. Removing it requires reading a copy first.
      */
-    async recover(): Promise<void> {
+    async cleanUpAfterCrash(): Promise<void> {
       const away = await store.awayIds();
       for (const id of await archives.list())
         if (away.has(id)) await store.updateIf(id, [...keptStates], { awayAt: null, checkedAt: null });

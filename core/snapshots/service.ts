@@ -29,7 +29,7 @@ import { createMountCheck } from "./mount-check.ts";
 import { createNewSnapshots } from "./new-snapshots.ts";
 import { createOpening } from "./opening.ts";
 import { createOutcomes } from "./outcomes.ts";
-import { recoverSnapshots } from "./recovery.ts";
+import { cleanUpSnapshots } from "./crash-cleanup.ts";
 import { createRemoteArchives } from "./remote-archives.ts";
 import { type RecordChanges, toSnapshotDetail, toSnapshotRow } from "./rows.ts";
 import { createSnapshotStore, pinnedUntil, type SnapshotRecord } from "./store.ts";
@@ -315,9 +315,9 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
           log.warn({ err: error, snapshotId: id }, "suspect archive could not be checked"),
         ),
 
-    async recover() {
-      await remoteArchives.recover();
-      return recoverSnapshots({ ...deps, store, archives, outcomes, mountCheck, settle: jobs.settle });
+    async cleanUpAfterCrash() {
+      await remoteArchives.cleanUpAfterCrash();
+      return cleanUpSnapshots({ ...deps, store, archives, outcomes, mountCheck, settle: jobs.settle });
     },
 
     /** Starts to monitor the stored archives. */

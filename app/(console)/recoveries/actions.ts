@@ -2,7 +2,7 @@
 
 import { action } from "#app/_server/action.ts";
 
-export const planRecovery = action("recoveries.plan");
-export const applyRecovery = action("recoveries.apply");
-export const requestRecovery = action("recoveries.request");
-export const undoRecovery = action("recoveries.undo");
+export const planPartialRestore = action("recoveries.plan");
+export const applyPartialRestore = action("recoveries.apply");
+export const requestPartialRestore = action("recoveries.request");
+export const undoPartialRestore = action("recoveries.undo");

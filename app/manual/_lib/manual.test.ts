@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { errorTable } from "#core/kernel/errors.ts";
 import { checkHref, isExplained, topicHref } from "#core/kernel/manual.ts";
 import { conditions } from "#core/notifications/conditions.ts";
-import { recovery } from "#core/recoveries/contract.ts";
+import { partialRestore } from "#core/recoveries/contract.ts";
 import { preflightNames } from "#core/restore/names.ts";
 import { openManual } from "./manual.ts";
 import { render } from "./render.ts";
@@ -38,7 +38,7 @@ it("every alert, explained error, preflight check and warning of a plan has its 
       .filter(isExplained)
       .map((code) => topicHref("error", code)),
     ...preflightNames.map((name) => checkHref("preflight", name)),
-    ...recovery.shape.warnings.element.shape.name.options.map((name) =>
+    ...partialRestore.shape.warnings.element.shape.name.options.map((name) =>
       checkHref("warnings-of-a-plan", name),
     ),
   ];

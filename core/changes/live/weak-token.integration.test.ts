@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callConsul } from "#testing/consul-http.ts";
-import { openRecoveryRoom, type RecoveryRoom, writeKeys } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
 
 // Consul leaves out of its lists what a token can't read. Nothing is ever deleted here.
 
 const catalog = 'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" }';
 const all = `${catalog} query_prefix "" { policy = "read" } key_prefix "" { policy = "read" }`;
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 let policyId: string;
 
 const put = <T>(path: string, body: object) => callConsul<T>(room.target, "PUT", `/v1/${path}`, body);
@@ -19,7 +19,7 @@ async function check() {
 }
 
 beforeAll(async () => {
-  room = await openRecoveryRoom(async (target) => {
+  room = await openPartialRestoreRoom(async (target) => {
     await writeKeys(
       target,
       ["app/a", "payments/a"].map((key) => ({ key, value: "x" })),

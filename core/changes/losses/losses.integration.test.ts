@@ -4,7 +4,7 @@ import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { deleteTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import {
@@ -52,9 +52,9 @@ async function check(afterMs = minuteMs) {
 const counts = async (afterMs?: number) => (await check(afterMs)).losses.map(({ count }) => count);
 /** Plans a loss as it is, and applies the plan. @returns how many records the plan creates */
 async function restore(loss: Loss | undefined): Promise<number> {
-  const recovery = recoveryWords(() => snapkeep, loss?.snapshot.snapshotId ?? "");
-  const { id, counts } = await recovery.plan(loss?.selections ?? []);
-  expect((await recovery.apply(id)).state).toBe("applied");
+  const partialRestore = partialRestoreWords(() => snapkeep, loss?.snapshot.snapshotId ?? "");
+  const { id, counts } = await partialRestore.plan(loss?.selections ?? []);
+  expect((await partialRestore.apply(id)).state).toBe("applied");
   return counts.create;
 }
 async function alerts() {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deleteTree, openRecoveryRoom, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, openPartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
 import { testEnv } from "#testing/runtime.ts";
 import type { CommandIo } from "../io.ts";
 import { run } from "./changes.ts";
@@ -15,7 +15,7 @@ async function changes(...args: string[]): Promise<string> {
 
 it("lists the same losses as the API, also those since the latest snapshot", async () => {
   const keys = Array.from({ length: 12 }, (_, at) => ({ key: `payments/routes/${at}`, value: "x" }));
-  const room = await openRecoveryRoom((target) => writeKeys(target, keys));
+  const room = await openPartialRestoreRoom((target) => writeKeys(target, keys));
   onTestFinished(async () => {
     vi.unstubAllEnvs();
     await room.close();

@@ -1,6 +1,6 @@
 import { allowsAclWrite, globalManagementId } from "#core/archive/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
-import type { RecoverableKind } from "../contract.ts";
+import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../plan-archive.ts";
 import { type PlainFields, textIn } from "../records/kind.ts";
 
@@ -15,7 +15,7 @@ export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fi
 export function toAclSet(records: readonly WantedRecord[]) {
   const own = records.filter((one) => !isEnterprise(one));
   const byKind = groupBy(own, ({ kind }) => kind);
-  const of = (kind: RecoverableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
+  const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
   const linkable = [...of("acl-policy"), ...of("acl-role")];
   const byId = new Map(own.map((one) => [`${one.kind}:${one.identity}`, one]));
   const byName = new Map(
@@ -27,8 +27,8 @@ export function toAclSet(records: readonly WantedRecord[]) {
     holders: [...of("acl-role"), ...of("acl-token")],
     /** The names of policies and roles by their ID. */
     names: new Map(linkable.map((one) => [one.identity, nameOf(one)])),
-    get: (kind: RecoverableKind, identity: string) => byId.get(`${kind}:${identity}`),
-    named: (kind: RecoverableKind, name: string) => byName.get(`${kind}:${name}`),
+    get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
+    named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
   };
 }
 

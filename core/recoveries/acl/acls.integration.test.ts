@@ -6,28 +6,28 @@ import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
-import { openRecoveryRoom, type RecoveryRoom, recoveryWords } from "#testing/recovery-room.ts";
+import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { type RecoverableKind, type Selection, selectionsMax } from "../contract.ts";
+import { type RestorableKind, type Selection, selectionsMax } from "../contract.ts";
 
 // Each result is judged by requests with the applications' own tokens.
 
-let room: RecoveryRoom;
+let room: PartialRestoreRoom;
 let acl: ReturnType<typeof aclWords>;
 beforeAll(async () => {
-  room = await openRecoveryRoom(async () => undefined);
+  room = await openPartialRestoreRoom(async () => undefined);
   acl = aclWords(room.target);
 });
 afterAll(() => room?.close());
 
-const one = (kind: RecoverableKind, identity: string): Selection => ({ kind, identity });
-const missing = (kind: RecoverableKind): Selection => ({ kind, onlyMissing: true });
+const one = (kind: RestorableKind, identity: string): Selection => ({ kind, identity });
+const missing = (kind: RestorableKind): Selection => ({ kind, onlyMissing: true });
 const removeTokens = async (...tokens: AppToken[]) => {
   for (const { AccessorID } of tokens) await acl.remove(`token/${AccessorID}`);
 };
 
 async function take() {
-  const words = recoveryWords(room.snapkeep, (await room.snapkeep().take()).id);
+  const words = partialRestoreWords(room.snapkeep, (await room.snapkeep().take()).id);
   return {
     ...words,
     /** Plans and applies, and expects that every write succeeds. */
@@ -278,7 +278,7 @@ describe("deleted tokens", () => {
     const victim = await startKillableServer(room.options);
     let after: Awaited<ReturnType<typeof startRuntime>> | null = null;
     try {
-      const words = recoveryWords(() => after ?? victim, (await victim.take()).id);
+      const words = partialRestoreWords(() => after ?? victim, (await victim.take()).id);
       await removeTokens(...tokens);
       const { id } = await words.plan([missing("acl-token")]);
       const held = await room.proxy.hold("answer", { method: "PUT", path: /^\/v1\/acl\/token\?/ });

@@ -1,12 +1,12 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { valuesKeptDays } from "../contract.ts";
-import type { RecoveryFiles } from "../files.ts";
+import type { PartialRestoreFiles } from "../files.ts";
 import { parsePlanItem } from "../plan-item.ts";
 import { loadResults } from "../results.ts";
 import { parseSelections } from "../rows.ts";
 import { selectsAcls } from "../selection.ts";
-import type { RecoveryRecord, RecoveryStore } from "../store.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 
 /** What Snapkeep's own writes took from Consul's knowledge of links, so that a policy can be restored a second time. */
 export type EarlierPlans = {
@@ -17,8 +17,8 @@ export type EarlierPlans = {
 };
 
 export async function readEarlierPlans(
-  { store, files, clock }: { store: RecoveryStore; files: RecoveryFiles; clock: Clock },
-  dc: Pick<RecoveryRecord, "clusterId" | "datacenter">,
+  { store, files, clock }: { store: PartialRestoreStore; files: PartialRestoreFiles; clock: Clock },
+  dc: Pick<PartialRestoreRecord, "clusterId" | "datacenter">,
 ): Promise<EarlierPlans> {
   const found: EarlierPlans = { oldIds: new Map(), erased: new Map() };
   const rows = await store.appliedIn(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));

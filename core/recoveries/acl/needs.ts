@@ -1,4 +1,4 @@
-import type { RecoverableKind } from "../contract.ts";
+import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../plan-archive.ts";
 import { linkIds, linkNames } from "../records/acl.ts";
 import { type PlainFields, textIn } from "../records/kind.ts";
@@ -6,8 +6,8 @@ import { type AclSet, nameOf } from "./acl-set.ts";
 import type { LiveAcls } from "./live-acls.ts";
 
 /** The records of the snapshot without which this one doesn't work. */
-export function needsOf(kind: RecoverableKind, body: PlainFields, snapshot: AclSet): WantedRecord[] {
-  const named = (of: RecoverableKind, names: readonly string[]) =>
+export function needsOf(kind: RestorableKind, body: PlainFields, snapshot: AclSet): WantedRecord[] {
+  const named = (of: RestorableKind, names: readonly string[]) =>
     names.flatMap((name) => snapshot.named(of, name) ?? []);
   switch (kind) {
     case "acl-token":

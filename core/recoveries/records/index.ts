@@ -1,4 +1,4 @@
-import type { RecoverableKind } from "../contract.ts";
+import type { RestorableKind } from "../contract.ts";
 import { aclAuthMethod } from "./acl-auth-method.ts";
 import { aclBindingRule } from "./acl-binding-rule.ts";
 import { aclPolicy } from "./acl-policy.ts";
@@ -23,14 +23,14 @@ const endpoints: readonly KindEndpoint[] = [
 
 const kindsFirst = ["proxy-defaults", "service-defaults", "service-resolver"];
 
-export function endpointOf(kind: RecoverableKind): KindEndpoint {
+export function endpointOf(kind: RestorableKind): KindEndpoint {
   const found = endpoints.find((one) => one.kind === kind);
   if (found === undefined) throw new Error(`No endpoint for ${kind}.`);
   return found;
 }
 
 /** Policies before roles, and defaults and resolvers before the entries that require them. */
-export function orderOf(kind: RecoverableKind, identity: string): number {
+export function orderOf(kind: RestorableKind, identity: string): number {
   const first = kindsFirst.findIndex((name) => identity.startsWith(`${name}/`));
   return endpoints.findIndex((one) => one.kind === kind) * 10 + (first < 0 ? kindsFirst.length : first);
 }

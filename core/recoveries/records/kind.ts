@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { Right } from "#core/consul/index.ts";
-import type { RecoverableKind } from "../contract.ts";
+import type { RestorableKind } from "../contract.ts";
 import type { Reading } from "../read-keys.ts";
 
 export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
@@ -23,7 +23,7 @@ export const accepted: Said = { status: 200, text: "" };
 
 /** How to find and write one kind of record. These endpoints don't support transactions. */
 export type KindEndpoint = {
-  kind: RecoverableKind;
+  kind: RestorableKind;
   /**
    * Converts a snapshot's record for its endpoint.
    * @param names of the policies and roles, by ID.

@@ -40,7 +40,7 @@ export type PreflightDeps = {
   clock: Clock;
   fingerprintKey: string;
   /** Other operations in the same datacenter. */
-  running: (clusterId: string, datacenter: string) => Promise<{ restores: number; recoveries: number }>;
+  running: (clusterId: string, datacenter: string) => Promise<{ restores: number; partialRestores: number }>;
 };
 
 export type PreflightTarget = { snapshotId: string; clusterId: string; datacenter: string };
@@ -87,11 +87,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
       const facts = known ?? (await factsOf(snapshotId));
       lines.push(...(await tokenFacts(target, token, { ...facts, ...current, primary })));
     }
-    const { restores, recoveries } = await deps.running(clusterId, datacenter);
+    const { restores, partialRestores } = await deps.running(clusterId, datacenter);
     lines.push(
       othersLine({
         restores: restores - ownRestores,
-        recoveries,
+        partialRestores,
         takes: await snapshots.runningIn(clusterId, datacenter),
       }),
     );

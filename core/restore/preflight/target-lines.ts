@@ -145,13 +145,13 @@ const unseenLine = (detail: string) =>
   });
 
 /** Other operations in the same datacenter. */
-export function othersLine(running: { restores: number; takes: number; recoveries: number }): CheckResult {
+export function othersLine(running: { restores: number; takes: number; partialRestores: number }): CheckResult {
   if (running.restores > 0)
     return block("others", "Another restore is running", {
       detail: "With two restores at once, the result would be undefined.",
       todo: "Wait until it finishes, then run the checks again.",
     });
-  if (running.recoveries > 0)
+  if (running.partialRestores > 0)
     return block("others", "A partial restore is running", {
       detail: "The restore would overwrite the keys it writes.",
       todo: "Wait until it finishes, then run the checks again.",

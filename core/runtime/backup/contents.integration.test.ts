@@ -13,7 +13,7 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { recoveryWords } from "#testing/recovery-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
@@ -206,7 +206,7 @@ it("after each kind of operation, no destination has a value, token or key that 
     },
     { timeoutMs: 120_000 },
   );
-  const partial = recoveryWords(() => snapkeep, snapshotId);
+  const partial = partialRestoreWords(() => snapkeep, snapshotId);
   const { id: plan } = await partial.plan([{ prefix: "payments/" }]);
   await lookAfter("a revealed value, a comparison, a drill and a plan");
   expect(await partial.apply(plan)).toMatchObject({ state: "applied" });

@@ -11,7 +11,7 @@ const creating = {
   "drills.start": ["drillId", "drills.get"],
   "restores.startPreflight": ["preflightId", "restores.preflight"],
   "restores.start": ["restoreId", "restores.get"],
-  "recoveries.plan": ["recoveryId", "recoveries.get"],
+  "recoveries.plan": ["partialRestoreId", "recoveries.get"],
   "drills.saveSchedule": ["drillScheduleId"],
   "schedules.save": ["scheduleId"],
   "retention.save": ["retentionId"],

@@ -6,7 +6,7 @@ import { LazyContent, LazyControl } from "#app/_ui/lazy.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PatternField } from "#app/_ui/pattern-field.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { type InView, prefixOfPattern, RecoveryBar } from "#app/(console)/recoveries/index.ts";
+import { type InView, prefixOfPattern, PartialRestoreBar } from "#app/(console)/recoveries/index.ts";
 import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";
@@ -111,7 +111,7 @@ export function KvPanel({ id, url, wide, onWide }: Props) {
           />
         </LazyControl>
       )}
-      <Recover id={id} inView={inViewOf(url.pattern, folder, entry)} />
+      <RestoreKeys id={id} inView={inViewOf(url.pattern, folder, entry)} />
     </Panel>
   );
 }
@@ -124,11 +124,11 @@ function inViewOf(pattern: string, folder: KeyChild | null, entry: KeyEntry | nu
   return prefix === null ? null : { type: "prefix", prefix };
 }
 
-function Recover({ id, inView }: { id: string; inView: InView | null }) {
+function RestoreKeys({ id, inView }: { id: string; inView: InView | null }) {
   if (inView === null) return null;
   return (
     <LazyControl>
-      <RecoveryBar id={id} inView={inView} />
+      <PartialRestoreBar id={id} inView={inView} />
     </LazyControl>
   );
 }

@@ -10,7 +10,7 @@ import { KeyName, keyWords } from "#app/_ui/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/reveal-form.tsx";
 import { useReveal } from "#app/_ui/reveal-form-timer.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { isRecoverable, RecoveryButton, recordChoice } from "#app/(console)/recoveries/index.ts";
+import { isRestorable, PartialRestoreButton, recordChoice } from "#app/(console)/recoveries/index.ts";
 import type { RecordRow } from "#core/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
 import { FieldTree } from "./field-tree.tsx";
@@ -36,9 +36,9 @@ export function RecordPane({ id, kind, identity, row, missing, onClose }: Props)
         <span className="grow row">
           <KeyName text={identity} charsMax={120} className={css.identity} />
         </span>
-        {row !== undefined && isRecoverable(kind, identity) && (
+        {row !== undefined && isRestorable(kind, identity) && (
           <Suspense>
-            <RecoveryButton
+            <PartialRestoreButton
               id={id}
               choice={{ chosen: recordChoice(kind, identity, nameOf(row)) }}
               label={keyWords(nameOf(row), 80)}

@@ -12,7 +12,7 @@ import type { Chosen } from "../_lib/rows.ts";
 import { CardHead, MetaLine, ofRow } from "./card-head.tsx";
 import { KeyDifference } from "./key-difference.tsx";
 import { RecordDifferenceBody } from "./record-difference.tsx";
-import { RecoverDifference } from "./recover-difference.tsx";
+import { RestoreDifference } from "./restore-difference.tsx";
 
 type Props = {
   comparison: Comparison;
@@ -46,7 +46,7 @@ export function DifferenceCard({ comparison, chosen, view, onView }: Props) {
   return (
     <Panel>
       <CardHead change={chosen.row?.change ?? null} label={label} closed={chosen.row?.closed ?? null}>
-        <RecoverDifference comparison={comparison} row={chosen.row} />
+        <RestoreDifference comparison={comparison} row={chosen.row} />
       </CardHead>
       {chosen.row !== null && <MetaLine {...ofRow(chosen.row)} />}
       {chosen.row?.byConsul != null && (

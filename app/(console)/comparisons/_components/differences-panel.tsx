@@ -17,7 +17,7 @@ import { toItems } from "../_lib/rows.ts";
 import { comparisonQuery } from "../queries.ts";
 import classes from "./differences.module.css";
 import { DifferencesList } from "./differences-list.tsx";
-import { RecoverRemoved } from "./recover-difference.tsx";
+import { RestoreRemoved } from "./restore-difference.tsx";
 
 type Props = {
   comparison: Comparison;
@@ -45,7 +45,7 @@ export function DifferencesPanel({ comparison, kind, list, rows, hidden, params,
             {formatNumber(count)} {count === 1 ? "differs" : "differ"}
           </span>
         }
-        actions={<RecoverRemoved comparison={comparison} kind={kind} />}
+        actions={<RestoreRemoved comparison={comparison} kind={kind} />}
       />
       {!hidden && (
         <div className={classes.filters}>

@@ -16,7 +16,7 @@ import { revealDifference } from "../actions.ts";
 import { valueQuery } from "../queries.ts";
 import { CardHead, MetaLine, ofRow } from "./card-head.tsx";
 import classes from "./reader.module.css";
-import { RecoverDifference } from "./recover-difference.tsx";
+import { RestoreDifference } from "./restore-difference.tsx";
 
 type Props = {
   comparison: Comparison;
@@ -62,7 +62,7 @@ export function KeyDifference({ comparison, keyId, row, view, onView }: Props) {
         closed={revealed.value === null ? rule : null}
       >
         {onView !== undefined && canSplit && <TextDiffSwitch view={view} onChange={onView} />}
-        <RecoverDifference comparison={comparison} row={row} />
+        <RestoreDifference comparison={comparison} row={row} />
       </CardHead>
       <MetaLine
         before={measureOf(data.before)}

@@ -1,13 +1,13 @@
 import strip from "#app/_ui/cli-strip.module.css";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { ManualLink } from "#app/_ui/manual-link.tsx";
-import type { RecoveryStep } from "#core/datacenters/contract.ts";
+import type { OutageStep } from "#core/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { ActionButton } from "./action-button.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";
 
-const sections: Record<RecoveryStep["name"], string> = {
+const sections: Record<OutageStep["name"], string> = {
   stale: "/manual/disaster-recovery#no-leader",
   start: "/manual/disaster-recovery#no-leader",
   wait: "/manual/troubleshooting#unhealthy-servers",
@@ -16,7 +16,7 @@ const sections: Record<RecoveryStep["name"], string> = {
 };
 
 /** What to do without a leader, from the least harmful step to the last resort. */
-export function NextSteps({ steps, dc }: { steps: readonly RecoveryStep[]; dc: Datacenter }) {
+export function NextSteps({ steps, dc }: { steps: readonly OutageStep[]; dc: Datacenter }) {
   return (
     <section aria-label="Next steps">
       <header className={split.tools}>

@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { approvalsQuery } from "../../schedules/index.ts";
-import { RecoveryDetail } from "../_components/recovery-detail.tsx";
-import { recoveryItemsQuery, recoveryQuery } from "../queries.ts";
+import { PartialRestoreDetail } from "../_components/partial-restore-detail.tsx";
+import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -10,11 +10,11 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return { title: (await params).id };
 }
 
-export default async function RecoveryPage({ params }: Props) {
+export default async function PartialRestorePage({ params }: Props) {
   const { id } = await params;
   return (
-    <Prefetch queries={[recoveryQuery(id), recoveryItemsQuery(id, ""), approvalsQuery]}>
-      <RecoveryDetail id={id} />
+    <Prefetch queries={[partialRestoreQuery(id), partialRestoreItemsQuery(id, ""), approvalsQuery]}>
+      <PartialRestoreDetail id={id} />
     </Prefetch>
   );
 }

@@ -12,7 +12,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import type { Recovery, RecoveryItem } from "#core/recoveries/contract.ts";
+import type { PartialRestore, PartialRestoreItem } from "#core/recoveries/contract.ts";
 import {
   actionWords,
   type Filter,
@@ -23,14 +23,14 @@ import {
   type Show,
   sizeWords,
 } from "../_lib/item-words.ts";
-import { countOf } from "../_lib/recovery-words.ts";
-import { recoveryItemsQuery } from "../queries.ts";
-import classes from "./recoveries.module.css";
+import { countOf } from "../_lib/partial-restore-words.ts";
+import { partialRestoreItemsQuery } from "../queries.ts";
+import classes from "./partial-restores.module.css";
 
 const params = { show: textParam };
 
 /** Every key and record of the plan, with its action and result. Names only, never values. */
-export function ItemsPanel({ row }: { row: Recovery }) {
+export function ItemsPanel({ row }: { row: PartialRestore }) {
   const [{ show: asked }, setParams] = useUrlState(params);
   const show = asked !== null && isShow(asked) ? asked : null;
   const { create, update, unchanged } = row.counts;
@@ -78,7 +78,7 @@ function Filters({ filters, chosen, onChoose }: FiltersProps) {
 }
 
 function Items({ id, show }: { id: string; show: Show | null }) {
-  const query = useInfiniteQuery(recoveryItemsQuery(id, show ?? ""));
+  const query = useInfiniteQuery(partialRestoreItemsQuery(id, show ?? ""));
   const rows = (query.data?.pages ?? []).flatMap((page) => page.rows);
   if (query.isPending) return <SkeletonList rows={8} />;
   if (query.data === undefined) {
@@ -114,7 +114,7 @@ function Items({ id, show }: { id: string; show: Show | null }) {
   );
 }
 
-function Item({ item }: { item: RecoveryItem }) {
+function Item({ item }: { item: PartialRestoreItem }) {
   const result = item.result === null ? null : resultStates[item.result];
   const parts = partsWords(item);
   return (

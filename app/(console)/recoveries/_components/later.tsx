@@ -3,9 +3,9 @@
 import { lazy } from "react";
 
 // Loaded only when the user selects something in a snapshot.
-export const RecoveryBar = lazy(() =>
-  import("./recovery-bar.tsx").then((module) => ({ default: module.RecoveryBar })),
+export const PartialRestoreBar = lazy(() =>
+  import("./partial-restore-bar.tsx").then((module) => ({ default: module.PartialRestoreBar })),
 );
-export const RecoveryButton = lazy(() =>
-  import("./recovery-button.tsx").then((module) => ({ default: module.RecoveryButton })),
+export const PartialRestoreButton = lazy(() =>
+  import("./partial-restore-button.tsx").then((module) => ({ default: module.PartialRestoreButton })),
 );

@@ -5,8 +5,8 @@ import { lazy, Suspense } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useChosen } from "../_lib/chosen-store.ts";
 
-const RecoveryTray = lazy(() =>
-  import("./recovery-tray.tsx").then((module) => ({ default: module.RecoveryTray })),
+const PartialRestoreTray = lazy(() =>
+  import("./partial-restore-tray.tsx").then((module) => ({ default: module.PartialRestoreTray })),
 );
 
 /** The items selected for a partial restore. Loads nothing while there are none. */
@@ -16,7 +16,7 @@ export function Tray({ id }: { id: string }) {
   if (chosen.length === 0 || data === undefined) return null;
   return (
     <Suspense>
-      <RecoveryTray row={data} chosen={chosen} />
+      <PartialRestoreTray row={data} chosen={chosen} />
     </Suspense>
   );
 }

@@ -5,16 +5,16 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { OwnToken } from "#app/_ui/own-token.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import type { Recovery } from "#core/recoveries/contract.ts";
-import { undoSentence } from "../_lib/recovery-words.ts";
-import { undoRecovery } from "../actions.ts";
+import type { PartialRestore } from "#core/recoveries/contract.ts";
+import { undoSentence } from "../_lib/partial-restore-words.ts";
+import { undoPartialRestore } from "../actions.ts";
 
-type Props = { row: Recovery; opened: boolean; onClose: () => void };
+type Props = { row: PartialRestore; opened: boolean; onClose: () => void };
 
 export function UndoDialog({ row, ...common }: Props) {
   const [reason, setReason] = useState("");
   const [token, setToken] = useState("");
-  const undo = useAction(undoRecovery, common.onClose);
+  const undo = useAction(undoPartialRestore, common.onClose);
   return (
     <ActionDialog
       {...common}

@@ -9,13 +9,13 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { Recovery } from "#core/recoveries/contract.ts";
-import { countOf } from "../_lib/recovery-words.ts";
+import type { PartialRestore } from "#core/recoveries/contract.ts";
+import { countOf } from "../_lib/partial-restore-words.ts";
 
 const UndoDialog = lazy(() => import("./undo-dialog.tsx").then((module) => ({ default: module.UndoDialog })));
 
 /** Offers to undo the restore. Explains the reason if that isn't possible. */
-export function UndoPanel({ row }: { row: Recovery }) {
+export function UndoPanel({ row }: { row: PartialRestore }) {
   const dialog = useDialog<string>();
   if (!row.canUndo && row.withoutUndoText === null && dialog.shown === null) return null;
   return (

@@ -1,8 +1,8 @@
 import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
 import { isOneOfSeveral } from "#core/contents/names.ts";
-import type { RecoverableKind } from "#core/recoveries/contract.ts";
+import type { RestorableKind } from "#core/recoveries/contract.ts";
 import type { Chosen } from "./chosen-store.ts";
-import { kindWords } from "./recoverable.ts";
+import { kindWords } from "./restorable.ts";
 
 const prefixCharsMax = 2_000;
 
@@ -34,6 +34,6 @@ export function prefixOfPattern(pattern: string): string | null {
 }
 
 /** @param name shown instead of the identity, which can be an ID. */
-export function recordChoice(kind: RecoverableKind, identity: string, name: string): Chosen {
+export function recordChoice(kind: RestorableKind, identity: string, name: string): Chosen {
   return { id: `${kind}:${identity}`, selection: { kind, identity }, words: `${kindWords[kind]} ${name}` };
 }

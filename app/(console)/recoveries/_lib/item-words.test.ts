@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { type RecoveryItem, recoveryActions, recoveryResults } from "#core/recoveries/contract.ts";
+import { type PartialRestoreItem, partialRestoreActions, partialRestoreResults } from "#core/recoveries/contract.ts";
 import { filtersOf, isShow, partsWords, sizeWords } from "./item-words.ts";
 
-const item: RecoveryItem = {
+const item: PartialRestoreItem = {
   key: "kv:YQ",
   kind: "kv",
   label: "a",
@@ -42,7 +42,7 @@ describe("the filters", () => {
     expect(filtersOf(counts)).toEqual([]);
   });
   it("are those that the server knows", () => {
-    for (const show of [...recoveryActions, ...recoveryResults]) expect(isShow(show), show).toBe(true);
+    for (const show of [...partialRestoreActions, ...partialRestoreResults]) expect(isShow(show), show).toBe(true);
     expect(isShow("toString")).toBe(false);
   });
 });

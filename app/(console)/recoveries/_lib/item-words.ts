@@ -1,9 +1,9 @@
 import { formatBytes } from "#app/_ui/format.ts";
 import type { StateName } from "#app/_ui/states.ts";
-import type { RecoveryCounts, RecoveryItem } from "#core/recoveries/contract.ts";
+import type { PartialRestoreCounts, PartialRestoreItem } from "#core/recoveries/contract.ts";
 
-type Action = RecoveryItem["action"];
-type Result = NonNullable<RecoveryItem["result"]>;
+type Action = PartialRestoreItem["action"];
+type Result = NonNullable<PartialRestoreItem["result"]>;
 
 export const actionWords = {
   create: { word: "Create", sign: "+", tone: "good" },
@@ -21,14 +21,14 @@ export const resultStates = {
 } as const satisfies Record<Result, { state: StateName; word: string }>;
 
 /** `812 B`, `812 B to 846 B`, `0 B`: the size of the live value and of the restored one. */
-export function sizeWords({ action, liveBytes, snapshotBytes }: RecoveryItem): string {
+export function sizeWords({ action, liveBytes, snapshotBytes }: PartialRestoreItem): string {
   if (action !== "update" || liveBytes === null) return formatBytes(snapshotBytes);
   if (liveBytes === snapshotBytes) return `${formatBytes(liveBytes)}, same size`;
   return `${formatBytes(liveBytes)} to ${formatBytes(snapshotBytes)}`;
 }
 
 /** The fields that an update changes, named as in Consul. */
-export function partsWords({ action, parts }: RecoveryItem): string {
+export function partsWords({ action, parts }: PartialRestoreItem): string {
   return action === "update" ? parts.join(", ") : "";
 }
 
@@ -36,7 +36,7 @@ export type Show = Action | Result;
 export type Filter = { show: Show; word: string; count: number };
 
 /** The filters with at least one item: planned actions, then results. */
-export function filtersOf(counts: RecoveryCounts): Filter[] {
+export function filtersOf(counts: PartialRestoreCounts): Filter[] {
   const all: Filter[] = [
     { show: "conflict", word: "Skipped", count: counts.conflict },
     { show: "refused", word: "Rejected", count: counts.refused },

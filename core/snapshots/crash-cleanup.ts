@@ -12,7 +12,7 @@ import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import { snapshotLabel } from "./targets.ts";
 
-export type RecoveryReport = {
+export type CleanupReport = {
   kept: number;
   failed: number;
   removed: number;
@@ -37,8 +37,8 @@ type Deps = {
  * Runs once at start, before any other operation: finishes the work of a killed process. A complete archive in the
  * store is verified again and kept, whatever its row says. Partials are removed, and started deletions are finished.
  */
-export async function recoverSnapshots(deps: Deps): Promise<RecoveryReport> {
-  const report: RecoveryReport = { kept: 0, failed: 0, removed: 0, partials: 0, left: 0 };
+export async function cleanUpSnapshots(deps: Deps): Promise<CleanupReport> {
+  const report: CleanupReport = { kept: 0, failed: 0, removed: 0, partials: 0, left: 0 };
   if (!(await deps.mountCheck.isThere())) {
     // Without the archive folder, nothing can be marked as failed, missing or deleted. The next start with the folder
     // does all of it.

@@ -4,8 +4,8 @@ import { Trouble } from "../lib/trouble.mjs";
 import { formatSeconds, toFigure } from "./statistics.mjs";
 
 /** A deleted prefix brought back, against Consul's own import of the same keys. */
-export async function measureRecover({ runs, keys, environment }) {
-  const program = inRepo("scripts", "bench", "recover.ts");
+export async function measurePartialRestore({ runs, keys, environment }) {
+  const program = inRepo("scripts", "bench", "partial-restore.ts");
   // From the sources, because it needs the database's native code.
   const args = ["--import", "tsx", program, String(keys), String(runs)];
   const { code, output } = await runNode(args, { env: environment });

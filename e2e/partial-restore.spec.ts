@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
-import type { Recovery } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/recoveries/contract.ts";
 import { aclWords } from "#testing/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
@@ -29,8 +29,8 @@ async function below(target: ConsulTarget, prefix: string): Promise<Record<strin
 
 const wanted = Object.fromEntries([...values].map(([key, value]) => [key, value.toString("base64")]));
 const idOf = (page: Page): string => new URL(page.url()).pathname.split("/").at(-1) ?? "";
-const recoveryOf = (page: Page): Promise<Recovery> =>
-  stored<Recovery>(page, `/api/v1/recoveries/${idOf(page)}`);
+const partialRestoreOf = (page: Page): Promise<PartialRestore> =>
+  stored<PartialRestore>(page, `/api/v1/recoveries/${idOf(page)}`);
 
 /** Opens a folder in the KV browser, selects it, and waits for the plan. */
 async function planFolder(page: Page, snapshotId: string, folder: string): Promise<void> {
@@ -75,15 +75,15 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   // A plan writes nothing.
   expect(await below(world.dc1, "shop/")).toEqual({});
 
-  const recover = page.getByRole("button", { name: "Restore 5 keys in dc1" });
-  await expect(recover).toHaveAttribute("aria-disabled", "true");
+  const restorePart = page.getByRole("button", { name: "Restore 5 keys in dc1" });
+  await expect(restorePart).toHaveAttribute("aria-disabled", "true");
   await page.getByLabel("Reason").fill("the shop was deleted, CHG-4821");
   await page.getByLabel("Reason").press("Tab");
-  await recover.click();
+  await restorePart.click();
   await expect(page.getByRole("heading", { name: "5 keys restored in dc1" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual(wanted);
   expect(await readKey(world.dc1, "shopping/list")).toBe("changed since");
-  expect(await recoveryOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
+  expect(await partialRestoreOf(page)).toMatchObject({ state: "applied", counts: { create: 5, applied: 5 } });
 
   await page.getByRole("button", { name: "Undo…" }).click();
   const dialog = page.getByRole("dialog", { name: "Undo 5 keys in dc1" });
@@ -94,7 +94,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await undo.click();
   await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual({});
-  expect(await recoveryOf(page)).toMatchObject({ state: "undone", counts: { undone: 5 } });
+  expect(await partialRestoreOf(page)).toMatchObject({ state: "undone", counts: { undone: 5 } });
 });
 
 test("keys written after the plan was created aren't changed, and the page shows it", async ({
@@ -131,7 +131,7 @@ test("a record of a kind that can come back is chosen in its table, beside a key
   await tray.getByRole("button", { name: "Review changes" }).click();
   await page.waitForURL(/\/recoveries\/./);
   await expect(page.getByText(/^\d+ keys and records$/)).toBeVisible();
-  const { selections } = await recoveryOf(page);
+  const { selections } = await partialRestoreOf(page);
   expect(selections.map((one) => Object.keys(one).sort())).toEqual([["identity", "kind"], ["prefix"]]);
 });
 

@@ -13,13 +13,13 @@ import { OwnToken } from "#app/_ui/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import type { OneRecovery } from "#core/recoveries/contract.ts";
+import type { OnePartialRestore } from "#core/recoveries/contract.ts";
 import { reasonCharsMax, reasonCharsMin } from "#core/restore/names.ts";
-import { recoverSentence } from "../_lib/recovery-words.ts";
-import { applyRecovery, requestRecovery } from "../actions.ts";
+import { partialRestoreSentence } from "../_lib/partial-restore-words.ts";
+import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
-export function RecoveryRail({ row }: { row: OneRecovery }) {
+export function PartialRestoreRail({ row }: { row: OnePartialRestore }) {
   const [reason, setReason] = useState("");
   const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
@@ -29,8 +29,8 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
   const apply = useAction((): Promise<ActionResult<unknown>> => {
     const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
     return needsApproval
-      ? requestRecovery(input)
-      : applyRecovery({ ...input, ...(token === "" ? {} : { token }) });
+      ? requestPartialRestore(input)
+      : applyPartialRestore({ ...input, ...(token === "" ? {} : { token }) });
   });
   const isRequested = needsApproval && apply.isSuccess;
   const missing = isRequested ? "Waiting for approval" : missingFor(row, reason, accepted);
@@ -80,7 +80,7 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
           loading={apply.isPending}
           onClick={() => apply.mutate()}
         >
-          {needsApproval ? "Request approval" : recoverSentence(row)}
+          {needsApproval ? "Request approval" : partialRestoreSentence(row)}
         </GuardedButton>
         {missing !== null && (
           <span className="fs12 t3" role="status">
@@ -98,7 +98,7 @@ export function RecoveryRail({ row }: { row: OneRecovery }) {
   );
 }
 
-function missingFor(row: OneRecovery, reason: string, accepted: readonly string[]): string | null {
+function missingFor(row: OnePartialRestore, reason: string, accepted: readonly string[]): string | null {
   if (row.counts.create + row.counts.update === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new one";
   if (accepted.length < row.warnings.length) return "Accept the warnings";

@@ -4,7 +4,7 @@ import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { KeyName, keyWords } from "#app/_ui/key-name.tsx";
 import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
 import { type Choice, folderChoice, keyChoice, prefixChoice } from "../_lib/choices.ts";
-import { RecoveryButton } from "./recovery-button.tsx";
+import { PartialRestoreButton } from "./partial-restore-button.tsx";
 import classes from "./tray.module.css";
 
 /** The selection in the KV browser: a key, a folder, or the matches of a prefix. */
@@ -14,7 +14,7 @@ export type InView =
   | { type: "prefix"; prefix: string };
 
 /** The footer of the KV browser, with the button that restores the current selection. */
-export function RecoveryBar({ id, inView }: { id: string; inView: InView }) {
+export function PartialRestoreBar({ id, inView }: { id: string; inView: InView }) {
   const choice = choiceOf(inView);
   const { text, isUtf8, size } = factsOf(inView);
   const reason = "reason" in choice ? choice.reason : null;
@@ -24,7 +24,7 @@ export function RecoveryBar({ id, inView }: { id: string; inView: InView }) {
         <KeyName text={text} isUtf8={isUtf8} charsMax={80} />
         <span className={`t3 fs12 ${reason === null ? "nowrap" : ""}`}>{reason ?? size}</span>
       </span>
-      <RecoveryButton id={id} choice={choice} label={keyWords(text, 80)} />
+      <PartialRestoreButton id={id} choice={choice} label={keyWords(text, 80)} />
     </div>
   );
 }

@@ -16,13 +16,13 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import type { PlanInput } from "#core/recoveries/contract.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { type Chosen, clearChosen, unchoose } from "../_lib/chosen-store.ts";
-import { planRecovery } from "../actions.ts";
+import { planPartialRestore } from "../actions.ts";
 import classes from "./tray.module.css";
 
 type Props = { row: SnapshotDetail; chosen: readonly Chosen[] };
 
 /** Shows the selected items and asks for the target. The next step is a plan, which writes nothing. */
-export function RecoveryTray({ row, chosen }: Props) {
+export function PartialRestoreTray({ row, chosen }: Props) {
   const [target, setTarget] = useState(() => ownDatacenter(row));
   const [token, setToken] = useState("");
   const plan = usePlan(row.id);
@@ -103,7 +103,7 @@ function toPlanInput(
 
 function usePlan(snapshotId: string) {
   const router = useRouter();
-  return useAction(planRecovery, ({ id }) => {
+  return useAction(planPartialRestore, ({ id }) => {
     clearChosen(snapshotId);
     router.push(`/recoveries/${id}`);
   });

@@ -1,21 +1,21 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import type { Recovery, RecoveryItem, RecoveryState, Selection } from "#core/recoveries/contract.ts";
+import type { PartialRestore, PartialRestoreItem, PartialRestoreState, Selection } from "#core/recoveries/contract.ts";
 import { startConsulServer } from "./consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "./consul-http.ts";
 import { startFaultProxy } from "./fault-proxy.ts";
 import { clusterId, type createAsk, startRuntime, type TestRuntimeOptions } from "./runtime.ts";
 import { waitFor } from "./wait-for.ts";
 
-export type RecoveryRoom = Awaited<ReturnType<typeof openRecoveryRoom>>;
+export type PartialRestoreRoom = Awaited<ReturnType<typeof openPartialRestoreRoom>>;
 type Ask = Pick<ReturnType<typeof createAsk>, "execute">;
-const underWay: readonly RecoveryState[] = ["planning", "applying", "undoing"];
+const underWay: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
 /**
  * A server with ACLs, a fault proxy in front, and a Snapkeep that uses the proxy.
  * @param prepare creates the data of the first snapshot.
  */
-export async function openRecoveryRoom(
+export async function openPartialRestoreRoom(
   prepare: (target: ConsulTarget) => Promise<void>,
   more: Partial<TestRuntimeOptions> = {},
 ) {
@@ -39,7 +39,7 @@ export async function openRecoveryRoom(
       await snapkeep.stop();
       snapkeep = await startRuntime({ ...options, ...with_, dataFolder });
     },
-    ...recoveryWords(() => snapkeep, taken.id),
+    ...partialRestoreWords(() => snapkeep, taken.id),
     /** The files of recoveries, by name. */
     files: () => readdirSync(path.join(snapkeep.dataFolder, "recoveries")).sort(),
     /** Everything in Snapkeep's log and database. */
@@ -59,9 +59,9 @@ export async function openRecoveryRoom(
 }
 
 /** Helpers for tests of partial restores, for a runtime in this or another process. */
-export function recoveryWords(ask: () => Ask, snapshotId: string) {
-  const get = (id: string): Promise<Recovery> => ask().execute("recoveries.get", { id });
-  const settled = (id: string): Promise<Recovery> =>
+export function partialRestoreWords(ask: () => Ask, snapshotId: string) {
+  const get = (id: string): Promise<PartialRestore> => ask().execute("recoveries.get", { id });
+  const settled = (id: string): Promise<PartialRestore> =>
     waitFor(
       `recovery ${id} to be settled`,
       async () => {
@@ -74,8 +74,8 @@ export function recoveryWords(ask: () => Ask, snapshotId: string) {
     const input = { snapshotId, clusterId, datacenter, selections, token };
     return (await ask().execute("recoveries.plan", input)).id;
   };
-  async function items(id: string, show?: string): Promise<RecoveryItem[]> {
-    const rows: RecoveryItem[] = [];
+  async function items(id: string, show?: string): Promise<PartialRestoreItem[]> {
+    const rows: PartialRestoreItem[] = [];
     let cursor: string | undefined;
     do {
       const page = await ask().execute("recoveries.items", { id, show, cursor, limit: 500 });

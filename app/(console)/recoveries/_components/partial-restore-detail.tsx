@@ -13,21 +13,21 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { StaleBanner } from "#app/_ui/stale-banner.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { OneRecovery, RecoveryState } from "#core/recoveries/contract.ts";
+import type { OnePartialRestore, PartialRestoreState } from "#core/recoveries/contract.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
-import { isMoving, recoveryMeaning, recoveryState, recoveryVerdict } from "../_lib/recovery-words.ts";
-import { recoveryItemsQuery, recoveryQuery } from "../queries.ts";
+import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
+import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 import { ItemsPanel } from "./items-panel.tsx";
-import { RecoveryFacts } from "./recovery-facts.tsx";
-import { RecoveryRail } from "./recovery-rail.tsx";
-import { RecoveryVerdict } from "./recovery-verdict.tsx";
+import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
+import { PartialRestoreRail } from "./partial-restore-rail.tsx";
+import { PartialRestoreVerdict } from "./partial-restore-verdict.tsx";
 import { UndoPanel } from "./undo-panel.tsx";
 
 // Loaded on demand: each belongs to one state of a partial restore.
 
 /** A partial restore: the plan, its result, and how to undo it. */
-export function RecoveryDetail({ id }: { id: string }) {
-  const query = useQuery(recoveryQuery(id));
+export function PartialRestoreDetail({ id }: { id: string }) {
+  const query = useQuery(partialRestoreQuery(id));
   const row = query.data;
   return (
     <>
@@ -60,9 +60,9 @@ export function RecoveryDetail({ id }: { id: string }) {
   );
 }
 
-function Detail({ row }: { row: OneRecovery }) {
+function Detail({ row }: { row: OnePartialRestore }) {
   const now = useNow(60_000);
-  const shown = recoveryState(row.state);
+  const shown = partialRestoreState(row.state);
   useItemsAfter(row.id, row.state);
   return (
     <>
@@ -74,17 +74,17 @@ function Detail({ row }: { row: OneRecovery }) {
       <div className={layout.grid}>
         <div className={layout.column}>
           {row.approvalText !== null && <PendingApprovals />}
-          <RecoveryVerdict row={row} />
+          <PartialRestoreVerdict row={row} />
           {row.state !== "planning" && <ItemsPanel row={row} />}
           <Announcement
             goesOn={isMoving(row) || row.state === "planned"}
-            words={`${recoveryVerdict(row)}. ${recoveryMeaning(row)}`}
+            words={`${partialRestoreVerdict(row)}. ${partialRestoreMeaning(row)}`}
           />
         </div>
         <div className={layout.column}>
-          {row.state === "planned" && <RecoveryRail row={row} />}
+          {row.state === "planned" && <PartialRestoreRail row={row} />}
           <UndoPanel row={row} />
-          <RecoveryFacts row={row} />
+          <PartialRestoreFacts row={row} />
         </div>
       </div>
     </>
@@ -92,12 +92,12 @@ function Detail({ row }: { row: OneRecovery }) {
 }
 
 /** The results of the items are known when the state changes, so they are loaded again. */
-function useItemsAfter(id: string, state: RecoveryState): void {
+function useItemsAfter(id: string, state: PartialRestoreState): void {
   const client = useQueryClient();
   const before = useRef(state);
   useEffect(() => {
     if (before.current === state) return;
     before.current = state;
-    void client.invalidateQueries({ queryKey: recoveryItemsQuery(id, "").queryKey.slice(0, 2) });
+    void client.invalidateQueries({ queryKey: partialRestoreItemsQuery(id, "").queryKey.slice(0, 2) });
   }, [client, id, state]);
 }

@@ -1,8 +1,8 @@
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import type { Shown } from "#app/_ui/states.ts";
 import { type StateName, states } from "#app/_ui/states.ts";
-import type { Recovery, RecoveryCounts, RecoveryState, Selection } from "#core/recoveries/contract.ts";
-import { kindWords } from "./recoverable.ts";
+import type { PartialRestore, PartialRestoreCounts, PartialRestoreState, Selection } from "#core/recoveries/contract.ts";
+import { kindWords } from "./restorable.ts";
 
 const stateNames = {
   planning: ["running", "Planning"],
@@ -15,16 +15,16 @@ const stateNames = {
   undoing: ["running", "Undoing"],
   undone: ["cancelled", "Undone"],
   "undone-partial": ["warning", "Partly undone"],
-} as const satisfies Record<RecoveryState, readonly [StateName, string]>;
+} as const satisfies Record<PartialRestoreState, readonly [StateName, string]>;
 
 /** The state of a partial restore as shown in a row. */
-export function recoveryState(state: RecoveryState): Shown {
+export function partialRestoreState(state: PartialRestoreState): Shown {
   const [name, word] = stateNames[state];
   return { name, word, tone: states[name].tone };
 }
 
 /** In these states, the page polls every second. */
-export function isMoving(row: Pick<Recovery, "state">): boolean {
+export function isMoving(row: Pick<PartialRestore, "state">): boolean {
   return row.state === "planning" || row.state === "applying" || row.state === "undoing";
 }
 
@@ -35,7 +35,7 @@ function nounOf(selections: readonly Selection[]): readonly [one: string, many: 
   return records === selections.length ? ["record", "records"] : ["key or record", "keys and records"];
 }
 
-type Chosen = { counts: RecoveryCounts; selections: readonly Selection[] };
+type Chosen = { counts: PartialRestoreCounts; selections: readonly Selection[] };
 
 /** The count with its noun: `15 keys`. */
 export function countOf({ selections }: Pick<Chosen, "selections">, count: number): string {
@@ -60,18 +60,18 @@ export function planWords({ counts, selections }: Chosen): string {
 }
 
 /** The text of the button: what is restored, and where. */
-export function recoverSentence(row: Pick<Recovery, "counts" | "selections" | "datacenter">): string {
+export function partialRestoreSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
   return `Restore ${countOf(row, row.counts.create + row.counts.update)} in ${row.datacenter}`;
 }
 
-export function undoSentence(row: Pick<Recovery, "counts" | "selections" | "datacenter">): string {
+export function undoSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
   return `Undo ${countOf(row, row.counts.applied)} in ${row.datacenter}`;
 }
 
-type Row = Pick<Recovery, "state" | "counts" | "selections" | "datacenter">;
+type Row = Pick<PartialRestore, "state" | "counts" | "selections" | "datacenter">;
 
 /** The sentence that the page opens with. */
-export function recoveryVerdict(row: Row): string {
+export function partialRestoreVerdict(row: Row): string {
   const { state, counts, datacenter } = row;
   switch (state) {
     case "planning":
@@ -102,7 +102,7 @@ export function recoveryVerdict(row: Row): string {
 }
 
 /** What the state means for the datacenter. */
-export function recoveryMeaning({ state, counts, datacenter }: Row): string {
+export function partialRestoreMeaning({ state, counts, datacenter }: Row): string {
   switch (state) {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing is written yet.`;

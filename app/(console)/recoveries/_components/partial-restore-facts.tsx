@@ -5,14 +5,14 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
-import type { Recovery } from "#core/recoveries/contract.ts";
-import { keyTextOf, selectionWords } from "../_lib/recovery-words.ts";
-import classes from "./recoveries.module.css";
+import type { PartialRestore } from "#core/recoveries/contract.ts";
+import { keyTextOf, selectionWords } from "../_lib/partial-restore-words.ts";
+import classes from "./partial-restores.module.css";
 
 const chipsMax = 12;
 
 /** Includes the ID that the audit log uses. */
-export function RecoveryFacts({ row }: { row: Recovery }) {
+export function PartialRestoreFacts({ row }: { row: PartialRestore }) {
   const facts: Fact[] = [
     {
       label: "Snapshot",

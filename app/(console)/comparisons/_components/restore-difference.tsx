@@ -7,10 +7,10 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { LazyControl } from "#app/_ui/lazy.tsx";
 import {
   chooseAll,
-  isRecoverable,
+  isRestorable,
   keyChoice,
   missingRecords,
-  RecoveryButton,
+  PartialRestoreButton,
   recordChoice,
   selectionsMax,
 } from "#app/(console)/recoveries/index.ts";
@@ -25,10 +25,10 @@ import { removedQuery } from "../queries.ts";
 function choiceOf({ kind, label, name, change }: DifferenceRow) {
   if (change !== "removed" && change !== "changed") return null;
   if (name !== null) return keyChoice(name);
-  return isRecoverable(kind, label) ? { chosen: recordChoice(kind, label, label) } : null;
+  return isRestorable(kind, label) ? { chosen: recordChoice(kind, label, label) } : null;
 }
 
-export function RecoverDifference({
+export function RestoreDifference({
   comparison,
   row,
 }: {
@@ -40,13 +40,13 @@ export function RecoverDifference({
   if (row === null || choice === null || from === null) return null;
   return (
     <LazyControl>
-      <RecoveryButton id={from} choice={choice} label={row.label} />
+      <PartialRestoreButton id={from} choice={choice} label={row.label} />
     </LazyControl>
   );
 }
 
 /** `Recover the 3 removed` */
-export function RecoverRemoved({ comparison, kind }: { comparison: Comparison; kind: KindDifference }) {
+export function RestoreRemoved({ comparison, kind }: { comparison: Comparison; kind: KindDifference }) {
   const client = useQueryClient();
   const from = comparison.a.snapshotId;
   const choose = useMutation({
@@ -58,7 +58,7 @@ export function RecoverRemoved({ comparison, kind }: { comparison: Comparison; k
       if (from !== null) chooseAll(from, choices);
     },
   });
-  const records = isRecoverable(kind.kind, "") ? kind.kind : null;
+  const records = isRestorable(kind.kind, "") ? kind.kind : null;
   const isMany = kind.removed > selectionsMax;
   if (from === null || kind.removed === 0) return null;
   if (records === null && (kind.kind !== "kv" || isMany)) return null;

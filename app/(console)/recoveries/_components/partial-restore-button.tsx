@@ -15,7 +15,7 @@ type Props = {
 };
 
 /** Adds an item to the selection for a partial restore. */
-export function RecoveryButton({ id, choice, label }: Props) {
+export function PartialRestoreButton({ id, choice, label }: Props) {
   const chosen = "chosen" in choice ? choice.chosen : null;
   const reason = "reason" in choice ? choice.reason : null;
   const all = useChosen(id);

@@ -7,13 +7,13 @@ import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
-import { recoveryListQuery } from "../queries.ts";
-import { RecoveriesPanel } from "./recoveries-panel.tsx";
+import { partialRestoreListQuery } from "../queries.ts";
+import { PartialRestoresPanel } from "./partial-restores-panel.tsx";
 
 /** All partial restores, newest first. */
-export function RecoveriesView() {
+export function PartialRestoresView() {
   const { cursor, snapshot, input, toCursor } = useListParams();
-  const list = useQuery(recoveryListQuery(input));
+  const list = useQuery(partialRestoreListQuery(input));
   return (
     <>
       <Crumbs items={[{ label: "Restores", href: "/restores" }, { label: "Partial restores" }]} />
@@ -25,7 +25,7 @@ export function RecoveriesView() {
         failed="Could not load partial restores"
         goesOn="This doesn't affect a running partial restore."
       >
-        {(page) => <RecoveriesPanel page={page} cursor={cursor} onCursor={toCursor} />}
+        {(page) => <PartialRestoresPanel page={page} cursor={cursor} onCursor={toCursor} />}
       </ListFrame>
     </>
   );

@@ -2,24 +2,24 @@ import { describe, expect, it } from "vitest";
 import {
   consulsOwn,
   isConsulsOwn,
-  type RecoveryCounts,
-  recoveryStates,
+  type PartialRestoreCounts,
+  partialRestoreStates,
   type Selection,
 } from "#core/recoveries/contract.ts";
-import { isRecoverable } from "./recoverable.ts";
+import { isRestorable } from "./restorable.ts";
 import {
   isMoving,
   keyTextOf,
   planWords,
-  recoverSentence,
-  recoveryMeaning,
-  recoveryState,
-  recoveryVerdict,
+  partialRestoreSentence,
+  partialRestoreMeaning,
+  partialRestoreState,
+  partialRestoreVerdict,
   selectionWords,
   undoSentence,
-} from "./recovery-words.ts";
+} from "./partial-restore-words.ts";
 
-const none: RecoveryCounts = {
+const none: PartialRestoreCounts = {
   create: 0,
   update: 0,
   unchanged: 0,
@@ -32,7 +32,7 @@ const none: RecoveryCounts = {
 };
 const prefix: Selection = { prefix: "checkout/" };
 const policy: Selection = { kind: "acl-policy", identity: "operators" };
-const plan = (counts: Partial<RecoveryCounts>, selections: Selection[] = [prefix]) => ({
+const plan = (counts: Partial<PartialRestoreCounts>, selections: Selection[] = [prefix]) => ({
   counts: { ...none, ...counts },
   selections,
   datacenter: "dc1",
@@ -56,7 +56,7 @@ describe("a plan", () => {
   });
 
   it("counts on its button only what is written", () => {
-    expect(recoverSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe("Restore 15 keys in dc1");
+    expect(partialRestoreSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe("Restore 15 keys in dc1");
     expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe("Undo 14 keys in dc1");
   });
 });
@@ -64,28 +64,28 @@ describe("a plan", () => {
 describe("the verdict", () => {
   it("is all there only where all of it is", () => {
     const row = { ...plan({ create: 3, applied: 2, conflict: 1 }), state: "partial" } as const;
-    expect(recoveryVerdict(row)).toBe("Only 2 keys restored");
-    expect(recoveryVerdict({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } })).toBe(
+    expect(partialRestoreVerdict(row)).toBe("Only 2 keys restored");
+    expect(partialRestoreVerdict({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } })).toBe(
       "3 keys restored in dc1",
     );
   });
 
   it("is green only for a complete recovery", () => {
-    expect(recoveryStates.filter((state) => recoveryState(state).tone === "good")).toEqual(["applied"]);
+    expect(partialRestoreStates.filter((state) => partialRestoreState(state).tone === "good")).toEqual(["applied"]);
   });
 
   it("never says that nothing was written where it is not known", () => {
     const row = { ...plan({ create: 3, applied: 1, unknown: 2 }), state: "interrupted" } as const;
-    expect(recoveryMeaning(row)).toBe(
+    expect(partialRestoreMeaning(row)).toBe(
       "For 2, it is unknown whether they were written. See the list for details.",
     );
-    expect(recoveryMeaning(row)).not.toContain("not sent");
+    expect(partialRestoreMeaning(row)).not.toContain("not sent");
   });
 
   it("moves while something is done, and in no other state", () => {
-    const moving = recoveryStates.filter((state) => isMoving({ state }));
+    const moving = partialRestoreStates.filter((state) => isMoving({ state }));
     expect(moving).toEqual(["planning", "applying", "undoing"]);
-    for (const state of moving) expect(recoveryState(state).tone).toBe("run");
+    for (const state of moving) expect(partialRestoreState(state).tone).toBe("run");
   });
 });
 
@@ -96,12 +96,12 @@ describe("selectable items", () => {
       ...consulsOwn.policies.map((id): [string, string] => ["acl-policy", id]),
     ];
     for (const [kind, identity] of own) {
-      expect(isRecoverable(kind, identity)).toBe(false);
+      expect(isRestorable(kind, identity)).toBe(false);
       expect(isConsulsOwn(kind, identity)).toBe(true);
     }
-    expect(isRecoverable("config-entry", "api-gateway/any")).toBe(true);
-    expect(isRecoverable("acl-policy", "operators")).toBe(true);
-    expect(isRecoverable("session", "any")).toBe(false);
+    expect(isRestorable("config-entry", "api-gateway/any")).toBe(true);
+    expect(isRestorable("acl-policy", "operators")).toBe(true);
+    expect(isRestorable("session", "any")).toBe(false);
   });
 });
 

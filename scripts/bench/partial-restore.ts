@@ -5,7 +5,7 @@ import path from "node:path";
 import { runConsul } from "#testing/consul-cli.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { deleteTree, readTree, recoveryWords, writeKeys } from "#testing/recovery-room.ts";
+import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const [keyCount = 10_000, runs = 3] = process.argv.slice(2).map(Number);
@@ -20,7 +20,7 @@ const keys = Array.from({ length: keyCount }, (_, at) => ({
 await writeKeys(target, keys);
 const snapkeep = await startRuntime({ consulAddress: target.httpAddress });
 const { id: snapshotId } = await snapkeep.take();
-const words = recoveryWords(() => snapkeep, snapshotId);
+const words = partialRestoreWords(() => snapkeep, snapshotId);
 const file = path.join(makeTempFolder("snapkeep-bench-recover-"), "export.json");
 // The format of `consul kv export`.
 writeFileSync(
@@ -42,7 +42,7 @@ async function assertAllThere(): Promise<void> {
 
 const times = { plan: [] as number[], apply: [] as number[], whole: [] as number[], import: [] as number[] };
 
-async function recover(): Promise<void> {
+async function restorePart(): Promise<void> {
   await deleteTree(target, "bench/");
   let id = "";
   const planMs = await timed(async () => {
@@ -62,7 +62,7 @@ async function rival(): Promise<void> {
 }
 
 for (let run = 0; run < runs; run += 1) {
-  for (const work of run % 2 === 0 ? [recover, rival] : [rival, recover]) await work();
+  for (const work of run % 2 === 0 ? [restorePart, rival] : [rival, restorePart]) await work();
 }
 
 console.log(JSON.stringify(times));

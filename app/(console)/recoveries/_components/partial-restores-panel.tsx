@@ -4,19 +4,19 @@ import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-c
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import type { Recovery, RecoveryPage } from "#core/recoveries/contract.ts";
-import { keyTextOf, recoveryState, recoveryVerdict, selectionWords } from "../_lib/recovery-words.ts";
+import type { PartialRestore, PartialRestorePage } from "#core/recoveries/contract.ts";
+import { keyTextOf, partialRestoreState, partialRestoreVerdict, selectionWords } from "../_lib/partial-restore-words.ts";
 
 /** `checkout/… and 2 more` */
-function partWords({ selections }: Recovery): string {
+function partWords({ selections }: PartialRestore): string {
   const [first, ...rest] = selections;
   if (first === undefined) return "";
   const words = selectionWords(first, keyTextOf);
   return rest.length === 0 ? words : `${words} and ${rest.length} more`;
 }
 
-const columns: readonly Column<Recovery>[] = [
-  stateColumn(({ state }) => recoveryState(state)),
+const columns: readonly Column<PartialRestore>[] = [
+  stateColumn(({ state }) => partialRestoreState(state)),
   startColumn("Planned", (row) => ({
     at: row.plannedAt,
     href: `/recoveries/${row.id}`,
@@ -35,14 +35,14 @@ const columns: readonly Column<Recovery>[] = [
       </bdi>
     ),
   },
-  { head: "Result", className: "t2", phone: "line", cell: recoveryVerdict },
+  { head: "Result", className: "t2", phone: "line", cell: partialRestoreVerdict },
   { head: "Snapshot", className: "mono", cell: ({ snapshotId }) => snapshotId },
   { head: "Started by", className: "t2", cell: ({ byName }) => byName },
 ];
 
-type Props = { page: RecoveryPage; cursor: string | null; onCursor: (cursor: string | null) => void };
+type Props = { page: PartialRestorePage; cursor: string | null; onCursor: (cursor: string | null) => void };
 
-export function RecoveriesPanel(props: Props) {
+export function PartialRestoresPanel(props: Props) {
   return (
     <PagedTable
       label="Partial restores"

@@ -1,4 +1,4 @@
-import type { consulsOwn, RecoverableKind } from "#core/recoveries/contract.ts";
+import type { consulsOwn, RestorableKind } from "#core/recoveries/contract.ts";
 
 export const kindWords = {
   "prepared-query": "Prepared query",
@@ -9,7 +9,7 @@ export const kindWords = {
   "acl-binding-rule": "Binding rule",
   "config-entry": "Config entry",
   intention: "Intention",
-} as const satisfies Record<RecoverableKind, string>;
+} as const satisfies Record<RestorableKind, string>;
 
 // Held to the contract by its type; its code would bring zod into the browser.
 const own: typeof consulsOwn = {
@@ -18,7 +18,7 @@ const own: typeof consulsOwn = {
 };
 
 /** False for records that Consul creates itself. */
-export function isRecoverable(kind: string, identity: string): kind is RecoverableKind {
+export function isRestorable(kind: string, identity: string): kind is RestorableKind {
   const isOwn =
     (kind === "config-entry" && own.configEntries.some((one) => identity.startsWith(`${one}/`))) ||
     (kind === "acl-policy" && own.policies.some((id) => id === identity));

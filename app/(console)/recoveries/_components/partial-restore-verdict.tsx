@@ -7,26 +7,26 @@ import { ProgressBar } from "#app/_ui/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { states } from "#app/_ui/states.ts";
 import { checkHref } from "#core/kernel/manual.ts";
-import type { Recovery } from "#core/recoveries/contract.ts";
-import { isMoving, recoveryMeaning, recoveryState, recoveryVerdict } from "../_lib/recovery-words.ts";
-import classes from "./recoveries.module.css";
+import type { PartialRestore } from "#core/recoveries/contract.ts";
+import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
+import classes from "./partial-restores.module.css";
 
 /** Says first what the plan does or did, and what it skips. */
-export function RecoveryVerdict({ row }: { row: Recovery }) {
-  const shown = recoveryState(row.state);
+export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
+  const shown = partialRestoreState(row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   return (
     <Panel aria-label="Result">
       <div className={layout.verdict}>
         <Glyph tone={shown.tone} icon={states[shown.name].icon} size="lg" />
         <div className="grow">
-          <h2>{recoveryVerdict(row)}</h2>
-          <p>{row.waitingText ?? recoveryMeaning(row)}</p>
+          <h2>{partialRestoreVerdict(row)}</h2>
+          <p>{row.waitingText ?? partialRestoreMeaning(row)}</p>
         </div>
       </div>
       {isMoving(row) && (
         <div className={classes.bar}>
-          <ProgressBar percent={percent} label={recoveryVerdict(row)} />
+          <ProgressBar percent={percent} label={partialRestoreVerdict(row)} />
         </div>
       )}
       {row.outcomeText !== null && !saysItAll(row) && (
@@ -58,6 +58,6 @@ export function RecoveryVerdict({ row }: { row: Recovery }) {
 }
 
 /** In these states, the verdict already contains the counts. */
-function saysItAll({ state }: Recovery): boolean {
+function saysItAll({ state }: PartialRestore): boolean {
   return state === "planned" || state === "applied" || state === "undone";
 }
