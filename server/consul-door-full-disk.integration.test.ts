@@ -68,9 +68,9 @@ describe.each([
     expect(row).toMatchObject({ state: "failed", failureCode: "storage_full", archiveBytes: null });
     expect(row.failureText).toMatch(noCopyText);
     await waitFor("the alert", async () => {
-      const { alarms } = await snapkeep.execute("alerts.list", {});
+      const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
       return (
-        alarms.some(({ condition, detail }) => condition === "failing" && noCopyText.test(detail)) || null
+        alerts.some(({ condition, detail }) => condition === "failing" && noCopyText.test(detail)) || null
       );
     });
   });

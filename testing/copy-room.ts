@@ -106,8 +106,8 @@ async function openRoom(consul: SingleServer, settings: Partial<SaveDestinationI
     /** The open alerts about copies and the database. */
     async alerts(of = snapkeep): Promise<string[]> {
       await of.runtime.watch();
-      const { alarms } = await of.execute("alerts.list", {});
-      return alarms.flatMap(({ condition, endedAt, title, detail }) =>
+      const { alarms: alerts } = await of.execute("alerts.list", {});
+      return alerts.flatMap(({ condition, endedAt, title, detail }) =>
         ["copies", "records"].includes(condition) && endedAt === null ? [`${title} ${detail}`] : [],
       );
     },

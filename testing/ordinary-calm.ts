@@ -30,8 +30,8 @@ async function checkCalmDay(model: Model, world: OrdinaryWorld): Promise<boolean
   await checkTruths(model, world);
   expect(model.taken.length - before, "snapshots have stopped").toBe(3);
 
-  const { alarms } = await snapkeep.execute("alerts.list", {});
-  const open = alarms.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const says = (text: string): boolean => open.some(({ title }) => title.includes(text));
   await checkCopies(model, world, (name) => says(` ${name} `));
   await checkRetention(model, world, { before, says });

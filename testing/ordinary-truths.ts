@@ -73,8 +73,8 @@ export async function checkTruths(model: Model, world: OrdinaryWorld): Promise<v
   await settle(world);
   const { snapkeep } = world;
   const rows = await snapkeep.listRows();
-  const { alarms } = await snapkeep.execute("alerts.list", {});
-  const isTold = alarms.some(({ condition, endedAt }) => condition === "copies" && endedAt === null);
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  const isTold = alerts.some(({ condition, endedAt }) => condition === "copies" && endedAt === null);
   const destinations = await destinationsOf(world);
   const here = await archivesIn(path.join(world.dataFolder, "archives"));
   const stored = new Map<string, Set<string>>();

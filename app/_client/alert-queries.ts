@@ -1,4 +1,4 @@
-import type { AlarmView, AlertList } from "#core/notifications/contract.ts";
+import type { AlertView, AlertList } from "#core/notifications/contract.ts";
 import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 
@@ -6,7 +6,7 @@ import { datacenterLabel } from "./datacenter-label.ts";
 export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_000 });
 
 /** The title with the datacenter named as on other pages. */
-export const shortTitle = ({ title, clusterId, clusterName, datacenter }: AlarmView): string =>
+export const shortTitle = ({ title, clusterId, clusterName, datacenter }: AlertView): string =>
   clusterId === null || datacenter === null
     ? title
     : title.replace(`${datacenter} in ${clusterName}`, datacenterLabel({ clusterId, clusterName, datacenter }));

@@ -37,8 +37,8 @@ it("a webhook gets every entry in order, also those of an outage and a restart, 
     snapkeep.execute("tokens.create", { name, grants: [{ role: "viewer" }] });
   const alert = async () => {
     await snapkeep.runtime.watch();
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    return alarms.find(({ condition, endedAt }) => condition === "audit-feed" && endedAt === null) ?? null;
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    return alerts.find(({ condition, endedAt }) => condition === "audit-feed" && endedAt === null) ?? null;
   };
   await createToken("before");
   await waitFor(

@@ -48,8 +48,8 @@ afterAll(async () => {
 it("steady growth raises an alert that names the record type and the folder, although the early snapshots are gone", async () => {
   expect((await snapkeep.listRows()).length).toBeLessThan(4);
   await snapkeep.runtime.watch();
-  const { alarms } = await snapkeep.execute("alerts.list", {});
-  expect(alarms.find(({ condition }) => condition === "size")).toMatchObject({
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  expect(alerts.find(({ condition }) => condition === "size")).toMatchObject({
     title: expect.stringMatching(
       /^The snapshots of dc1 in default have grown from 1\.\d MB to 2\.\d MB since /,
     ),

@@ -36,8 +36,8 @@ const removal = async () => (await snapkeep.execute("changes.list", dc)).removal
 const states = async () => (await snapkeep.execute("removals.list", {})).rows.map(({ state }) => state);
 const alerts = async () => {
   await snapkeep.runtime.watch();
-  const { alarms, datacenters } = await snapkeep.execute("alerts.list", {});
-  const open = alarms.filter(({ endedAt }) => endedAt === null);
+  const { alarms: alerts, datacenters } = await snapkeep.execute("alerts.list", {});
+  const open = alerts.filter(({ endedAt }) => endedAt === null);
   return { open: open.map(({ condition }) => condition), condition: datacenters[0]?.condition, alarms: open };
 };
 /** Runs the timed check, ten minutes after the first snapshot without the records. */
@@ -104,9 +104,9 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
 
   await checkRemovals();
   expect(await removal()).toMatchObject({ state: "open" });
-  const { open, condition, alarms } = await alerts();
+  const { open, condition, alarms: openAlerts } = await alerts();
   expect({ open, condition }).toEqual({ open: ["removal"], condition: "removal" });
-  expect(alarms[0]).toMatchObject({
+  expect(openAlerts[0]).toMatchObject({
     severity: "critical",
     title: "dc1 in default has lost 120 of 120 keys.",
     detail: expect.stringContaining("between 2027-03-04 12:00 UTC and 2027-03-04 13:00 UTC"),

@@ -10,14 +10,14 @@ import { type Message, send } from "./index.ts";
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 const open = createTargetPolicy(true);
-const alarm = {
+const alert = {
   key: "c-1/dc1/overdue",
   severity: "critical" as const,
   title: "dc1 in <prod> & *co* has no good snapshot.",
   detail: "The objective is 1 h.",
   since: "2026-12-19T02:00:00.000Z",
 };
-const message: Message = { id: "nd-1", kind: "raised", link: "https://snapkeep.test", alarms: [alarm] };
+const message: Message = { id: "nd-1", kind: "raised", link: "https://snapkeep.test", alarms: [alert] };
 
 type Got = { path: string; headers: IncomingMessage["headers"]; text: string };
 let server: Server;
@@ -91,20 +91,20 @@ it("Teams gets an adaptive card without markdown", async () => {
   const [body] = await bodyOf("teams", { kind: "resolved" });
   const { content, contentType } = body.attachments[0];
   expect(contentType).toBe("application/vnd.microsoft.card.adaptive");
-  expect(content.body[0].inlines[0].text).toBe(`Resolved: ${alarm.title}`);
+  expect(content.body[0].inlines[0].text).toBe(`Resolved: ${alert.title}`);
   expect(JSON.stringify(content.body)).not.toContain('"TextBlock"');
 });
 
 it("PagerDuty opens and closes one incident per alert, and a test closes itself", async () => {
-  const other = { ...alarm, key: "c-1/dc2/overdue", severity: "warning" as const };
-  const opened = await bodyOf("pagerduty", { alarms: [alarm, other] });
+  const other = { ...alert, key: "c-1/dc2/overdue", severity: "warning" as const };
+  const opened = await bodyOf("pagerduty", { alarms: [alert, other] });
   expect(opened.map(({ event_action, dedup_key }) => `${event_action} ${dedup_key}`)).toEqual([
     "trigger snapkeep/c-1/dc1/overdue",
     "trigger snapkeep/c-1/dc2/overdue",
   ]);
   expect(opened[0]).toMatchObject({
     routing_key: "R0UT1NG",
-    payload: { severity: "critical", source: alarm.key },
+    payload: { severity: "critical", source: alert.key },
   });
   got = [];
   expect((await bodyOf("pagerduty", { kind: "resolved" })).map((event) => event.event_action)).toEqual([
@@ -119,7 +119,7 @@ it("PagerDuty opens and closes one incident per alert, and a test closes itself"
 
 it("ntfy gets the topic in its JSON, and the token", async () => {
   const [body] = await bodyOf("ntfy");
-  expect(body).toMatchObject({ topic: "backups", title: alarm.title, priority: 5, click: message.link });
+  expect(body).toMatchObject({ topic: "backups", title: alert.title, priority: 5, click: message.link });
   expect(got[0]).toMatchObject({ path: "/", headers: { authorization: "Bearer tk_1" } });
 });
 
@@ -127,7 +127,7 @@ it.each(["slack", "teams", "ntfy", "pagerduty", "webhook"] as const)(
   "%s links to the manual",
   async (kind) => {
     const manual = "https://snapkeep.test/manual/alert/overdue";
-    expect(JSON.stringify(await bodyOf(kind, { alarms: [{ ...alarm, manual }] }))).toContain(manual);
+    expect(JSON.stringify(await bodyOf(kind, { alarms: [{ ...alert, manual }] }))).toContain(manual);
   },
 );
 
@@ -135,7 +135,7 @@ it("a webhook can be checked with its secret", async () => {
   await send(configOf("webhook"), message, open);
   const [{ headers, text } = { headers: {}, text: "" }] = got;
   const body = new Webhook(secret).verify(text, headers as Record<string, string>);
-  expect(body).toMatchObject({ type: "alarm.raised", data: { alarms: [alarm] } });
+  expect(body).toMatchObject({ type: "alarm.raised", data: { alarms: [alert] } });
 });
 
 describe("e-mail", () => {
@@ -176,7 +176,7 @@ describe("e-mail", () => {
     });
 
   it("arrives as plain text with the alert as its subject", async () => {
-    await send(config(), { ...message, alarms: [{ ...alarm, title: "dc1 has no good snapshot." }] }, open);
+    await send(config(), { ...message, alarms: [{ ...alert, title: "dc1 has no good snapshot." }] }, open);
     expect(mails[0]).toMatch(/^Subject: dc1 has no good snapshot\.\r$/m);
     expect(mails[0]).toContain("The objective is 1 h.");
   });

@@ -9,7 +9,7 @@ import { slack } from "./slack.ts";
 import { teams } from "./teams.ts";
 import { webhook } from "./webhook.ts";
 
-export { type AlarmText, type Message, titleOf } from "./message.ts";
+export { type AlertText, type Message, titleOf } from "./message.ts";
 export { postJson, sendHttp } from "./send-http.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { type Severity, worstFirst } from "./names.ts";
 
 /** An alert about a datacenter or about Snapkeep itself. */
-export type AlarmText = {
+export type AlertText = {
   /** Identifies a datacenter and a condition. It is the same from the first to the last message. */
   key: string;
   severity: Severity;
@@ -19,7 +19,7 @@ export type AlarmText = {
 export type Message = {
   id: string;
   kind: "raised" | "repeated" | "resolved" | "test" | "snapshot";
-  alarms: readonly AlarmText[];
+  alarms: readonly AlertText[];
   /** The data about a snapshot. Only webhooks get it. */
   snapshot?: object;
   /** The page that shows the alerts. */
@@ -29,7 +29,7 @@ export type Message = {
 /** A single attempt to send a message. */
 export type Try = {
   /** Channels that send alerts one by one call this after each, so that a retry doesn't send it again. */
-  arrived: (alarm: AlarmText) => void;
+  arrived: (alert: AlertText) => void;
   /** Aborts a slow attempt. */
   signal?: AbortSignal;
 };
@@ -52,17 +52,17 @@ const kinds = {
 const lineCharsMax = 1_000;
 
 /** "dc1 in prod has no leader and 29 more" */
-export function titleOf(alarms: readonly Pick<AlarmText, "title">[]): string {
-  const [first] = alarms;
+export function titleOf(alerts: readonly Pick<AlertText, "title">[]): string {
+  const [first] = alerts;
   if (first === undefined) return "";
-  return alarms.length === 1
+  return alerts.length === 1
     ? first.title
-    : `${first.title.replace(/\.$/, "")} and ${alarms.length - 1} more`;
+    : `${first.title.replace(/\.$/, "")} and ${alerts.length - 1} more`;
 }
 
 /** The first line of a message: the title of its only alert, or the number of alerts. */
-export const headline = ({ kind, alarms }: Message): string =>
-  alarms.length === 0 ? "Snapkeep" : cut(`${kinds[kind]}${titleOf(alarms.toSorted(worstFirst))}`);
+export const headline = ({ kind, alarms: alerts }: Message): string =>
+  alerts.length === 0 ? "Snapkeep" : cut(`${kinds[kind]}${titleOf(alerts.toSorted(worstFirst))}`);
 
 /**
  * The text below the headline: the details of a single alert, or one line per alert with critical ones first. If they
@@ -70,13 +70,13 @@ export const headline = ({ kind, alarms }: Message): string =>
  * @param bytesOf the size of a line.
  */
 export function lines(
-  { alarms, link }: Message,
+  { alarms: alerts, link }: Message,
   bytesMax = Number.POSITIVE_INFINITY,
   bytesOf = (line: string): number => Buffer.byteLength(line) + 1,
 ): string[] {
-  const all = alarms
+  const all = alerts
     .toSorted(worstFirst)
-    .map(({ title, detail }) => (alarms.length === 1 ? detail : `${title} ${detail}`.trim()))
+    .map(({ title, detail }) => (alerts.length === 1 ? detail : `${title} ${detail}`.trim()))
     .filter((line) => line !== "")
     .map((line) => cut(line));
   const restOf = (count: number) => `and ${count} more: ${link}`;
@@ -93,7 +93,7 @@ export function lines(
 }
 
 /** The section of the manual about the alert in the headline. */
-export const manualOf = ({ alarms }: Message): string | undefined => alarms.toSorted(worstFirst)[0]?.manual;
+export const manualOf = ({ alarms: alerts }: Message): string | undefined => alerts.toSorted(worstFirst)[0]?.manual;
 
 /** The last lines of a message in plain text. */
 export function linkLines(message: Message): string[] {

@@ -72,9 +72,9 @@ it.each(["ntfy", "teams", "slack"] as const)(
 it("ntfy shows an alert without details, and not its own word for an empty message", async () => {
   const { taken, url } = await serverWith(limits.ntfy);
   const message = outage(1);
-  const alarms = message.alarms.map((alarm) => ({ ...alarm, detail: "" }));
-  await send(channelConfig.parse({ kind: "ntfy", url }), { ...message, alarms }, createTargetPolicy(true));
-  expect(JSON.parse(taken[0] ?? "").message).toBe(alarms[0]?.title);
+  const alerts = message.alarms.map((alert) => ({ ...alert, detail: "" }));
+  await send(channelConfig.parse({ kind: "ntfy", url }), { ...message, alarms: alerts }, createTargetPolicy(true));
+  expect(JSON.parse(taken[0] ?? "").message).toBe(alerts[0]?.title);
 });
 
 it("PagerDuty gets the rest of a large outage with the next try, and nothing twice", async () => {

@@ -9,14 +9,14 @@ const summaryMax = 1_024;
  */
 export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
   { url, routingKey, caFile },
-  { kind, alarms, link },
+  { kind, alarms: alerts, link },
   targets,
   { arrived, signal },
 ) => {
   const extra = { caFile, secrets: [routingKey] };
-  for (const alarm of alarms) {
+  for (const alert of alerts) {
     signal?.throwIfAborted();
-    const { key, severity, title, detail, since, manual } = alarm;
+    const { key, severity, title, detail, since, manual } = alert;
     const event = {
       routing_key: routingKey,
       dedup_key: `snapkeep/${key}`,
@@ -34,7 +34,7 @@ export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
       },
     };
     await postJson(url, event, targets, extra);
-    arrived(alarm);
+    arrived(alert);
     // Closes the test incident immediately, so that it doesn't wake anyone for long.
     if (kind === "test") await postJson(url, { ...event, event_action: "resolve" }, targets, extra);
   }

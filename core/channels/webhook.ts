@@ -12,9 +12,9 @@ export const webhook: Channel<{ url: string; secret: string }> = (
   targets,
 ) => {
   const now = new Date();
-  const { id, kind, alarms, snapshot, link } = message;
+  const { id, kind, alarms: alerts, snapshot, link } = message;
   const [type, data] =
-    kind === "snapshot" ? ["snapshot.changed", { ...snapshot, link }] : [`alarm.${kind}`, { alarms, link }];
+    kind === "snapshot" ? ["snapshot.changed", { ...snapshot, link }] : [`alarm.${kind}`, { alarms: alerts, link }];
   const body = JSON.stringify({ type, timestamp: now.toISOString(), data });
   const headers = {
     "content-type": "application/json",

@@ -127,8 +127,8 @@ describe.skipIf(!hasS3)("a bucket in trouble", () => {
     await copies();
     const titles = async () => {
       await snapkeep.runtime.watch();
-      const { alarms } = await snapkeep.execute("alerts.list", {});
-      return alarms.filter(({ condition, endedAt }) => condition === "copies" && endedAt === null);
+      const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+      return alerts.filter(({ condition, endedAt }) => condition === "copies" && endedAt === null);
     };
     await proxy.use(refusal(403, "InvalidObjectState"), { method: "GET", path: new RegExp(id) });
     nowMs += 30 * dayMs + 1;
@@ -155,8 +155,8 @@ describe.skipIf(!hasS3)("a bucket in trouble", () => {
     await copies();
     nowMs += hourMs;
     await snapkeep.runtime.watch();
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    expect(alarms.map(({ title }) => title)).toContain("The files in far can't be listed.");
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    expect(alerts.map(({ title }) => title)).toContain("The files in far can't be listed.");
   });
 
   it("whose address answers everything with a page is put on hold", async () => {

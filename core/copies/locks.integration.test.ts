@@ -102,8 +102,8 @@ describe.skipIf(!hasS3)("a bucket whose locks follow the rules", () => {
     await proxy.use(s3Refusal(403, "AccessDenied"), { method: "PUT", path: /retention/ });
     const alerts = async () => {
       await snapkeep.runtime.watch();
-      const { alarms } = await snapkeep.execute("alerts.list", {});
-      return alarms.filter(({ condition, endedAt }) => condition === "locks" && endedAt === null);
+      const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+      return alerts.filter(({ condition, endedAt }) => condition === "locks" && endedAt === null);
     };
     nowMs = Date.parse(midnight(1)) + 2 * hourMs;
     expect(await copies()).toMatchObject([

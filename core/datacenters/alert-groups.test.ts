@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 
 const datacenterOf = (path: string) => {
@@ -11,7 +11,7 @@ const alert = (path: string, condition: string, severity: string, detail = "") =
   ({
     ...{ id: `${path} ${condition}`, ...datacenterOf(path), condition, severity, detail },
     ...{ title: `${path} ${condition}.`, action: null, since: "2026-07-23T02:00:00.000Z" },
-  }) as AlarmView;
+  }) as AlertView;
 const known = ["a/1", "a/2", "a/3", "b/1", "b/2"].map((path) => ({
   health: datacenterOf(path) as DatacenterHealth,
   denial: path.startsWith("b") ? "ACL not found" : null,
@@ -20,7 +20,7 @@ const sizes = new Map([
   ["a", 3],
   ["b", 2],
 ]);
-const grouped = (...alerts: AlarmView[]) =>
+const grouped = (...alerts: AlertView[]) =>
   groupAlerts(alerts, known, sizes).map((group) =>
     `${group.severity} ${group.datacenters.length}: ${group.title} ${group.detail}`.trim(),
   );

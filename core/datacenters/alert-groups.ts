@@ -4,7 +4,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { AlarmView, ConditionName } from "#core/notifications/contract.ts";
+import type { AlertView, ConditionName } from "#core/notifications/contract.ts";
 import type { AlertGroup } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
@@ -12,7 +12,7 @@ import { deniedText, replaceToken } from "./verdict.ts";
 
 type Known = Pick<Situation, "health" | "denial">;
 type Words = Pick<AlertGroup, "title" | "detail" | "action">;
-type Members = readonly [AlarmView, ...AlarmView[]];
+type Members = readonly [AlertView, ...AlertView[]];
 
 /** The title for several datacenters. Any other condition needs a decision for each datacenter, so it isn't grouped. */
 const titles: Partial<Record<ConditionName, (who: string) => string>> = {
@@ -49,13 +49,13 @@ const urgent: readonly ConditionName[] = [
   "restore",
   "repairs",
 ];
-const rankOf = ({ condition }: AlarmView): number =>
+const rankOf = ({ condition }: AlertView): number =>
   urgent.includes(condition) ? urgent.indexOf(condition) : urgent.length;
 
-const isOutage = ({ condition }: AlarmView) => condition === "unreachable" || condition === "no-leader";
-const isConsequence = ({ condition }: AlarmView) => condition in consequences;
+const isOutage = ({ condition }: AlertView) => condition === "unreachable" || condition === "no-leader";
+const isConsequence = ({ condition }: AlertView) => condition in consequences;
 
-function ownCause({ id, condition, clusterId, datacenter, detail }: AlarmView): string {
+function ownCause({ id, condition, clusterId, datacenter, detail }: AlertView): string {
   if (datacenter === null || !(condition in titles)) return id;
   // A destination serves several clusters, and gives all of them the same error.
   const isOfDestination = (condition === "copies" || condition === "locks") && detail !== "";
@@ -68,15 +68,15 @@ function ownCause({ id, condition, clusterId, datacenter, detail }: AlarmView): 
  * @param sizes how many datacenters each cluster has
  */
 export function groupAlerts(
-  alerts: readonly AlarmView[],
+  alerts: readonly AlertView[],
   known: readonly Known[],
   sizes: ReadonlyMap<string, number>,
 ): AlertGroup[] {
   const outages = new Map(alerts.filter(isOutage).map((alert) => [keyOf(alert), alert]));
   const denials = new Map(known.map(({ health, denial }) => [keyOf(health), denial]));
   const inCluster = groupBy(known, ({ health }): string | null => health.clusterId);
-  const denialOf = (alert: AlarmView) => (isConsequence(alert) ? (denials.get(keyOf(alert)) ?? null) : null);
-  const causeOf = (alert: AlarmView): string => {
+  const denialOf = (alert: AlertView) => (isConsequence(alert) ? (denials.get(keyOf(alert)) ?? null) : null);
+  const causeOf = (alert: AlertView): string => {
     const outage = isConsequence(alert) ? outages.get(keyOf(alert)) : undefined;
     if (outage !== undefined) return ownCause(outage);
     return denialOf(alert) === null ? ownCause(alert) : `token ${alert.clusterId}`;
@@ -99,14 +99,14 @@ export function groupAlerts(
     .map(({ rank: _, ...group }) => group);
 }
 
-function datacentersOf(all: readonly Pick<AlarmView, "clusterId" | "clusterName" | "datacenter">[]) {
+function datacentersOf(all: readonly Pick<AlertView, "clusterId" | "clusterName" | "datacenter">[]) {
   const datacenters = all.flatMap(({ clusterId, clusterName, datacenter }) =>
     clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
   );
   return [...new Map(datacenters.map((dc) => [keyOf(dc), dc])).values()];
 }
 
-const tokenWords = (alert: AlarmView, denial: string): Words => ({
+const tokenWords = (alert: AlertView, denial: string): Words => ({
   title: `${deniedText(alert)}.`,
   detail: sentence(denial),
   action: replaceToken,
@@ -137,7 +137,7 @@ function wordsOf(all: Members, datacenters: AlertGroup["datacenters"], sizes: Re
 }
 
 /** The sentences that are true for all of them. */
-function sharedDetail(alerts: readonly AlarmView[]): string {
+function sharedDetail(alerts: readonly AlertView[]): string {
   const [first = [], ...others] = alerts.map(({ detail }) => detail.split(/(?<=\.) /));
   return sentences(...first.filter((one) => others.every((its) => its.includes(one))));
 }

@@ -1,5 +1,5 @@
 import type { UnreachedCluster } from "#core/clusters/contract.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
 import type { Known } from "./situations.ts";
@@ -9,7 +9,7 @@ import { verdictOf } from "./verdict.ts";
 type Fleet = {
   situations: readonly Known[];
   unreached: UnreachedCluster[];
-  alerts: readonly AlarmView[];
+  alerts: readonly AlertView[];
   /** How many datacenters each cluster has, including those that the viewer can't see. */
   sizes: ReadonlyMap<string, number>;
 };

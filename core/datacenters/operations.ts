@@ -7,7 +7,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { alertList } from "#core/notifications/contract.ts";
-import type { NotificationService } from "#core/notifications/index.ts";
+import type { AlertService } from "#core/notifications/index.ts";
 import type { ScheduleService } from "#core/schedules/index.ts";
 import { datacenterTarget } from "#core/snapshots/index.ts";
 import {
@@ -28,7 +28,7 @@ type Deps = {
   datacenters: DatacenterService;
   clusters: Pick<ClusterService, "get">;
   health: Pick<HealthMonitor, "datacenters">;
-  notifications: Pick<NotificationService, "list" | "open">;
+  alerts: Pick<AlertService, "list" | "open">;
   schedules: Pick<ScheduleService, "list">;
   clock: Clock;
 };
@@ -94,7 +94,7 @@ function pageOperations({ datacenters, clusters }: Deps) {
 }
 
 /** Every list of datacenters is here, because each has their verdicts. */
-function listOperations({ datacenters, health, notifications, schedules, clock }: Deps) {
+function listOperations({ datacenters, health, alerts, schedules, clock }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
   async function withVerdicts<One extends Datacenter>(caller: Caller, all: readonly One[]) {
     const kindOf = await datacenters.kinds(viewerOf(caller));
@@ -138,7 +138,7 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
       ...{ ...reading, auditAction: "alert.list" },
       target: () => ({ kind: "alert", id: null, label: "alerts" }),
       run: async ({ caller }) => {
-        const list = await notifications.list(viewerOf(caller));
+        const list = await alerts.list(viewerOf(caller));
         return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
       },
     }),
@@ -148,7 +148,7 @@ function listOperations({ datacenters, health, notifications, schedules, clock }
       output: schedulesAnswer,
       ...{ ...reading, target, auditAction: "schedule.list" },
       run: async ({ caller, reach }) =>
-        answerOf(await schedules.list(reach), await notifications.open(viewerOf(caller)), clock.nowMs()),
+        answerOf(await schedules.list(reach), await alerts.open(viewerOf(caller)), clock.nowMs()),
     }),
   };
 }

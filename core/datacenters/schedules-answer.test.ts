@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import type { ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
 import { answerOf } from "./schedules-answer.ts";
 
@@ -20,7 +20,7 @@ function dc(
     ...change,
   } as ScheduledDatacenter;
 }
-const alarm = (datacenter: string, severity: AlarmView["severity"], title: string): AlarmView => ({
+const alert = (datacenter: string, severity: AlertView["severity"], title: string): AlertView => ({
   id: title,
   clusterId: "c-1",
   clusterName: "prod",
@@ -35,9 +35,9 @@ const alarm = (datacenter: string, severity: AlarmView["severity"], title: strin
   told: [],
   silence: null,
 });
-const answer = (datacenters: ScheduledDatacenter[], alarms: AlarmView[] = [], enabled = true) => {
+const answer = (datacenters: ScheduledDatacenter[], alerts: AlertView[] = [], enabled = true) => {
   const schedules = [{ id: "d-1", enabled }] as ScheduleList["schedules"];
-  const { tone, title, detail } = answerOf({ places: datacenters, schedules }, alarms, now);
+  const { tone, title, detail } = answerOf({ places: datacenters, schedules }, alerts, now);
   return `${tone}: ${title}. ${detail}`;
 };
 
@@ -45,11 +45,11 @@ it("is good only when every datacenter has a schedule, a good last run and no al
   const fine = [dc("dc1", "verified"), dc("dc2", "verified")];
   expect(answer(fine)).toMatch(/^good: Both datacenters are backed up on schedule\./);
   expect(answer(fine.slice(0, 1))).toMatch(/^good: dc1 is backed up on schedule\./);
-  const gone = [alarm("dc1", "critical", "dc1 lost 90% of its keys.")];
+  const gone = [alert("dc1", "critical", "dc1 lost 90% of its keys.")];
   expect(answer(fine, gone)).toMatch(/^bad: dc1 lost 90% of its keys\./);
-  expect(answer(fine, [alarm("dc1", "warning", "The archive is small.")])).toMatch(/^warn: The archive/);
-  expect(answer(fine, [alarm("dc1", "notice", "A server is down.")])).toMatch(/^good/);
-  expect(answer(fine, [{ ...(gone[0] as AlarmView), endedAt: "2026-07-23T03:00:00Z" }])).toMatch(/^good/);
+  expect(answer(fine, [alert("dc1", "warning", "The archive is small.")])).toMatch(/^warn: The archive/);
+  expect(answer(fine, [alert("dc1", "notice", "A server is down.")])).toMatch(/^good/);
+  expect(answer(fine, [{ ...(gone[0] as AlertView), endedAt: "2026-07-23T03:00:00Z" }])).toMatch(/^good/);
   expect(answer(fine, [], false)).toMatch(/^warn: Snapshots of dc1 and dc2 are paused\./);
   for (const state of ["stale", "missed", "skipped"])
     expect(answer([dc("dc1", state)])).toMatch(/^warn: The last run of dc1 left no good snapshot\./);

@@ -1,7 +1,7 @@
 import { type NameOf, namesAmong } from "#core/clusters/names.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, someOf } from "#core/kernel/words.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import type { ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
 import type { RunState } from "#core/schedules/names.ts";
 import type { SchedulesAnswer } from "./contract.ts";
@@ -12,13 +12,13 @@ const namesMax = 3;
 /** Says whether all datacenters are backed up, based on the worst known problem. */
 export function answerOf(
   { places: datacenters, schedules }: ScheduleList,
-  alarms: readonly AlarmView[],
+  alerts: readonly AlertView[],
   now: number,
 ): SchedulesAnswer {
   const nameOf = namesAmong(datacenters);
   const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
-  const open = alarms.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
-  const about = (dc: ScheduledDatacenter): AlarmView | null =>
+  const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
+  const about = (dc: ScheduledDatacenter): AlertView | null =>
     open.find((one) => one.clusterId === dc.clusterId && one.datacenter === dc.datacenter) ?? null;
   const nothing = { alarm: null, without: null };
   const is = (...states: RunState[]) =>

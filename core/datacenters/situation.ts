@@ -1,6 +1,6 @@
 import type { LiveState, Loss } from "#core/changes/contract.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import type { Fact } from "#core/protection/contract.ts";
 import type { Quorum } from "./quorum.ts";
 
@@ -14,7 +14,7 @@ export type Situation = {
   denial: string | null;
   live: Pick<LiveState, "check" | "losses" | "removal">;
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
-  alerts: readonly AlarmView[];
+  alerts: readonly AlertView[];
   facts: readonly Pick<Fact, "name" | "state" | "title">[];
   quorum: Quorum | null;
   nowMs: number;

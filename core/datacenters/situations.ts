@@ -8,7 +8,7 @@ import { noSuch } from "#core/kernel/errors.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
-import type { NotificationService } from "#core/notifications/index.ts";
+import type { AlertService } from "#core/notifications/index.ts";
 import type { Fact } from "#core/protection/contract.ts";
 import type { ProtectionService } from "#core/protection/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
@@ -24,7 +24,7 @@ export type SituationDeps = {
   clusters: Pick<ClusterService, "client">;
   health: Pick<HealthMonitor, "datacenters">;
   losses: Pick<Losses, "all" | "of">;
-  notifications: Pick<NotificationService, "open">;
+  alerts: Pick<AlertService, "open">;
   protection: Pick<ProtectionService, "factsOf">;
   clock: Clock;
 };
@@ -61,7 +61,7 @@ export function createSituations(deps: SituationDeps) {
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
       only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
-      deps.notifications.open(viewer),
+      deps.alerts.open(viewer),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter }) => {
       const key = keyOf({ clusterId, datacenter });

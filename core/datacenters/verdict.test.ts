@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Loss, MissingPart, Removal } from "#core/changes/contract.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import { verdictKinds } from "./names.ts";
 import { nowOf } from "./now.ts";
 import type { Situation } from "./situation.ts";
@@ -82,7 +82,7 @@ const removal = {
   lastFull: snapshot,
 } as Removal;
 const alert = (condition: string, severity: string, title: string) =>
-  ({ condition, severity, title, detail: "", action: null }) as AlarmView;
+  ({ condition, severity, title, detail: "", action: null }) as AlertView;
 const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
   ...all,
   live: { ...all.live, ...change },

@@ -34,7 +34,7 @@ export const newDrillScheduleId = (): string => randomId("ls");
 export const newScheduleId = (): string => randomId("h");
 export const newChannelId = (): string => randomId("n");
 export const newDeliveryId = (): string => randomId("nd");
-export const newAlarmId = (): string => randomId("a");
+export const newAlertId = (): string => randomId("a");
 export const newSilenceId = (): string => randomId("q");
 export const newApprovalId = (): string => randomId("y");
 export const newDestinationId = (): string => randomId("e");

@@ -21,7 +21,7 @@ const action = z.discriminatedUnion("kind", [
   }),
   z.object({ kind: z.literal("link"), label: z.string(), href: z.string() }),
 ]);
-const alarm = z.object({
+const alert = z.object({
   id: z.string(),
   clusterId: z.string().nullable(),
   clusterName: z.string(),
@@ -55,10 +55,10 @@ export const alertList = z.object({
     }),
   ),
   /** Open alerts first, sorted by severity, then ended ones. */
-  alarms: z.array(alarm),
+  alarms: z.array(alert),
 });
 export type AlertList = z.infer<typeof alertList>;
-export type AlarmView = AlertList["alarms"][number];
+export type AlertView = AlertList["alarms"][number];
 
 const scope = {
   /** null: every cluster, and Snapkeep itself. */

@@ -1,6 +1,6 @@
 import { setTimeout as after } from "node:timers/promises";
 import { type ChannelConfig, channelConfig } from "#core/channels/contract.ts";
-import { type AlarmText, type Message, send } from "#core/channels/index.ts";
+import { type AlertText, type Message, send } from "#core/channels/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import { type Clock, hasCome } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -12,7 +12,7 @@ import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
-import type { ChannelRecord, DeliveryRecord, NotificationStore } from "./store.ts";
+import type { ChannelRecord, DeliveryRecord, AlertStore } from "./store.ts";
 
 /** One day in total. After that, users must read the alerts on the page. */
 const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
@@ -34,7 +34,7 @@ export function knownChannelConfig(
 
 /** Sends saved messages, and retries for one day. */
 export function createDeliveries(deps: {
-  store: NotificationStore;
+  store: AlertStore;
   box: SecretBox;
   targets: TargetPolicy;
   isRehearsal: boolean;
@@ -57,14 +57,14 @@ export function createDeliveries(deps: {
       return finish(delivery, "failed", { text });
     }
     const message = readMessage(delivery);
-    const arrived: AlarmText[] = [];
+    const arrived: AlertText[] = [];
     // Saved before the attempt, because after a crash the outcome would be unknown.
     await store.updateDelivery(delivery.id, {
       messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
     });
     try {
       const text = await send(configOf(channel), message, targets, {
-        arrived: (alarm) => arrived.push(alarm),
+        arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
       await finish(delivery, "sent", { text, attempts: delivery.attempts + 1 });
@@ -76,7 +76,7 @@ export function createDeliveries(deps: {
 
   async function tryLater(
     delivery: DeliveryRecord,
-    tried: { channel: ChannelRecord; message: StoredMessage; arrived: AlarmText[]; error: unknown },
+    tried: { channel: ChannelRecord; message: StoredMessage; arrived: AlertText[]; error: unknown },
   ): Promise<void> {
     const { channel, message, arrived } = tried;
     const fault = toAppError(tried.error);
@@ -85,7 +85,7 @@ export function createDeliveries(deps: {
     log.warn({ channel: channel.name, reason: text }, "notification could not be delivered");
     const left: StoredMessage = {
       ...message,
-      alarms: message.alarms.filter((alarm) => !arrived.includes(alarm)),
+      alarms: message.alarms.filter((alert) => !arrived.includes(alert)),
       arrived: [...(message.arrived ?? []), ...arrived],
       mayHaveArrived: message.mayHaveArrived === true || fault.code === "outcome_unknown",
     };
@@ -112,7 +112,7 @@ export function createDeliveries(deps: {
         .filter(({ kind }) => kind === "resolved")
         .flatMap((row) => readMessage(row).alarms);
       if (ended.length === 0) return;
-      const since = new Date(Math.min(...ended.map((alarm) => Date.parse(alarm.since))));
+      const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
       for (const { id, message } of settleEnded(await store.deliveriesSince(channelId, since, tx))) {
         if (message.alarms.length > 0)
           await store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);

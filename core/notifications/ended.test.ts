@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { AlarmText } from "#core/channels/index.ts";
+import type { AlertText } from "#core/channels/index.ts";
 import { type StoredMessage, settleEnded } from "./ended.ts";
 
-const alarm = (key: string, day = 1): AlarmText => ({
+const alert = (key: string, day = 1): AlertText => ({
   key,
   severity: "critical",
   title: `${key} is late.`,
@@ -11,12 +11,12 @@ const alarm = (key: string, day = 1): AlarmText => ({
 });
 const row = (
   text: `${"raised" | "repeated" | "resolved"} ${"waiting" | "sent" | "failed"}`,
-  alarms: AlarmText[],
+  alerts: AlertText[],
   more: Partial<StoredMessage> = {},
 ) => {
   const kind = (["raised", "repeated"] as const).find((one) => text.startsWith(one)) ?? "resolved";
   const state = (["waiting", "sent"] as const).find((one) => text.endsWith(one)) ?? "failed";
-  const message = { id: text, kind, alarms, link: "", ...more };
+  const message = { id: text, kind, alarms: alerts, link: "", ...more };
   return { id: text, kind, state, messageJson: JSON.stringify(message) } as const;
 };
 /** The remaining alerts of each changed message. */
@@ -27,7 +27,7 @@ const leftOf = (...rows: ReturnType<typeof row>[]) =>
 
 describe("the end of an alert", () => {
   it("isn't sent when its beginning never arrived, which isn't sent either", () => {
-    const [a, b] = [alarm("a"), alarm("b")];
+    const [a, b] = [alert("a"), alert("b")];
     expect(leftOf(row("raised waiting", [a, b]), row("resolved waiting", [a]))).toEqual({
       "raised waiting": "b",
       "resolved waiting": "",
@@ -38,7 +38,7 @@ describe("the end of an alert", () => {
   });
 
   it("is sent when its beginning arrived, alone or with others, or may have", () => {
-    const [a, b] = [alarm("a"), alarm("b")];
+    const [a, b] = [alert("a"), alert("b")];
     const end = row("resolved waiting", [a]);
     expect(leftOf(row("raised sent", [a, b]), end)).toEqual({ "resolved waiting": "a" });
     expect(leftOf(row("raised waiting", [b], { arrived: [a] }), end)["resolved waiting"]).toBe("a");
@@ -50,7 +50,7 @@ describe("the end of an alert", () => {
   });
 
   it("that is still to be sent doesn't close a new alert for the same problem, whose own end does", () => {
-    const [first, second] = [alarm("a", 1), alarm("a", 2)];
+    const [first, second] = [alert("a", 1), alert("a", 2)];
     const end = row("resolved waiting", [first], { isSettled: true });
     expect(leftOf(end, row("raised sent", [second]))).toEqual({ "resolved waiting": "" });
     const changes = settleEnded([end, row("raised waiting", [second])]);

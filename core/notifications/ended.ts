@@ -1,14 +1,14 @@
-import type { AlarmText, Message } from "#core/channels/index.ts";
+import type { AlertText, Message } from "#core/channels/index.ts";
 import type { DeliveryRecord } from "./store.ts";
 
 /** A stored message, with the state of its delivery. */
 export type StoredMessage = Message & {
   /** Alerts that arrived before the rest failed. They aren't sent again. */
-  arrived?: readonly AlarmText[];
+  arrived?: readonly AlertText[];
   /** An attempt without a known result may have succeeded. */
   mayHaveArrived?: boolean;
   /** Alerts that are still open in the channel, because the message about their end never arrived. */
-  stillOpen?: readonly AlarmText[];
+  stillOpen?: readonly AlertText[];
   /** For the end of alerts: it only contains alerts that the channel may have received. */
   isSettled?: boolean;
 };
@@ -36,24 +36,24 @@ export function settleEnded(rows: readonly Row[]): { id: string; message: Stored
   const heard = new Set(beginnings.flatMap(heardOf).map(nameOf));
   const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(nameOf));
   const begun = beginnings.flatMap(({ message }) => message.alarms);
-  const nextOf = ({ key, since }: AlarmText) => begun.find((one) => one.key === key && one.since > since);
+  const nextOf = ({ key, since }: AlertText) => begun.find((one) => one.key === key && one.since > since);
 
   const reopened = new Set<string>();
   const settled = ends.map(({ id, message }) => {
-    const known = message.alarms.filter((alarm) => message.isSettled === true || heard.has(nameOf(alarm)));
+    const known = message.alarms.filter((alert) => message.isSettled === true || heard.has(nameOf(alert)));
     for (const next of known.map(nextOf)) if (next !== undefined) reopened.add(nameOf(next));
-    const alarms = known.filter((alarm) => nextOf(alarm) === undefined);
-    return { id, before: message, message: { ...message, alarms, isSettled: true } };
+    const alerts = known.filter((alert) => nextOf(alert) === undefined);
+    return { id, before: message, message: { ...message, alarms: alerts, isSettled: true } };
   });
   const overtaken = beginnings
     .filter(({ state }) => state === "waiting")
     .map(({ id, message }) => {
-      const stillOpen = message.alarms.filter((alarm) => reopened.has(nameOf(alarm)));
-      const alarms = message.alarms.filter((alarm) => !ended.has(nameOf(alarm)));
+      const stillOpen = message.alarms.filter((alert) => reopened.has(nameOf(alert)));
+      const alerts = message.alarms.filter((alert) => !ended.has(nameOf(alert)));
       return {
         id,
         before: message,
-        message: { ...message, alarms, stillOpen: [...(message.stillOpen ?? []), ...stillOpen] },
+        message: { ...message, alarms: alerts, stillOpen: [...(message.stillOpen ?? []), ...stillOpen] },
       };
     });
   return [...overtaken, ...settled]
@@ -61,11 +61,11 @@ export function settleEnded(rows: readonly Row[]): { id: string; message: Stored
     .map(({ id, message }) => ({ id, message }));
 }
 
-const heardOf = ({ state, message }: Read): readonly AlarmText[] => [
+const heardOf = ({ state, message }: Read): readonly AlertText[] => [
   ...(message.arrived ?? []),
   ...(message.stillOpen ?? []),
   ...(state === "sent" || message.mayHaveArrived === true ? message.alarms : []),
 ];
 
 /** Includes the time, because the same condition can occur again. */
-const nameOf = ({ key, since }: AlarmText): string => `${since} ${key}`;
+const nameOf = ({ key, since }: AlertText): string => `${since} ${key}`;

@@ -22,7 +22,7 @@ export type Condition = {
 export type FoundConditions = {
   conditions: Condition[];
   /** Whether an open alert must stay open, because its end can't be confirmed now. */
-  isAsBefore: (alarm: { key: string; condition: ConditionName }) => boolean;
+  isAsBefore: (alert: { key: string; condition: ConditionName }) => boolean;
 };
 
 /**

@@ -9,7 +9,7 @@ import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { createConsulServices } from "./consul-service.ts";
 import type { Deliveries } from "./deliveries.ts";
-import type { ChannelRecord, NotificationStore } from "./store.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 type Ping = { at: string; state: "sent" | "failed"; text: string | null };
@@ -20,7 +20,7 @@ export type Heartbeats = ReturnType<typeof createHeartbeats>;
  * learn about a dead host, a dead scheduler and a bad archive.
  */
 export function createHeartbeats(deps: {
-  store: NotificationStore;
+  store: AlertStore;
   deliveries: Pick<Deliveries, "configOf">;
   clusters: Pick<ClusterService, "client">;
   targets: TargetPolicy;

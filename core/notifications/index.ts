@@ -1,13 +1,13 @@
 export { createDeliveries, knownChannelConfig } from "./deliveries.ts";
 export { kindOf } from "./find-conditions.ts";
 export { createHeartbeats } from "./heartbeats.ts";
-export { createNotificationOperations } from "./operations.ts";
+export { createAlertOperations } from "./operations.ts";
 export { alertsOf } from "./pending-messages.ts";
-export { createNotificationService, type NotificationService } from "./service.ts";
+export { createAlertService, type AlertService } from "./service.ts";
 export { createSilenceOperations } from "./silence-operations.ts";
 export { createSilences } from "./silences.ts";
 export { createSnapshotSummaries } from "./snapshot-summaries.ts";
-export { type ChannelRecord, createNotificationStore } from "./store.ts";
+export { type ChannelRecord, createAlertStore } from "./store.ts";
 export { createStatusReader, type DatacenterStatus } from "./system-status.ts";
 export { channelHost } from "./view.ts";
 export { createWatch } from "./watch.ts";

@@ -27,7 +27,7 @@ beforeAll(async () => {
       if (type === "snapshot.changed") received.push(JSON.stringify(data));
       else
         received.push(
-          `${type} ${data.alarms.map((alarm: { key: string }) => alarm.key.split("/").at(-1)).join()}`,
+          `${type} ${data.alarms.map((alert: { key: string }) => alert.key.split("/").at(-1)).join()}`,
         );
     }
     res.writeHead(status).end();
@@ -71,8 +71,8 @@ describe("an alert", () => {
     await look();
     await look(1);
     expect(received).toEqual(["alarm.raised overdue"]);
-    const { alarms, datacenters } = await snapkeep.execute("alerts.list", {});
-    expect(alarms).toMatchObject([{ condition: "overdue", severity: "critical", endedAt: null }]);
+    const { alarms: alerts, datacenters } = await snapkeep.execute("alerts.list", {});
+    expect(alerts).toMatchObject([{ condition: "overdue", severity: "critical", endedAt: null }]);
     expect(datacenters).toMatchObject([{ datacenter: "dc1", condition: "overdue", ageSeconds: 26 * 3_600 }]);
     await look(24);
     await snapkeep.take();

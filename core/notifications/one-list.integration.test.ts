@@ -47,8 +47,8 @@ const tellMe = (snapkeep: TestRuntime) =>
 
 /** The alerts in the overview. */
 async function shown(snapkeep: TestRuntime, caller = personWith("viewer")): Promise<string[]> {
-  const { alarms } = await snapkeep.execute("alerts.list", {}, caller);
-  return alarms.flatMap(({ severity, condition, endedAt }) =>
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {}, caller);
+  return alerts.flatMap(({ severity, condition, endedAt }) =>
     endedAt === null ? [`${severity} ${condition}`] : [],
   );
 }
@@ -122,8 +122,8 @@ describe("of restores and drills", () => {
     );
     await snapkeep.runtime.watch();
     expect(received).toContain(`alarm.raised ${clusterId}/dc1/drill`);
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    expect(alarms.find(({ condition }) => condition === "drill")?.action).toMatchObject({
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    expect(alerts.find(({ condition }) => condition === "drill")?.action).toMatchObject({
       href: `/drills/${id}`,
     });
     const { text } = await snapkeep.runtime.metrics(null, {});

@@ -11,14 +11,14 @@ import {
   saveChannelInput,
   tryChannelInput,
 } from "./contract.ts";
-import type { NotificationService } from "./service.ts";
+import type { AlertService } from "./service.ts";
 
 /** Channels contain addresses of users and secrets of services, and report about every cluster. */
 const own = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
 
-export function createNotificationOperations({ notifications }: { notifications: NotificationService }) {
+export function createAlertOperations({ alerts }: { alerts: AlertService }) {
   const targetOf = async (id: string) => {
-    const { name } = await notifications.find(id);
+    const { name } = await alerts.find(id);
     return { ...own, id, label: name };
   };
   return {
@@ -30,8 +30,8 @@ export function createNotificationOperations({ notifications }: { notifications:
       auditAction: "channel.list",
       target: () => own,
       run: async () => ({
-        channels: await notifications.channels(),
-        conditions: await notifications.conditions(),
+        channels: await alerts.channels(),
+        conditions: await alerts.conditions(),
       }),
     }),
     "alerts.deliveries": operation({
@@ -42,7 +42,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       audit: "none",
       auditAction: "channel.deliveries",
       target: () => own,
-      run: (_, input) => notifications.deliveries(input),
+      run: (_, input) => alerts.deliveries(input),
     }),
     "alerts.saveChannel": operation({
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
@@ -55,8 +55,8 @@ export function createNotificationOperations({ notifications }: { notifications:
       auditFields,
       target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
       run: async (context, input) => {
-        const { before, after } = await notifications.save(input, context.caller.name, context.tx);
-        context.changed(before && notifications.toAudited(before), notifications.toAudited(after));
+        const { before, after } = await alerts.save(input, context.caller.name, context.tx);
+        context.changed(before && alerts.toAudited(before), alerts.toAudited(after));
         return { id: after.id };
       },
     }),
@@ -71,7 +71,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       auditFields,
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
-        context.changed(notifications.toAudited(await notifications.remove(id, context.tx)), null);
+        context.changed(alerts.toAudited(await alerts.remove(id, context.tx)), null);
         return { id };
       },
     }),
@@ -85,7 +85,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       auditAction: "channel.test",
       target: (_, { name, config }) => ({ ...own, label: name || config.kind }),
       run: async (context, input) => {
-        await notifications.tryOut(input, context.caller.name);
+        await alerts.tryOut(input, context.caller.name);
         return {};
       },
     }),
@@ -99,7 +99,7 @@ export function createNotificationOperations({ notifications }: { notifications:
       auditAction: "channel.test",
       target: (_, { id }) => targetOf(id),
       run: async (context, { id }) => {
-        await notifications.test(id, context.caller.name);
+        await alerts.test(id, context.caller.name);
         return { id };
       },
     }),

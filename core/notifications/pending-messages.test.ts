@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { pendingMessages } from "./pending-messages.ts";
-import type { AlarmRecord, ChannelRecord } from "./store.ts";
+import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 const channel = { id: "n-1", clusterId: null, datacenter: null, leastSeverity: "warning", onlyJson: "[]" };
 const every24h = { ...channel, repeatHours: 24 } as ChannelRecord;
 const told = (at: string) =>
-  ({ severity: "critical", condition: "overdue", toldJson: JSON.stringify({ "n-1": at }) }) as AlarmRecord;
+  ({ severity: "critical", condition: "overdue", toldJson: JSON.stringify({ "n-1": at }) }) as AlertRecord;
 
 it.each([
   ["2027-03-02T11:59:00Z", []],
@@ -26,7 +26,7 @@ it.each([
   ["notice", "critical", ["raised"]],
   ["critical", "warning", []],
 ] as const)("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
-  const alarm = { severity, condition: "approval", toldJson: "{}" } as AlarmRecord;
-  const due = pendingMessages({ ...every24h, leastSeverity }, { open: [alarm], ended: [] }, new Date());
+  const alert = { severity, condition: "approval", toldJson: "{}" } as AlertRecord;
+  const due = pendingMessages({ ...every24h, leastSeverity }, { open: [alert], ended: [] }, new Date());
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });

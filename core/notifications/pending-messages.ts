@@ -4,23 +4,23 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
 import { isChosen } from "./names.ts";
-import type { AlarmRecord, ChannelRecord } from "./store.ts";
+import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 export type SentTimes = Record<string, string>;
 type Kind = Exclude<Message["kind"], "test">;
 
-export const sentTimesOf = ({ toldJson }: Pick<AlarmRecord, "toldJson">): SentTimes =>
+export const sentTimesOf = ({ toldJson }: Pick<AlertRecord, "toldJson">): SentTimes =>
   JSON.parse(toldJson) as SentTimes;
 
 /** Whether a channel's settings include an alert. */
 function concerns(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
-  alarm: Pick<AlarmRecord, "clusterId" | "condition" | "datacenter" | "severity">,
+  alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
-  if (severities.indexOf(alarm.severity) < severities.indexOf(leastSeverity)) return false;
-  if (!isChosen(JSON.parse(onlyJson) as string[], alarm.condition)) return false;
+  if (severities.indexOf(alert.severity) < severities.indexOf(leastSeverity)) return false;
+  if (!isChosen(JSON.parse(onlyJson) as string[], alert.condition)) return false;
   if (clusterId === null) return true;
-  return alarm.clusterId === clusterId && (datacenter === null || alarm.datacenter === datacenter);
+  return alert.clusterId === clusterId && (datacenter === null || alert.datacenter === datacenter);
 }
 
 /** Every condition that a channel gets within its scope, with each of its severities: `overdue critical`. */
@@ -41,20 +41,20 @@ export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
  */
 export function pendingMessages(
   channel: ChannelRecord,
-  { open, ended }: { open: readonly AlarmRecord[]; ended: readonly AlarmRecord[] },
+  { open, ended }: { open: readonly AlertRecord[]; ended: readonly AlertRecord[] },
   now: Date,
-): { kind: Kind; alarms: AlarmRecord[] }[] {
-  const toldAt = (alarm: AlarmRecord): string | undefined => sentTimesOf(alarm)[channel.id];
+): { kind: Kind; alarms: AlertRecord[] }[] {
+  const toldAt = (alert: AlertRecord): string | undefined => sentTimesOf(alert)[channel.id];
   const isDue = (at: string | undefined): boolean =>
     at !== undefined &&
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const wanted = open.filter((alarm) => concerns(channel, alarm));
+  const wanted = open.filter((alert) => concerns(channel, alert));
   const groups = [
-    { kind: "raised" as const, alarms: wanted.filter((alarm) => toldAt(alarm) === undefined) },
-    { kind: "repeated" as const, alarms: wanted.filter((alarm) => isDue(toldAt(alarm))) },
-    { kind: "resolved" as const, alarms: ended.filter((alarm) => toldAt(alarm) !== undefined) },
+    { kind: "raised" as const, alarms: wanted.filter((alert) => toldAt(alert) === undefined) },
+    { kind: "repeated" as const, alarms: wanted.filter((alert) => isDue(toldAt(alert))) },
+    { kind: "resolved" as const, alarms: ended.filter((alert) => toldAt(alert) !== undefined) },
   ];
-  return groups.filter(({ alarms }) => alarms.length > 0);
+  return groups.filter(({ alarms: alerts }) => alerts.length > 0);
 }

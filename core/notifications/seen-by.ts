@@ -1,7 +1,7 @@
 import { type Reach, reachOf, touches } from "#core/access/contract.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
-import type { AlarmView } from "./contract.ts";
+import type { AlertView } from "./contract.ts";
 import { kindOf } from "./find-conditions.ts";
 
 /** @param viewer null: Snapkeep itself, which can see everything. */
@@ -10,8 +10,8 @@ export const reachFor = (viewer: Rights | null, permission: Permission): Reach =
 
 export const isSeenBy =
   (viewer: Rights | null) =>
-  (alarm: Pick<AlarmView, "clusterId" | "condition" | "datacenter">): boolean => {
-    const { seenWith = "snapshot.read", isShared } = kindOf(alarm.condition);
+  (alert: Pick<AlertView, "clusterId" | "condition" | "datacenter">): boolean => {
+    const { seenWith = "snapshot.read", isShared } = kindOf(alert.condition);
     const reach = reachFor(viewer, seenWith);
-    return isShared ? reach?.length !== 0 : touches(reach, alarm);
+    return isShared ? reach?.length !== 0 : touches(reach, alert);
   };

@@ -18,7 +18,7 @@ import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { toAudited } from "./audited.ts";
 import type {
-  AlarmView,
+  AlertView,
   AlertList,
   ChannelList,
   ChannelView,
@@ -33,18 +33,18 @@ import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
 import { silenceFinder } from "./silence.ts";
-import type { ChannelRecord, NotificationStore } from "./store.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
-import { toAlarm, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
+import { toAlert, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
 
 /** Short, because the user waits for the result. */
 const trialMs = 30_000;
 
-export type NotificationService = ReturnType<typeof createNotificationService>;
+export type AlertService = ReturnType<typeof createAlertService>;
 
 /** Alerts for users and programs, and the notification channels. */
-export function createNotificationService(deps: {
-  store: NotificationStore;
+export function createAlertService(deps: {
+  store: AlertStore;
   deliveries: Deliveries;
   heartbeats: Heartbeats;
   clusters: ClusterService;
@@ -118,12 +118,12 @@ export function createNotificationService(deps: {
     async list(viewer: Rights | null): Promise<AlertList> {
       const nowMs = clock.nowMs();
       const { datacenters } = await deps.facts();
-      const records = await store.openAlarms();
+      const records = await store.openAlerts();
       const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
       const told = isManager ? await readSentNotifications(store, records) : () => [];
       const silenceOf = silenceFinder(await store.silences(), clock);
-      const open = records.map((alarm) => toAlarm(alarm, told(alarm), silenceOf(alarm))).sort(worstFirst);
-      const alarms = [...open, ...(await store.endedAlarms()).map((alarm) => toAlarm(alarm))];
+      const open = records.map((alert) => toAlert(alert, told(alert), silenceOf(alert))).sort(worstFirst);
+      const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
       return {
         datacenters: datacenters
           .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
@@ -141,18 +141,18 @@ export function createNotificationService(deps: {
               objectiveSeconds: objectiveMinutes * 60,
             };
           }),
-        alarms: alarms.filter(isSeenBy(viewer)),
+        alarms: alerts.filter(isSeenBy(viewer)),
       };
     },
     /** The open alerts, worst first, without their notifications. */
-    async open(viewer: Rights | null): Promise<AlarmView[]> {
+    async open(viewer: Rights | null): Promise<AlertView[]> {
       const silenceOf = silenceFinder(await store.silences(), clock);
-      const seen = (await store.openAlarms()).filter(isSeenBy(viewer));
-      return seen.map((alarm) => toAlarm(alarm, [], silenceOf(alarm))).sort(worstFirst);
+      const seen = (await store.openAlerts()).filter(isSeenBy(viewer));
+      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(worstFirst);
     },
 
     async conditions(): Promise<ChannelList["conditions"]> {
-      const latest = await store.latestAlarms();
+      const latest = await store.latestAlerts();
       return conditionNames.map((name) => {
         const { label, worst = "warning" } = kindOf(name);
         const last = latest.find(({ condition }) => condition === name);

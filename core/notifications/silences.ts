@@ -12,7 +12,7 @@ import { silenceLimits } from "./names.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
 import { type SilenceScope, type Silence, scopeWords, stateOf } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
-import type { NotificationStore } from "./store.ts";
+import type { AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 export type Silences = ReturnType<typeof createSilences>;
@@ -22,7 +22,7 @@ const badStart = (userMessage: string) =>
 
 /** The active and planned silences. After its end, a silence is only in the audit log. */
 export function createSilences(deps: {
-  store: NotificationStore;
+  store: AlertStore;
   clusters: Pick<ClusterService, "get">;
   facts: () => Promise<SystemStatus>;
   clock: SeenClock;
@@ -39,7 +39,7 @@ export function createSilences(deps: {
 
   /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
   async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
-    const open = (await store.openAlarms()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
+    const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
     if (open.length === 0) throw noSuch("open alert");
     return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
       ...{ clusterId, clusterName, datacenter },

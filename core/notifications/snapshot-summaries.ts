@@ -3,14 +3,14 @@ import { changeWords } from "#core/changes/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import type { Deliveries } from "./deliveries.ts";
-import type { ChannelRecord, NotificationStore } from "./store.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
 
 /**
  * Sends the changes in a new snapshot to webhooks that ask for them. They only get numbers, because Snapkeep can't
  * check who can read names of keys behind a webhook.
  */
 export function createSnapshotSummaries(deps: {
-  store: NotificationStore;
+  store: AlertStore;
   deliveries: Deliveries;
   /** The URL of the console. */
   link: string;

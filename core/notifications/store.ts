@@ -3,15 +3,15 @@ import { type Database, readSetting, type Tx, writeSetting } from "#core/db/inde
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import type { SilenceScope, Silence } from "./silence.ts";
 
-export type AlarmRecord = Alarm;
+export type AlertRecord = Alarm;
 export type ChannelRecord = Channel;
 export type DeliveryRecord = Delivery;
-export type NotificationStore = ReturnType<typeof createNotificationStore>;
+export type AlertStore = ReturnType<typeof createAlertStore>;
 
 const endedShown = 30;
 const silencesKey = "alerts.silences";
 
-export function createNotificationStore({ prisma, transaction }: Database) {
+export function createAlertStore({ prisma, transaction }: Database) {
   const storedSilences = async (tx: Tx): Promise<string> => (await readSetting(tx, silencesKey)) ?? "[]";
 
   /** A silence ends with its cluster, unless an alert about that cluster is still open. */
@@ -31,27 +31,27 @@ export function createNotificationStore({ prisma, transaction }: Database) {
 
   return {
     transaction,
-    openAlarms: (tx: Tx = prisma) =>
+    openAlerts: (tx: Tx = prisma) =>
       tx.alarm.findMany({ where: { endedAt: null }, orderBy: { since: "desc" } }),
     /** Old notices aren't useful: elections, restarted servers. */
-    endedAlarms: () =>
+    endedAlerts: () =>
       prisma.alarm.findMany({
         where: { endedAt: { not: null }, severity: { not: "notice" } },
         orderBy: { endedAt: "desc" },
         take: endedShown,
       }),
-    createAlarm: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: row }),
-    updateAlarm: (id: string, data: Prisma.AlarmUncheckedUpdateInput, tx: Tx) =>
+    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: row }),
+    updateAlert: (id: string, data: Prisma.AlarmUncheckedUpdateInput, tx: Tx) =>
       tx.alarm.update({ where: { id }, data }),
     /** The latest alert of each condition. If several have the same time, open ones come first. */
-    async latestAlarms() {
+    async latestAlerts() {
       const latest = await prisma.alarm.groupBy({ by: ["condition"], _max: { since: true } });
       return prisma.alarm.findMany({
         where: { OR: latest.map(({ condition, _max }) => ({ condition, since: _max.since ?? new Date(0) })) },
         orderBy: { endedAt: { sort: "asc", nulls: "first" } },
       });
     },
-    removeAlarmsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
+    removeAlertsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
 
     silences,
     putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),

@@ -1,10 +1,10 @@
 import { type ChannelConfig, secretFields } from "#core/channels/contract.ts";
 import { titleOf } from "#core/channels/index.ts";
 import { toJson } from "#core/db/index.ts";
-import { type AlarmView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
+import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
 import type { Silence } from "./silence.ts";
-import type { AlarmRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
+import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 const lostText = "encrypted with an instance key that is lost. Edit the channel and enter its settings again";
 
@@ -59,7 +59,7 @@ export function toLast(row: DeliveryRecord | null): ChannelView["last"] {
 }
 
 /** When a condition was found last, and where. */
-export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlarmRecord) => ({
+export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlertRecord) => ({
   since: since.toISOString(),
   endedAt: endedAt?.toISOString() ?? null,
   clusterName,
@@ -67,24 +67,24 @@ export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlarmRecor
 });
 
 export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
-  const { alarms, arrived = [] } = readMessage(row);
+  const { alarms: alerts, arrived = [] } = readMessage(row);
   return toJson(delivery, {
     ...row,
-    title: titleOf([...arrived, ...alarms]),
+    title: titleOf([...arrived, ...alerts]),
   });
 }
 
-export function toAlarm(
-  { key: _, toldJson: __, actionJson, ...alarm }: AlarmRecord,
-  told: AlarmView["told"] = [],
+export function toAlert(
+  { key: _, toldJson: __, actionJson, ...alert }: AlertRecord,
+  told: AlertView["told"] = [],
   silence?: Silence,
-): AlarmView {
+): AlertView {
   return {
-    ...alarm,
+    ...alert,
     action:
-      actionJson === null || alarm.endedAt !== null ? null : (JSON.parse(actionJson) as AlarmView["action"]),
-    since: alarm.since.toISOString(),
-    endedAt: alarm.endedAt?.toISOString() ?? null,
+      actionJson === null || alert.endedAt !== null ? null : (JSON.parse(actionJson) as AlertView["action"]),
+    since: alert.since.toISOString(),
+    endedAt: alert.endedAt?.toISOString() ?? null,
     told,
     silence:
       silence === undefined

@@ -1,7 +1,7 @@
 import type { Message } from "#core/channels/index.ts";
 import type { Tx } from "#core/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
-import { newAlarmId, newDeliveryId } from "#core/kernel/ids.ts";
+import { newAlertId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -11,7 +11,7 @@ import { type Condition, type FoundConditions, findConditions } from "./find-con
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
-import type { AlarmRecord, ChannelRecord, NotificationStore } from "./store.ts";
+import type { AlertRecord, ChannelRecord, AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 const checkEveryMs = 60_000;
@@ -22,7 +22,7 @@ const failure = "alerts could not be checked";
 const keptMs = 400 * 24 * 3_600_000;
 
 export type WatchDeps = {
-  store: NotificationStore;
+  store: AlertStore;
   deliveries: { write: (...args: Parameters<Deliveries["write"]>) => Promise<unknown> } & Pick<
     Deliveries,
     "idle" | "send" | "stop"
@@ -65,8 +65,8 @@ export function createWatch(deps: WatchDeps) {
     await store.transaction(async (tx) => {
       const { open, ended } = await note(found, now, tx);
       // The end of an alert is never held back: a channel that got its start would keep the incident open.
-      const alarms = { open: await withoutSilenced(open, tx), ended };
-      for (const channel of await store.channels(tx)) await plan(channel, alarms, now, tx);
+      const alerts = { open: await withoutSilenced(open, tx), ended };
+      for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -77,14 +77,14 @@ export function createWatch(deps: WatchDeps) {
   async function runRound(): Promise<void> {
     const { datacenters } = await check();
     await deps.heartbeats.beat(datacenters);
-    await store.removeAlarmsBefore(longAgo(clock, keptMs));
+    await store.removeAlertsBefore(longAgo(clock, keptMs));
     await store.removeDeliveriesBefore(longAgo(clock, keptMs));
   }
 
   /** Opens new alerts and ends old ones. */
   async function note({ conditions, isAsBefore }: FoundConditions, now: Date, tx: Tx) {
-    const open = new Map((await store.openAlarms(tx)).map((alarm) => [alarm.key, alarm]));
-    const still: AlarmRecord[] = [];
+    const open = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
+    const still: AlertRecord[] = [];
     for (const condition of conditions) {
       const known = open.get(condition.key);
       open.delete(condition.key);
@@ -93,38 +93,38 @@ export function createWatch(deps: WatchDeps) {
       if (known === undefined) {
         const level = condition.severity === "notice" ? "info" : "warn";
         log[level]({ alarm: condition.key, detail: condition.detail }, condition.title);
-        still.push(await store.createAlarm({ ...row, id: newAlarmId(), since: now }, tx));
-      } else if (isChanged(known, row)) still.push(await store.updateAlarm(known.id, row, tx));
+        still.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
+      } else if (isChanged(known, row)) still.push(await store.updateAlert(known.id, row, tx));
       else still.push(known);
     }
-    const ended: AlarmRecord[] = [];
-    for (const alarm of open.values()) {
-      if (isAsBefore(alarm)) {
-        still.push(alarm);
+    const ended: AlertRecord[] = [];
+    for (const alert of open.values()) {
+      if (isAsBefore(alert)) {
+        still.push(alert);
         continue;
       }
-      log.info({ alarm: alarm.key }, `resolved: ${alarm.title}`);
-      ended.push(await store.updateAlarm(alarm.id, { endedAt: now }, tx));
+      log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
+      ended.push(await store.updateAlert(alert.id, { endedAt: now }, tx));
     }
     return { open: still, ended };
   }
 
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
-  async function withoutSilenced(open: readonly AlarmRecord[], tx: Tx): Promise<AlarmRecord[]> {
+  async function withoutSilenced(open: readonly AlertRecord[], tx: Tx): Promise<AlertRecord[]> {
     const current = (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
     await store.keepSilences(current, tx);
     const silenceOf = silenceFinder(current, clock);
-    return open.filter((alarm) => silenceOf(alarm) === undefined);
+    return open.filter((alert) => silenceOf(alert) === undefined);
   }
 
   async function plan(
     channel: ChannelRecord,
-    alarms: { open: AlarmRecord[]; ended: AlarmRecord[] },
+    alerts: { open: AlertRecord[]; ended: AlertRecord[] },
     now: Date,
     tx: Tx,
   ): Promise<void> {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
-    for (const { kind, alarms: its } of pendingMessages(channel, alarms, now)) {
+    for (const { kind, alarms: its } of pendingMessages(channel, alerts, now)) {
       const id = newDeliveryId();
       const message: Message = {
         id,
@@ -140,9 +140,9 @@ export function createWatch(deps: WatchDeps) {
         })),
       };
       await deliveries.write(channel, message, now, tx);
-      for (const alarm of its) {
-        alarm.toldJson = JSON.stringify({ ...sentTimesOf(alarm), [channel.id]: now.toISOString() });
-        await store.updateAlarm(alarm.id, { toldJson: alarm.toldJson }, tx);
+      for (const alert of its) {
+        alert.toldJson = JSON.stringify({ ...sentTimesOf(alert), [channel.id]: now.toISOString() });
+        await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
       }
     }
   }
@@ -182,9 +182,9 @@ export function createWatch(deps: WatchDeps) {
 }
 
 /** The page that helps with a single alert, otherwise the page with all alerts. */
-function linkOf([alarm, ...others]: readonly AlarmRecord[], all: string): string {
-  if (!alarm?.actionJson || others.length > 0) return all;
-  const action = JSON.parse(alarm.actionJson) as ConditionAction;
+function linkOf([alert, ...others]: readonly AlertRecord[], all: string): string {
+  if (!alert?.actionJson || others.length > 0) return all;
+  const action = JSON.parse(alert.actionJson) as ConditionAction;
   if (action.kind !== "link") return all;
   const url = new URL(action.href, all);
   // Snapkeep can't check who reads a channel, so no message names a folder of keys.
@@ -192,5 +192,5 @@ function linkOf([alarm, ...others]: readonly AlarmRecord[], all: string): string
   return url.href;
 }
 
-const isChanged = (known: AlarmRecord, row: Omit<Condition, "action"> & { actionJson: string }): boolean =>
+const isChanged = (known: AlertRecord, row: Omit<Condition, "action"> & { actionJson: string }): boolean =>
   (["title", "detail", "severity", "actionJson"] as const).some((name) => known[name] !== row[name]);

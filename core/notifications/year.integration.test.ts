@@ -9,7 +9,7 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { nobodyAsked } from "#testing/known-conditions.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
-import { createNotificationStore } from "./store.ts";
+import { createAlertStore } from "./store.ts";
 import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
 import { createWatch } from "./watch.ts";
 
@@ -97,7 +97,7 @@ it("in a year of outages, each alert is raised once, repeated while it lasts, an
       unlocked: { count: 0, text: null },
     };
   };
-  const store = createNotificationStore(db);
+  const store = createAlertStore(db);
   const now = new Date(begin);
   await db.transaction((tx) =>
     store.putChannel(
@@ -122,8 +122,8 @@ it("in a year of outages, each alert is raised once, repeated while it lasts, an
   const watch = createWatch({
     store,
     deliveries: {
-      write: async (_channel, { kind, alarms }) => {
-        for (const { key } of alarms) told.push({ key, kind, atMs: nowMs });
+      write: async (_channel, { kind, alarms: alerts }) => {
+        for (const { key } of alerts) told.push({ key, kind, atMs: nowMs });
       },
       send: async () => undefined,
       idle: async () => undefined,

@@ -9,7 +9,7 @@ import {
   alertsOf,
   type ChannelRecord,
   channelHost,
-  createNotificationStore,
+  createAlertStore,
   knownChannelConfig,
 } from "#core/notifications/index.ts";
 import { createRetentionStore } from "#core/retention/index.ts";
@@ -34,7 +34,7 @@ export function createSettingsReader(deps: {
 }): () => Promise<Settings> {
   const { db, box, clusters, drivers } = deps;
   const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
-  const [copies, notifications] = [createCopyStore(db), createNotificationStore(db)];
+  const [copies, alerts] = [createCopyStore(db), createAlertStore(db)];
   return async () => ({
     clusters: (await clusters.list()).map(toCluster),
     schedules: (await schedules.list()).map((row) => ({
@@ -50,7 +50,7 @@ export function createSettingsReader(deps: {
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
     })),
-    channels: (await notifications.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
+    channels: (await alerts.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
   });
 }
 

@@ -45,8 +45,8 @@ const repair = (more: { token?: string; endSessions?: boolean } = { token: old.m
 
 async function repairAlerts(): Promise<string[]> {
   await snapkeep.runtime.watch();
-  const { alarms } = await snapkeep.execute("alerts.list", {});
-  const open = alarms.filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null);
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  const open = alerts.filter(({ condition, endedAt }) => condition === "repairs" && endedAt === null);
   return open.map(({ severity, title }) => `${severity}: ${title}`);
 }
 

@@ -181,9 +181,9 @@ describe("after a day in which copies failed and a gateway repeats the token", (
   );
 
   it("alerts describe the copies only in Snapkeep's words", async () => {
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    expect(alarms.map(({ condition }) => condition)).toContain("copies");
-    expect(JSON.stringify(alarms)).not.toContain(echoWord);
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    expect(alerts.map(({ condition }) => condition)).toContain("copies");
+    expect(JSON.stringify(alerts)).not.toContain(echoWord);
   });
 
   it("the log and the audit log have none of the secrets", async () => {

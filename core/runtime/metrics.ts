@@ -71,11 +71,11 @@ export function createMetrics(services: Services) {
     const reach = caller === null ? null : reachOf(caller, "snapshot.read");
     if (reach?.length === 0)
       throw new AppError({ code: "forbidden", userMessage: "Requires a role that can view snapshots." });
-    const [{ datacenters }, list, dcs, { alarms }, summary, jobs, verdictOf] = await Promise.all([
+    const [{ datacenters }, list, dcs, { alarms: alerts }, summary, jobs, verdictOf] = await Promise.all([
       facts.recent(),
       schedules.list(reach),
       schedules.datacenters(),
-      services.notifications.list(caller),
+      services.alerts.list(caller),
       snapshots.summary(reach, { history: false }),
       runningJobs(),
       services.datacenters.kinds(caller),
@@ -88,8 +88,8 @@ export function createMetrics(services: Services) {
       const nextAt = list.places.find((dc) => isSame(dc, one))?.nextAt ?? null;
       return figuresOf(one, { table: schedule?.enabled ? schedule : null, nextAt }, verdictOf(one));
     });
-    const open = alarms.filter(({ endedAt }) => endedAt === null);
-    const count = (severity: string) => open.filter((alarm) => alarm.severity === severity).length;
+    const open = alerts.filter(({ endedAt }) => endedAt === null);
+    const count = (severity: string) => open.filter((alert) => alert.severity === severity).length;
     return renderMetrics(await Promise.all(rows), {
       version: services.version,
       commit,

@@ -15,7 +15,7 @@ import { createDatacenterOperations } from "#core/datacenters/index.ts";
 import { createDrillOperations } from "#core/drills/index.ts";
 import { createEvidenceOperations } from "#core/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
-import { createNotificationOperations, createSilenceOperations } from "#core/notifications/index.ts";
+import { createAlertOperations, createSilenceOperations } from "#core/notifications/index.ts";
 import { createProtectionOperations } from "#core/protection/index.ts";
 import { createPartialRestoreOperations } from "#core/recoveries/index.ts";
 import { createRestoreOperations } from "#core/restore/index.ts";
@@ -64,7 +64,7 @@ export function createOperations(deps: OperationDeps) {
     ...createScheduleOperations(deps),
     ...createRetentionOperations(deps),
     ...createOutlookOperations({ ...deps, onReleased: () => deps.changes.tell(["snapshots"]) }),
-    ...createNotificationOperations(deps),
+    ...createAlertOperations(deps),
     ...createSilenceOperations({ ...deps, onChanged: () => deps.changes.tell(["alerts", "datacenters"]) }),
     ...createContentsOperations(deps),
     ...createChangeOperations(deps),

@@ -197,8 +197,8 @@ describe("a rehearsal with production's settings", () => {
     await rehearsal.execute("snapshots.delete", { id: ids[1] ?? "" });
     const manual = await rehearsal.take();
     for (const ms of [minuteMs, hourMs, 48 * hourMs, 2 * hourMs]) await pass(ms, rehearsal);
-    const { alarms } = await rehearsal.execute("alerts.list", {});
-    expect(alarms.map(({ condition }) => condition)).toContain("overdue");
+    const { alarms: alerts } = await rehearsal.execute("alerts.list", {});
+    expect(alerts.map(({ condition }) => condition)).toContain("overdue");
     expect((await rehearsal.listRows()).map(({ id }) => id)).toEqual([manual.id, ids[2], ids[0]]);
     expect(await rehearsal.runtime.readiness.alive()).toEqual([]);
     await rehearsal.stop();

@@ -70,7 +70,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   });
   const watch = createWatch({
     ...services,
-    store: stores.notifications,
+    store: stores.alerts,
     facts: services.facts.fresh,
     ask: {
       ...services,

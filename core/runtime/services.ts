@@ -27,8 +27,8 @@ import { createDrillService, createDrillStore } from "#core/drills/index.ts";
 import {
   createDeliveries,
   createHeartbeats,
-  createNotificationService,
-  createNotificationStore,
+  createAlertService,
+  createAlertStore,
   createSilences,
   createSnapshotSummaries,
   createStatusReader,
@@ -70,7 +70,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     copies: createCopyStore(db),
     drills: createDrillStore(db),
     found: createFoundStore(db),
-    notifications: createNotificationStore(db),
+    alerts: createAlertStore(db),
     partialRestores: createPartialRestoreStore(db),
     removals: createRemovalStore(db),
     restores: createRestoreStore(db),
@@ -251,7 +251,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     drivers,
   });
   const link = `${baseUrl}/alerts`;
-  const notifying = { ...shared, store: stores.notifications, link };
+  const notifying = { ...shared, store: stores.alerts, link };
   const deliveries = createDeliveries(notifying);
   const heartbeats = createHeartbeats({
     ...notifying,
@@ -259,14 +259,14 @@ export function createServices(base: Base, options: RuntimeOptions) {
     yieldedDestination: () => stores.retention.destinationInUse(db.prisma),
   });
   const sendSummary = createSnapshotSummaries({ ...notifying, link: baseUrl, deliveries });
-  const notifications = createNotificationService({
+  const alerts = createAlertService({
     ...notifying,
     deliveries,
     heartbeats,
     facts: facts.recent,
   });
   const datacenters = createDatacenterService({
-    ...{ ...shared, losses, summaries, notifications, protection },
+    ...{ ...shared, losses, summaries, alerts, protection },
     store: createDatacenterStore(db),
     goodAmong: stores.changes.goodAmong,
   });
@@ -301,7 +301,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     protection,
     deliveries,
     heartbeats,
-    notifications,
+    alerts,
     silences: createSilences({ ...notifying, facts: facts.recent }),
     datacenters,
     link,

@@ -19,8 +19,8 @@ afterAll(async () => {
 it("archives that an older database doesn't list raise an alert, unless they have only just come", async () => {
   const told = async () => {
     await snapkeep.runtime.watch();
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    return alarms.filter(({ condition }) => condition === "records").map(({ title }) => title);
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    return alerts.filter(({ condition }) => condition === "records").map(({ title }) => title);
   };
   const { id } = await snapkeep.take();
   copyFileSync(snapkeep.archivePath(id), snapkeep.archivePath("s-00000000tody"));

@@ -1,7 +1,7 @@
 import type { ExplainedCode } from "#core/kernel/manual.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 
-const alert: Record<AlarmView["condition"], string> = {
+const alert: Record<AlertView["condition"], string> = {
   "no-snapshot": "/manual/troubleshooting#no-recent-snapshot",
   overdue: "/manual/troubleshooting#no-recent-snapshot",
   failing: "/manual/troubleshooting#snapshots-fail",

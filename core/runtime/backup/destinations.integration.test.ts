@@ -280,8 +280,8 @@ describe("backups in a destination", () => {
     const after = await start(dataFolder, secret);
     const isRaised = async () => {
       await after.runtime.watch();
-      const { alarms } = await after.execute("alerts.list", {});
-      return alarms.some(({ title, endedAt }) => endedAt === null && title.includes("backed up to old"));
+      const { alarms: alerts } = await after.execute("alerts.list", {});
+      return alerts.some(({ title, endedAt }) => endedAt === null && title.includes("backed up to old"));
     };
     const pass = async (minutes: number) => {
       passedMs += minutes * 60_000;
@@ -361,8 +361,8 @@ describe("backups in a destination", () => {
     expect(await stateOf(snapkeep)).toMatchObject({ fault: expect.stringContaining(destination.address) });
     passedMs += 61 * 60_000;
     await snapkeep.runtime.watch();
-    const { alarms } = await snapkeep.execute("alerts.list", {});
-    expect(alarms.map(({ title }) => title)).toContainEqual(
+    const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+    expect(alerts.map(({ title }) => title)).toContainEqual(
       expect.stringContaining("could not be backed up to parts"),
     );
     rmSync(blocked);

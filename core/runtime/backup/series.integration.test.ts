@@ -100,8 +100,8 @@ function databaseOf(dataFolder: string): { whole: Buffer; damaged: Buffer } {
 
 async function alertsOf(snapkeep: TestRuntime): Promise<string[]> {
   await snapkeep.runtime.watch();
-  const { alarms } = await snapkeep.execute("alerts.list", {});
-  return alarms.flatMap((one) =>
+  const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
+  return alerts.flatMap((one) =>
     one.condition === "exposure" && one.endedAt === null ? [`${one.severity}: ${one.title}`] : [],
   );
 }

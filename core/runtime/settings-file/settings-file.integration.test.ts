@@ -271,8 +271,8 @@ it("a file with two entries for a cluster is refused, unless the installation al
     write("token", token);
     const running = await start(twice);
     await running.runtime.watch();
-    const { alarms } = await running.execute("alerts.list", {});
-    expect(alarms.find(({ condition }) => condition === "settings")?.detail).toMatch(words);
+    const { alarms: alerts } = await running.execute("alerts.list", {});
+    expect(alerts.find(({ condition }) => condition === "settings")?.detail).toMatch(words);
     const { retentions } = await running.execute("retention.list", {});
     expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({ monthly: 12 });
   }

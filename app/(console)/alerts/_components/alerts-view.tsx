@@ -52,7 +52,7 @@ export function AlertsView() {
         goesOn="This doesn't affect alert notifications."
         shape={[[1, 72]]}
       >
-        {({ alarms }) => <OpenPanel alarms={alarms} />}
+        {({ alarms: alerts }) => <OpenPanel alerts={alerts} />}
       </ListFrame>
       {mayManage && (
         <>

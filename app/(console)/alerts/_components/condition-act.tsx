@@ -3,12 +3,12 @@ import { Button } from "@mantine/core";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import { openTake, showTakeProgress } from "#app/(console)/snapshots/index.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 
-type Props = { alarm: Pick<AlarmView, "action" | "clusterId" | "datacenter">; primary?: boolean };
+type Props = { alert: Pick<AlertView, "action" | "clusterId" | "datacenter">; primary?: boolean };
 
 /** The button that helps with an alert. Its page needs a `TakeHost`. */
-export function ConditionAct({ alarm: { action, clusterId, datacenter }, primary = false }: Props) {
+export function ConditionAct({ alert: { action, clusterId, datacenter }, primary = false }: Props) {
   if (action === null) return null;
   if (action.kind === "link") {
     return (

@@ -22,7 +22,7 @@ export function HistoryView() {
         failed="Could not load alerts"
         goesOn="This doesn't affect alert notifications."
       >
-        {({ alarms }) => <ResolvedPanel alarms={alarms} />}
+        {({ alarms: alerts }) => <ResolvedPanel alerts={alerts} />}
       </ListFrame>
       {mayManage && <DeliveriesPanel />}
     </>

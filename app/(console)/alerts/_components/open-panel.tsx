@@ -12,7 +12,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -20,8 +20,8 @@ import { ConditionAct } from "./condition-act.tsx";
 import { SilenceButton } from "./silence-button.tsx";
 
 /** The open alerts: when they started, who was notified, and the action that helps. */
-export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
-  const open = alarms.filter(({ endedAt }) => endedAt === null);
+export function OpenPanel({ alerts }: { alerts: readonly AlertView[] }) {
+  const open = alerts.filter(({ endedAt }) => endedAt === null);
   // The count in the navigation leaves notices out, too.
   const notices = open.filter(({ severity }) => severity === "notice").length;
   if (open.length === 0) return <NothingOpen />;
@@ -32,33 +32,33 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
         {notices > 0 && <span className="t3 fs12">and {formatCount(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
-        {open.map((alarm, index) => (
-          <li key={alarm.id}>
-            <StateText state={alarm.severity} />
+        {open.map((alert, index) => (
+          <li key={alert.id}>
+            <StateText state={alert.severity} />
             <div>
               <b className="med">
-                <ShortTimes text={shortTitle(alarm)} />
+                <ShortTimes text={shortTitle(alert)} />
               </b>
               <small>
-                <ShortTimes text={alarm.detail} />{" "}
-                <ManualLink href={topicHref("alert", alarm.condition)} about={alarm.title} />
+                <ShortTimes text={alert.detail} />{" "}
+                <ManualLink href={topicHref("alert", alert.condition)} about={alert.title} />
               </small>
             </div>
             <div>
-              since <Utc at={alarm.since} as="short" />
+              since <Utc at={alert.since} as="short" />
               <small>
-                {alarm.silence === null ? (
-                  <Told alarm={alarm} />
+                {alert.silence === null ? (
+                  <Told alert={alert} />
                 ) : (
                   <>
-                    silenced until <Utc at={alarm.silence.endsAt} as="short" />
+                    silenced until <Utc at={alert.silence.endsAt} as="short" />
                   </>
                 )}
               </small>
             </div>
             <div className={css.act}>
-              <ConditionAct alarm={alarm} primary={index === 0 && alarm.severity === "critical"} />
-              {alarm.silence === null && <SilenceButton alerts={[alarm]} />}
+              <ConditionAct alert={alert} primary={index === 0 && alert.severity === "critical"} />
+              {alert.silence === null && <SilenceButton alerts={[alert]} />}
             </div>
           </li>
         ))}
@@ -68,7 +68,7 @@ export function OpenPanel({ alarms }: { alarms: readonly AlarmView[] }) {
 }
 
 /** The last notifications. Only users who manage channels can see them. */
-function Told({ alarm: { told } }: { alarm: AlarmView }) {
+function Told({ alert: { told } }: { alert: AlertView }) {
   const isManager = useCan("alert.manage", everywhere).allowed;
   if (!isManager) return null;
   const sent = told.filter(({ state }) => state === "sent");

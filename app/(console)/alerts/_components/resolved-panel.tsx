@@ -4,12 +4,12 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import css from "./alerts.module.css";
 
 /** The recently resolved alerts. */
-export function ResolvedPanel({ alarms }: { alarms: readonly AlarmView[] }) {
-  const over = alarms.filter(({ endedAt }) => endedAt !== null);
+export function ResolvedPanel({ alerts }: { alerts: readonly AlertView[] }) {
+  const over = alerts.filter(({ endedAt }) => endedAt !== null);
   return (
     <Panel>
       <PanelHeader title="Recently resolved" />
@@ -17,19 +17,19 @@ export function ResolvedPanel({ alarms }: { alarms: readonly AlarmView[] }) {
         <PanelBody className="t2">No critical alert or warning was resolved yet.</PanelBody>
       )}
       <ul className={`lines ${css.list} ${css.resolved}`} aria-label="Recently resolved alerts">
-        {over.map((alarm) => (
-          <li key={alarm.id}>
+        {over.map((alert) => (
+          <li key={alert.id}>
             <StateText state="done" word="Resolved" />
             <div>
               <b className="med">
-                <ShortTimes text={shortTitle(alarm)} />
+                <ShortTimes text={shortTitle(alert)} />
               </b>
               <small>
-                <ShortTimes text={alarm.detail} />
+                <ShortTimes text={alert.detail} />
               </small>
             </div>
             <span className="tn t3">
-              <Utc at={alarm.since} as="short" /> to <Utc at={alarm.endedAt} as="short" />
+              <Utc at={alert.since} as="short" /> to <Utc at={alert.endedAt} as="short" />
             </span>
           </li>
         ))}

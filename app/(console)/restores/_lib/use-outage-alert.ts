@@ -1,15 +1,15 @@
 import { useQuery } from "@tanstack/react-query";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import type { RestoreDetail } from "#core/restore/contract.ts";
 
 /** The alert that explains why a monitored datacenter is down, as in the overview; null: none. */
-export function useOutageAlert(row: RestoreDetail): AlarmView | null {
+export function useOutageAlert(row: RestoreDetail): AlertView | null {
   const isOn = isWatched(row);
   const { data } = useQuery({ ...alertsQuery, enabled: isOn });
   if (!isOn || data === undefined) return null;
-  const isIts = ({ endedAt, clusterId, datacenter, condition }: AlarmView): boolean =>
+  const isIts = ({ endedAt, clusterId, datacenter, condition }: AlertView): boolean =>
     endedAt === null &&
     clusterId === row.clusterId &&
     datacenter === row.datacenter &&

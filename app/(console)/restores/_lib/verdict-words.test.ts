@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { jobWords, timeLeft } from "#app/_ui/restores/job-words.ts";
 import { restoreState, stageOf } from "#app/_ui/restores/restore-words.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import { restorePhases, restoreStates } from "#core/restore/contract.ts";
 import { type VerdictFacts, verdictWords } from "./verdict-words.ts";
 
@@ -186,7 +186,7 @@ describe("the verdict of a restore", () => {
     const watched = { ...base, state: "succeeded", phase: "watching", verdict: "snapshot" } as const;
     const outage = { from: "2026-07-23T03:18:20Z", until: null, problem: "No cluster leader" };
     const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
-    const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlarmView;
+    const trouble = { ...dc, title: "dc1 in prod has no leader." } as AlertView;
     const down = verdictWords({ ...watched, outages: [outage] }, now, trouble);
     expect(down).toMatchObject({ tone: "bad", title: "dc1 has no leader" });
     expect(down.meaning).toContain("dc1 was restored to 00:02:11. The data matches the snapshot.");

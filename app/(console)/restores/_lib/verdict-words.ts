@@ -5,7 +5,7 @@ import { formatCount } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/states.ts";
-import type { AlarmView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/notifications/contract.ts";
 import type { RestoreDetail } from "#core/restore/contract.ts";
 
 export type VerdictFacts = Pick<
@@ -33,7 +33,7 @@ type VerdictWords = { name: StateName; tone: Tone; title: string; meaning: strin
  * The first sentence on the page of a restore, and what it means for the data.
  * @param trouble the alert if the monitored datacenter is down
  */
-export function verdictWords(row: VerdictFacts, now: number, trouble: AlarmView | null = null): VerdictWords {
+export function verdictWords(row: VerdictFacts, now: number, trouble: AlertView | null = null): VerdictWords {
   const { name, tone } = restoreState(row.state);
   const { title, meaning } = sentences(row, now);
   // Monitoring stopped before the datacenter was available again.

@@ -11,9 +11,9 @@ import { answerQuery } from "../queries.ts";
 export function Answer() {
   const { data } = useQuery(answerQuery);
   if (data === undefined) return null;
-  const { tone, title, detail, alarm, without } = data;
+  const { tone, title, detail, alarm: alert, without } = data;
   const action =
-    alarm !== null ? <ConditionAct alarm={alarm} /> : without === null ? undefined : <Add dc={without} />;
+    alert !== null ? <ConditionAct alert={alert} /> : without === null ? undefined : <Add dc={without} />;
   return (
     <AnswerPanel tone={tone} title={<ShortTimes text={title} />} action={action}>
       <ShortTimes text={detail} />

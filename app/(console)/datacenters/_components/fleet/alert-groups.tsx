@@ -75,7 +75,7 @@ function Group({ group }: { group: AlertGroup }) {
         since <Utc at={since} as="short" />
       </span>
       <div className={css.act}>
-        <ConditionAct alarm={{ clusterId: null, datacenter: null, ...only, action }} />
+        <ConditionAct alert={{ clusterId: null, datacenter: null, ...only, action }} />
       </div>
       <div className={css.silence}>
         <SilenceButton alerts={alerts} />
@@ -103,7 +103,7 @@ function Members({ group: { datacenters, alerts, action } }: { group: AlertGroup
                 <ShortTimes text={alert?.detail ?? ""} />
               </span>
             </p>
-            {alert !== undefined && action === null && <ConditionAct alarm={alert} />}
+            {alert !== undefined && action === null && <ConditionAct alert={alert} />}
           </li>
         );
       })}
