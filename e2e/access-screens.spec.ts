@@ -17,7 +17,7 @@ type Tokens = {
 };
 
 /** Adds a user in the dialog. @returns the one-time password, which is shown only once */
-async function addPerson(page: Page, name: string, role: RegExp): Promise<string> {
+async function addUser(page: Page, name: string, role: RegExp): Promise<string> {
   await page.goto("/access");
   await page.getByRole("button", { name: "Add user…" }).click();
   const dialog = page.getByRole("dialog");
@@ -47,7 +47,7 @@ const menu = async (page: Page, name: string, item: string) => {
 test("a user is added for one datacenter, disabled and removed, and the last administrator can't be removed", async ({
   page,
 }) => {
-  const password = await addPerson(page, "screens-sam", /^restorer/);
+  const password = await addUser(page, "screens-sam", /^restorer/);
   expect(password.length).toBeGreaterThan(11);
   const row = page.getByRole("row", { name: /screens-sam/ });
   await expect(row).toContainText(/restorer dc1 in /);

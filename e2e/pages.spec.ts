@@ -103,15 +103,15 @@ test("every page can be read without scripts, and comes with all of its data", a
     // So that the result doesn't depend on the speed of this host.
     SNAPKEEP_PAGE_WAIT_MS: "60000",
   });
-  const person = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
-  const plain = await browser.newContext({ ...person, javaScriptEnabled: false });
+  const user = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
+  const plain = await browser.newContext({ ...user, javaScriptEnabled: false });
   const reader = await plain.newPage();
   const ids = await makeOneOfEach(reader, dc1);
   const main = reader.getByRole("main");
   // A page rightly loads data again that background work changes meanwhile, so it gets further tries.
   const expectNoRequests = (target: string, says: string) =>
     expect(async () => {
-      expect(await askedAfterLoad(browser, person, target, says), target).toEqual([]);
+      expect(await askedAfterLoad(browser, user, target, says), target).toEqual([]);
     }).toPass({ timeout: 120_000 });
 
   for (const [folder, { address, says }] of Object.entries({ ...pages, ...parts })) {
@@ -160,13 +160,13 @@ test("a page doesn't wait for Consul, and gets the rest when Consul responds", a
     CONSUL_HTTP_ADDR: proxy.address,
     CONSUL_HTTP_TOKEN: dc1.token ?? "",
   });
-  const person = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
-  const reader = await browser.newPage({ ...person, javaScriptEnabled: false });
+  const user = { baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) };
+  const reader = await browser.newPage({ ...user, javaScriptEnabled: false });
   await reader.goto("/");
   await expect(reader.getByRole("link", { name: "Snapshots" }).first()).toBeVisible();
   await expect(reader.getByRole("main").getByRole("heading", { level: 1 })).toBeAttached();
 
-  const page = await browser.newPage(person);
+  const page = await browser.newPage(user);
   await page.goto("/");
   await proxy.clear();
   await expect(page.getByRole("main")).toContainText("dc1");

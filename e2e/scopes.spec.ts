@@ -1,6 +1,6 @@
 import { stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
-import { signInAs } from "./support/people.ts";
+import { signInAs } from "./support/users.ts";
 
 test("the operator of one datacenter sees only that one, and the reasons for disabled actions elsewhere", async ({
   browser,

@@ -44,7 +44,7 @@ beforeEach(() => proxy.clear());
 
 async function makeToken(of: TestRuntime, at: HttpDoor): Promise<string> {
   const input = { name: "cron", grants: [{ role: "backup" as const }] };
-  return noteSecret((await of.execute("tokens.create", input, at.person)).text);
+  return noteSecret((await of.execute("tokens.create", input, at.user)).text);
 }
 const url = () => `${door.origin}/v1/snapshot`;
 async function newest(of = snapkeep) {

@@ -46,7 +46,7 @@ describe.each([
     const { startedBy } = await makeDisk(archives);
     snapkeep = await startKillableServer({ consulAddress: proxy.address, dataFolder, startedBy });
     const input = { name: "cron", grants: [{ role: "backup" as const }] };
-    token = noteSecret((await snapkeep.execute("tokens.create", input, snapkeep.person)).text);
+    token = noteSecret((await snapkeep.execute("tokens.create", input, snapkeep.user)).text);
   });
   afterAll(async () => {
     await snapkeep?.kill();

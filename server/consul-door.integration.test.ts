@@ -39,7 +39,7 @@ beforeEach(() => proxy.clear());
 
 async function makeToken(name: string, role: "backup" | "viewer", cluster: string | null = clusterId) {
   const grants = [{ role, clusterId: cluster }];
-  return noteSecret((await snapkeep.execute("tokens.create", { name, grants }, door.person)).text);
+  return noteSecret((await snapkeep.execute("tokens.create", { name, grants }, door.user)).text);
 }
 const snapshotUrl = (cluster = "default") => `${door.origin}/consul/${cluster}/v1/snapshot`;
 const newest = async () => {
@@ -153,7 +153,7 @@ describe("a request that is refused", () => {
   it("makes `consul kv export` fail instead of writing no keys, and the token and the log say so", async () => {
     const exported = runConsul(["kv", "export", "secret-name"], { httpAddress: door.origin, token });
     await expect(exported).rejects.toThrow(/Unexpected response code: 501/);
-    const { tokens } = await snapkeep.execute("tokens.list", {}, door.person);
+    const { tokens } = await snapkeep.execute("tokens.list", {}, door.user);
     expect(tokens.flatMap(({ name, unserved }) => (unserved ? [name, unserved.request] : []))).toEqual([
       "cron",
       "GET /v1/kv/…",
@@ -253,7 +253,7 @@ describe("a script that first asks about the servers", () => {
 
   it("learns nothing about a datacenter that its token isn't for", async () => {
     const grants = [{ role: "backup", clusterId, datacenter: "dc2" } as const];
-    const created = await snapkeep.execute("tokens.create", { name: "dc2", grants }, door.person);
+    const created = await snapkeep.execute("tokens.create", { name: "dc2", grants }, door.user);
     const other = noteSecret(created.text);
     expect(await (await ask("catalog/datacenters", other)).json()).toEqual([]);
     expect((await ask("status/leader?dc=dc1", other)).status).toBe(400);

@@ -9,7 +9,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
 import { exchangeRaw } from "#testing/raw-exchange.ts";
-import { type Person, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { type UserCaller, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -44,8 +44,8 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-const ticketFor = async (id: string, person: Person = door.person) =>
-  (await snapkeep.execute("snapshots.download", { id }, person)).url;
+const ticketFor = async (id: string, user: UserCaller = door.user) =>
+  (await snapkeep.execute("snapshots.download", { id }, user)).url;
 
 interface Ask {
   method?: string;
@@ -182,7 +182,7 @@ describe("a ticket", () => {
   });
 
   it("works only for the user it was created for", async () => {
-    const url = await ticketFor(small.id, { ...door.person, userId: "u-someone-else" });
+    const url = await ticketFor(small.id, { ...door.user, userId: "u-someone-else" });
     expect((await get(url)).status).toBe(403);
   });
 

@@ -17,7 +17,7 @@ beforeAll(async () => {
   const made = await snapkeep.execute(
     "tokens.create",
     { name: "ci", grants: [{ role: "administrator" }] },
-    door.person,
+    door.user,
   );
   token = noteSecret(made.text);
 });
@@ -45,7 +45,7 @@ const connections: Connection[] = [
 it.each(connections)(
   "%s %s is answered with 429 when its user has enough of them",
   async (method, path, load, by) => {
-    const userId = door.person.kind === "person" ? door.person.userId : "";
+    const userId = door.user.kind === "person" ? door.user.userId : "";
     const { each, words } = limits[load];
     const shares = Array.from({ length: each }, () => snapkeep.runtime.limits.take(load, userId));
     const headers: Record<string, string> =

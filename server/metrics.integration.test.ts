@@ -19,7 +19,7 @@ beforeAll(async () => {
   await snapkeep.take();
   await snapkeep.execute("schedules.save", { clusterId, cron: "0 */6 * * *" });
   token = (
-    await snapkeep.execute("tokens.create", { name: "prometheus", grants: [{ role: "viewer" }] }, door.person)
+    await snapkeep.execute("tokens.create", { name: "prometheus", grants: [{ role: "viewer" }] }, door.user)
   ).text;
 });
 afterAll(async () => {

@@ -72,12 +72,12 @@ const kinds = [
   [
     "audit export",
     "audit.export",
-    (by = door.person) => snapkeep.execute("audit.export", { format: "jsonl" }, by),
+    (by = door.user) => snapkeep.execute("audit.export", { format: "jsonl" }, by),
   ],
   [
     "comparison export",
     "snapshot.exportDifferences",
-    (by = door.person) => snapkeep.execute("comparisons.export", { id: comparisonId }, by),
+    (by = door.user) => snapkeep.execute("comparisons.export", { id: comparisonId }, by),
   ],
 ] as const;
 
@@ -107,7 +107,7 @@ describe.each(kinds)("the ticket of an %s", (_kind, action, ask) => {
 
   it("is rejected for another user, and still works for the right one", async () => {
     const address = fresh();
-    const { url } = await ask({ ...door.person, userId: "u-somebody-else" });
+    const { url } = await ask({ ...door.user, userId: "u-somebody-else" });
     expect(await open(url, address)).toMatchObject({ status: 403 });
     expect(await rowsOf(address)).toMatchObject([
       { action, outcome: "denied", detail: "This link belongs to another user." },
@@ -137,7 +137,7 @@ describe("an export", () => {
           name: "reader",
           grants: [{ role: "administrator" }],
         },
-        door.person,
+        door.user,
       );
       const caller = await snapkeep.runtime.callerOf(
         new Headers({ authorization: `Bearer ${noteSecret(text)}` }),
@@ -162,7 +162,7 @@ describe("an export", () => {
   );
 
   it('of the log is "ok" only after the last byte', async () => {
-    const { url } = await snapkeep.execute("audit.export", { format: "csv" }, door.person);
+    const { url } = await snapkeep.execute("audit.export", { format: "csv" }, door.user);
     const outcomes = async () =>
       (await snapkeep.auditRows()).filter((row) => row.action === "audit.export").map((row) => row.outcome);
     const before = await outcomes();
@@ -175,7 +175,7 @@ describe("an export", () => {
   it("of the log that breaks off is failed in it", async () => {
     fillLog(path.join(snapkeep.dataFolder, "snapkeep.db"));
     const address = fresh();
-    const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, door.person);
+    const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, door.user);
     await readAndLeave(url, address);
     const row = await waitFor("the outcome", async () => (await rowsOf(address)).at(-1) ?? null);
     expect(row).toMatchObject({ action: "audit.export", outcome: "failed" });
@@ -216,14 +216,14 @@ describe("an API token that is no good any more", () => {
     open("/api/v1/audit/export?format=csv", address, { Authorization: `Bearer ${text}` });
   const made = async (lifeDays: number | null) => {
     const input = { name: "ci", grants: [{ role: "viewer" as const }], lifeDays };
-    const { text, token } = await snapkeep.execute("tokens.create", input, door.person);
+    const { text, token } = await snapkeep.execute("tokens.create", input, door.user);
     return { text: noteSecret(text), id: token.id };
   };
 
   it("leaves a row with its name when it is used, one a day however often", async () => {
     const address = fresh();
     const { text, id } = await made(null);
-    await snapkeep.execute("tokens.revoke", { id }, door.person);
+    await snapkeep.execute("tokens.revoke", { id }, door.user);
     const first = await use(text, address);
     expect(first.status).toBe(401);
     for (let i = 0; i < 5; i += 1) await use(text, address);

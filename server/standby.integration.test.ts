@@ -78,7 +78,7 @@ const headers = () => ({ Cookie: door.cookie, Origin: origin });
 
 async function upload(body: Buffer) {
   const input = { fileName: "backup.snap", bytes: body.length };
-  const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, door.person);
+  const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, door.user);
   return { url: `${origin}${url}`, snapshotId };
 }
 
@@ -92,7 +92,7 @@ it("hands on uploads, downloads and open streams as they are", async () => {
   expect((await exchangeRaw(url, { method: "PUT", headers: sent, body })).status).toBe(201);
   expect(new TextDecoder().decode((await told)?.value)).not.toBe("");
   expect(readFileSync(snapkeep.archivePath(snapshotId)).equals(body)).toBe(true);
-  const download = await snapkeep.execute("snapshots.download", { id: snapshotId }, door.person);
+  const download = await snapkeep.execute("snapshots.download", { id: snapshotId }, door.user);
   const answer = await fetch(`${origin}${download.url}`, { headers: headers() });
   expect(Number(answer.headers.get("content-length"))).toBe(body.length);
   expect(Buffer.from(await answer.arrayBuffer()).equals(body)).toBe(true);

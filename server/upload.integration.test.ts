@@ -44,7 +44,7 @@ beforeEach(() => hold.release());
 
 /** The steps before the data is sent: the permission check, the audit entry and the ticket. */
 const begin = (input: Partial<BeginUploadInput> & { bytes: number }) =>
-  snapkeep.execute("snapshots.beginUpload", { fileName: "backup.snap", ...input }, door.person);
+  snapkeep.execute("snapshots.beginUpload", { fileName: "backup.snap", ...input }, door.user);
 
 const headers = () => ({ Cookie: door.cookie, Origin: door.origin });
 
@@ -289,7 +289,7 @@ describe("an upload that doesn't come to its end", () => {
     const { id, outgoing, status, waitForBytes } = await openUpload(fromConsul.length);
     outgoing.write(halfBytes());
     await waitForBytes(halfBytes().length);
-    await snapkeep.execute("snapshots.cancel", { id }, door.person);
+    await snapkeep.execute("snapshots.cancel", { id }, door.user);
     await expectNothingLeft(id, /^Cancelled by grace\. Nothing was stored\.$/);
     outgoing.destroy();
     await status;

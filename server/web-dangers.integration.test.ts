@@ -1,7 +1,7 @@
 import { request } from "node:http";
 import { afterEach, describe, expect, it } from "vitest";
 import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
-import { administrator, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime | undefined;
 let door: HttpDoor | undefined;
@@ -90,7 +90,7 @@ async function loggedAddress(headers: Record<string, string>): Promise<string | 
   const made = await snapkeep?.execute(
     "snapshots.beginUpload",
     { fileName: "a.snap", bytes: 3 },
-    door?.person,
+    door?.user,
   );
   await ask("PUT", made?.url ?? "", {
     Cookie: cookie,
@@ -116,7 +116,7 @@ describe("the client's address", () => {
     expect((await told()).proxyFault).toBeNull();
     await ask("GET", "/", { "X-Forwarded-For": "10.44.2.9" });
     await expect.poll(async () => (await told()).proxyFault).toContain("Set SNAPKEEP_TRUSTED_PROXIES");
-    expect((await told(personWith("viewer"))).proxyFault).toBeNull();
+    expect((await told(userWith("viewer"))).proxyFault).toBeNull();
     expect(snapkeep.logLines.filter((line) => line.includes("SNAPKEEP_TRUSTED_PROXIES"))).toHaveLength(1);
   });
 

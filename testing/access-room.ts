@@ -50,20 +50,20 @@ export async function openAccess(options: Options = {}) {
       time.aheadMs += ms;
     },
     /** A local account. @returns its id. */
-    async addPerson(name: string, role = "operator", more: { breakGlass?: boolean; grants?: Grant[] } = {}) {
+    async addUser(name: string, role = "operator", more: { breakGlass?: boolean; grants?: Grant[] } = {}) {
       const grants = more.grants ?? [everywhere(role)];
-      const person = { name, grants, breakGlass: more.breakGlass ?? false, from: "console", password };
-      return (await db.transaction((tx) => access.people.create(person, tx))).id;
+      const user = { name, grants, breakGlass: more.breakGlass ?? false, from: "console", password };
+      return (await db.transaction((tx) => access.users.create(user, tx))).id;
     },
     /** Creates a local account with a one-time password. @returns the password. */
     async addNewcomer(name: string, role = "operator"): Promise<string> {
-      const person = { name, grants: [everywhere(role)], breakGlass: false, from: "console", password: null };
-      return (await db.transaction((tx) => access.people.create(person, tx))).password ?? "";
+      const user = { name, grants: [everywhere(role)], breakGlass: false, from: "console", password: null };
+      return (await db.transaction((tx) => access.users.create(user, tx))).password ?? "";
     },
     /** @returns a new one-time password. */
     async resetPassword(name: string): Promise<string> {
-      const found = (await access.people.list(null)).find((person) => person.name === name);
-      return (await db.transaction((tx) => access.people.resetPassword(found?.id ?? "", tx))).password;
+      const found = (await access.users.list(null)).find((user) => user.name === name);
+      return (await db.transaction((tx) => access.users.resetPassword(found?.id ?? "", tx))).password;
     },
     signIn: (username: string, given = password, from = address, headers = new Headers()) =>
       access.signIn(signInInput.parse({ username, password: given }), headers, from),

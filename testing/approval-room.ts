@@ -4,7 +4,7 @@ import path from "node:path";
 import { createApprovalService, createApprovalStore } from "#core/approvals/index.ts";
 import type { Prisma } from "#core/db/generated/client.ts";
 import type { ActContext } from "#core/db/index.ts";
-import type { Caller, Person, RequestContext } from "#core/kernel/operation.ts";
+import type { Caller, UserCaller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { writeArchive } from "./archive-writer.ts";
@@ -17,7 +17,7 @@ const startMs = Date.UTC(2030, 0, 1);
 /** A time relative to the start of each test. */
 export const at = (offsetMs: number): Date => new Date(startMs + offsetMs);
 
-export const user = (name: string, role = "administrator", scope: Scope = everywhere): Person => ({
+export const user = (name: string, role = "administrator", scope: Scope = everywhere): UserCaller => ({
   kind: "person",
   role,
   grants: [{ role, ...scope }],
@@ -81,7 +81,7 @@ export async function openApprovalRoom() {
     restart(): void {
       services = createRestoreServices(db, clock, folder);
     },
-    createApprovals: (deps: Pick<ApprovalDeps, "people" | "permissionOf" | "perform">) =>
+    createApprovals: (deps: Pick<ApprovalDeps, "users" | "permissionOf" | "perform">) =>
       createApprovalService({
         clock,
         box: createSecretBox("a key for tests, and for nothing else"),

@@ -32,7 +32,7 @@ function createDice(seed: number) {
   };
 }
 
-const people: [string, ...string[]] = [
+const users: [string, ...string[]] = [
   "ops-primary",
   "ops-second",
   "night-shift",
@@ -92,7 +92,7 @@ export function* plausibleRows(count: number, fromMs: number, seed = 7): Generat
               : "unknown";
     const datacenter = dice.pick(datacenters);
     if (action === "snapshot.take") snapshot = dice.id("s");
-    const actorName = byItself ? "scheduler" : program ? "api:ci-deploy" : dice.pick(people);
+    const actorName = byItself ? "scheduler" : program ? "api:ci-deploy" : dice.pick(users);
     yield {
       entry,
       at: toStoredTime(new Date(atMs)),

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import type { Runtime } from "#core/runtime/index.ts";
 import { createHttpServer } from "#server/http-server.ts";
 import { noteSecret } from "./evidence.ts";
-import type { Person } from "./runtime.ts";
+import type { UserCaller } from "./runtime.ts";
 import { testRequest } from "./runtime.ts";
 
 export interface HttpDoor {
@@ -12,7 +12,7 @@ export interface HttpDoor {
   /** The session cookie of the first administrator. */
   readonly cookie: string;
   /** The user of the cookie, for operations. */
-  readonly person: Person;
+  readonly user: UserCaller;
   close(): Promise<void>;
 }
 
@@ -35,7 +35,7 @@ export async function openHttpDoor(runtime: Runtime): Promise<HttpDoor> {
   return {
     origin: `http://127.0.0.1:${port}`,
     cookie: setCookies.map((line) => line.split(";")[0]).join("; "),
-    person: caller,
+    user: caller,
     close: () => closeServer(server),
   };
 }

@@ -137,14 +137,14 @@ async function addUser({
   db: Awaited<ReturnType<typeof openTestDatabase>>;
   access: ReturnType<typeof createAccessService>;
 }) {
-  const person = {
+  const user = {
     name: "ada",
     grants: [everywhere("administrator")],
     breakGlass: false,
     from: "console",
     password,
   };
-  const { id } = await db.transaction((tx) => access.people.create(person, tx));
+  const { id } = await db.transaction((tx) => access.users.create(user, tx));
   const { secondFactor } = access.own;
   const begun = await db.transaction((tx) => secondFactor.begin(id, "ada", tx));
   const app = new TOTP({ secret: Secret.fromBase32(begun.secret) });

@@ -59,7 +59,7 @@ async function main(): Promise<void> {
       },
     );
   });
-  tell({ kind: "ready", origin: door.origin, cookie: door.cookie, person: door.person });
+  tell({ kind: "ready", origin: door.origin, cookie: door.cookie, user: door.user });
 }
 
 process.on("disconnect", () => process.exit(0));

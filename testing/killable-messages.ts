@@ -1,6 +1,6 @@
 import type { Caller } from "#core/kernel/operation.ts";
 import type { HoldPoint } from "./hold.ts";
-import type { OperationName, Person } from "./runtime.ts";
+import type { OperationName, UserCaller } from "./runtime.ts";
 
 /** The messages between a test and its server process. */
 export type ToServer =
@@ -11,7 +11,7 @@ export type ToServer =
   | { kind: "stop"; call: number };
 
 export type FromServer =
-  | { kind: "ready"; origin: string; cookie: string; person: Person }
+  | { kind: "ready"; origin: string; cookie: string; user: UserCaller }
   | { kind: "failed"; text: string }
   /** An operation is paused at the step of this call. */
   | { kind: "reached"; call: number }

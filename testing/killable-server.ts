@@ -24,13 +24,13 @@ export type KillableServer = Awaited<ReturnType<typeof startKillableServer>>;
 export async function startKillableServer(options: KillableServerOptions) {
   const dataFolder = options.dataFolder ?? newDataFolder();
   const line = new ServerLine(bundledProgram("killable-entry"), options, dataFolder);
-  const { origin, cookie, person } = await line.ready;
+  const { origin, cookie, user } = await line.ready;
   return {
     dataFolder,
     pid: line.pid,
     origin,
     cookie,
-    person,
+    user,
     ...createAsk((name, caller, input) => line.order({ kind: "execute", name, caller, input })),
     archiveFiles: () => listArchiveFiles(dataFolder),
     /** The last 256 KB of its output, which is its log. */

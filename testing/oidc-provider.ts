@@ -4,7 +4,7 @@ import { Provider } from "oidc-provider";
 import { reservePorts } from "./free-ports.ts";
 
 /** A user of the identity provider. Tests change the claims. */
-export type OidcPerson = {
+export type OidcUser = {
   sub: string;
   email: string;
   /** If unset, the provider doesn't send it. */
@@ -18,13 +18,13 @@ export type OidcPerson = {
 export const oidcClient = { id: "snapkeep", secret: "the-secret-of-the-test-client" };
 
 /** The users of `startOidcProvider` by sign-in name. */
-export const oidcPeople = (): Record<string, OidcPerson> => ({
-  grace: person("grace", ["sre-leads"]),
-  linus: person("linus", ["sre", "coffee"]),
-  mallory: person("mallory", ["interns"]),
+export const oidcUsers = (): Record<string, OidcUser> => ({
+  grace: user("grace", ["sre-leads"]),
+  linus: user("linus", ["sre", "coffee"]),
+  mallory: user("mallory", ["interns"]),
 });
 
-function person(name: string, groups: string[]): OidcPerson {
+function user(name: string, groups: string[]): OidcUser {
   const email = `${name}@acme.example`;
   return { sub: `sub-of-${name}`, email, email_verified: true, preferred_username: name, groups };
 }
@@ -39,14 +39,14 @@ export async function startOidcProvider(redirectUris: string[]) {
   const reserved = await reservePorts(1);
   const port = reserved.ports[0] ?? 0;
   const issuer = `http://127.0.0.1:${port}`;
-  const people = oidcPeople();
+  const users = oidcUsers();
   const seen: URL[] = [];
-  const provider = createProvider(issuer, redirectUris, people);
+  const provider = createProvider(issuer, redirectUris, users);
   const callback = provider.callback();
   const handle = async (req: IncomingMessage, res: ServerResponse) => {
     const url = new URL(req.url ?? "/", issuer);
     seen.push(url);
-    if (url.pathname.startsWith("/interaction/")) await interact(provider, people, req, res);
+    if (url.pathname.startsWith("/interaction/")) await interact(provider, users, req, res);
     else await callback(req, res);
   };
   let server: Server | null = null;
@@ -74,7 +74,7 @@ export async function startOidcProvider(redirectUris: string[]) {
   await start();
   return {
     issuer,
-    people,
+    people: users,
     /** All received requests. */
     seen,
     /** Simulates an outage. */
@@ -91,7 +91,7 @@ export async function startOidcProvider(redirectUris: string[]) {
 function createProvider(
   issuer: string,
   redirectUris: string[],
-  people: Record<string, OidcPerson>,
+  users: Record<string, OidcUser>,
 ): Provider {
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2_048 });
   const provider: Provider = new Provider(issuer, {
@@ -117,7 +117,7 @@ function createProvider(
     features: { devInteractions: { enabled: false } },
     interactions: { url: (_ctx, interaction) => `/interaction/${interaction.uid}` },
     findAccount: (_ctx, sub) => {
-      const found = Object.values(people).find((one) => one.sub === sub);
+      const found = Object.values(users).find((one) => one.sub === sub);
       return found === undefined ? undefined : { accountId: sub, claims: async () => ({ ...found }) };
     },
     // No consent page, as in a company with consent for all users.
@@ -139,7 +139,7 @@ const form = (action: string) => `<!doctype html><html lang="en"><title>Acme sig
 
 async function interact(
   provider: Provider,
-  people: Record<string, OidcPerson>,
+  users: Record<string, OidcUser>,
   req: IncomingMessage,
   res: ServerResponse,
 ): Promise<void> {
@@ -150,8 +150,8 @@ async function interact(
   const chunks: Buffer[] = [];
   for await (const chunk of req) chunks.push(chunk as Buffer);
   const login = new URLSearchParams(Buffer.concat(chunks).toString("utf8")).get("login") ?? "";
-  const accountId = people[login]?.sub;
+  const accountId = users[login]?.sub;
   const result =
-    accountId === undefined ? { error: "access_denied" } : { login: { accountId, ...people[login]?.login } };
+    accountId === undefined ? { error: "access_denied" } : { login: { accountId, ...users[login]?.login } };
   await provider.interactionFinished(req, res, result, { mergeWithLastSubmission: false });
 }

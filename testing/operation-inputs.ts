@@ -5,9 +5,9 @@ type Inputs = { [Name in OperationName]: InputOf<Name> };
 
 /**
  * A valid input for every operation, with this cluster as its target if possible.
- * @param personId an existing user, or an unknown one.
+ * @param userId an existing user, or an unknown one.
  */
-export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
+export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
   const {
     clusterId,
     datacenter,
@@ -29,7 +29,7 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
   const cluster = { name: "another", addresses: ["http://127.0.0.1:1"] };
   const keyId = Buffer.from("a").toString("base64url");
   const grants = [{ role: "viewer" as const }];
-  const person = { id: personId };
+  const user = { id: userId };
   return {
     "audit.list": {},
     "audit.get": { entry: 1 },
@@ -43,14 +43,14 @@ export function inputsFor(world: ClusterWorld, personId = "u-nobody"): Inputs {
     "audit.archive": { keepDays: 30 },
     "people.list": {},
     "people.create": { name: "grace", grants },
-    "people.setGrants": { ...person, grants },
-    "people.setBreakGlass": { ...person, breakGlass: true },
-    "people.disable": person,
-    "people.enable": person,
-    "people.remove": person,
-    "people.resetPassword": person,
-    "people.resetSecondFactor": person,
-    "people.endSessions": person,
+    "people.setGrants": { ...user, grants },
+    "people.setBreakGlass": { ...user, breakGlass: true },
+    "people.disable": user,
+    "people.enable": user,
+    "people.remove": user,
+    "people.resetPassword": user,
+    "people.resetSecondFactor": user,
+    "people.endSessions": user,
     "people.signInPolicy": {},
     "people.setSignInPolicy": { twoFactor: "off", recentMinutes: null, idleMinutes: null },
     "account.confirmation": {},

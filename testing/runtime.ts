@@ -6,7 +6,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Caller, Person, RequestContext } from "#core/kernel/operation.ts";
+import type { Caller, UserCaller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { databaseName } from "#core/runtime/backup/held.ts";
 import { buildRuntime, type Operations, type RuntimeOptions } from "#core/runtime/index.ts";
@@ -22,8 +22,8 @@ export const storeMark = ".snapkeep-archives";
 /** The id of the cluster that CONSUL_HTTP_ADDR names. */
 export const clusterId = "c-environment";
 
-export type { Person };
-export const administrator: Person = {
+export type { UserCaller };
+export const administrator: UserCaller = {
   kind: "person",
   userId: "u-ada",
   name: "ada",
@@ -34,7 +34,7 @@ export const administrator: Person = {
 };
 
 /** A user with this role. Default: for all clusters. */
-export function personWith(role: string, scope: Scope = everywhere): Person {
+export function userWith(role: string, scope: Scope = everywhere): UserCaller {
   return { ...administrator, role, grants: [{ role, ...scope }] };
 }
 export const systemCaller: Caller = { kind: "system", name: "test" };

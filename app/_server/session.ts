@@ -6,13 +6,13 @@ import { redirect } from "next/navigation";
 import { cache } from "react";
 import { backgroundHeader, nextPath, type Viewer } from "#core/access/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Person, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
+import type { UserCaller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { requestUrl } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
 type SignInAnswer = Awaited<ReturnType<Runtime["sessions"]["signIn"]>>;
-type SignedInPerson = Awaited<ReturnType<Runtime["sessions"]["createFirstAdmin"]>>;
+type SignedInUser = Awaited<ReturnType<Runtime["sessions"]["createFirstAdmin"]>>;
 
 const readCaller = async () => getRuntime().sessions.authenticate(new Headers(await headers()));
 
@@ -28,7 +28,7 @@ export function toViewer({ userId, name, role, grants }: Viewer): Viewer {
   return { userId, name, role, grants };
 }
 
-export const lacksTwoFactor = ({ lacks }: Person): boolean =>
+export const lacksTwoFactor = ({ lacks }: UserCaller): boolean =>
   lacks === "enrollment" || lacks === "two-factor";
 
 /** A page of the sign-in that leads on to `next`. */
@@ -86,7 +86,7 @@ export async function requireCaller() {
 }
 
 /** The JSON response to a sign-in, with the cookies of the session. */
-export function signedInResponse(signedIn: SignedInPerson | SignInAnswer, context: RequestContext): Response {
+export function signedInResponse(signedIn: SignedInUser | SignInAnswer, context: RequestContext): Response {
   const answer = new Headers({ "cache-control": "no-store", "x-request-id": context.requestId });
   for (const line of signedIn.setCookies) answer.append("set-cookie", line);
   const body = signedIn.caller === null ? { next: signedIn.next } : toViewer(signedIn.caller);

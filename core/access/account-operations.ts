@@ -2,7 +2,7 @@ import { z } from "zod";
 import type { ActContext } from "#core/db/index.ts";
 import { operation } from "#core/db/index.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import {
   accountView,
   changePasswordInput,
@@ -242,7 +242,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
 }
 
 /** @throws AppError `forbidden` for a program, which has no password, code or passkey. */
-function selfOf(caller: ActContext["caller"]): Person {
+function selfOf(caller: ActContext["caller"]): UserCaller {
   if (caller.kind === "person") return caller;
   throw new AppError({ code: "forbidden", userMessage: "Only a signed-in user can do this." });
 }

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { idSchema, passwordSchema } from "./grant-shapes.ts";
 import { passwordCharsMax } from "./names.ts";
-import { grantView, signInWays } from "./people-shapes.ts";
+import { grantView, signInWays } from "./user-shapes.ts";
 
 /** Browsers bind passkeys to a host name, never to an IP address. */
 export const passkeySupport = z.object({

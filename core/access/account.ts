@@ -1,9 +1,9 @@
 import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import type { AccountView, SessionView } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
-import { waysOf } from "./people.ts";
+import { waysOf } from "./users.ts";
 import type { SecondFactor } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
 
@@ -17,7 +17,7 @@ export function createAccount(deps: {
 }) {
   const { store, clock } = deps;
   return {
-    async get(self: Person): Promise<AccountView> {
+    async get(self: UserCaller): Promise<AccountView> {
       const user = await store.findUser(self.userId);
       if (user === null) throw noSuch("person");
       return {
@@ -34,7 +34,7 @@ export function createAccount(deps: {
       };
     },
 
-    async sessions(self: Person): Promise<SessionView[]> {
+    async sessions(self: UserCaller): Promise<SessionView[]> {
       const rows = await store.listSessions(self.userId, new Date(clock.nowMs()));
       return rows.map((row) => ({
         id: row.id,

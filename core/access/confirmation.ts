@@ -1,11 +1,11 @@
 import type { Database, Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import type { ConfirmationView, Proof } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { Passwords } from "./passwords.ts";
-import { waysOf } from "./people.ts";
+import { waysOf } from "./users.ts";
 import { needsTwoFactor, type Policy } from "./policy.ts";
 import { type SecondFactor, wrongCode } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
@@ -25,7 +25,7 @@ export function createConfirmation(deps: {
 }) {
   const { db, store, passwords, secondFactor, passkeys } = deps;
 
-  async function get({ userId, name, grants, lacks }: Person): Promise<ConfirmationView> {
+  async function get({ userId, name, grants, lacks }: UserCaller): Promise<ConfirmationView> {
     const user = await store.findUser(userId);
     if (user === null) throw noSuch("person");
     const ways = waysOf(user, deps.provider);
@@ -57,7 +57,7 @@ export function createConfirmation(deps: {
     }
   }
 
-  async function note({ sessionId }: Person, isTwoFactor: boolean, tx?: Tx): Promise<void> {
+  async function note({ sessionId }: UserCaller, isTwoFactor: boolean, tx?: Tx): Promise<void> {
     const now = new Date(deps.clock.nowMs());
     await store.changeSession(
       sessionId,
@@ -71,10 +71,10 @@ export function createConfirmation(deps: {
     get,
 
     /** The user has just set up an authenticator app or a passkey, and has used it for that. */
-    noteEnrollment: (self: Person, tx: Tx): Promise<void> => note(self, true, tx),
+    noteEnrollment: (self: UserCaller, tx: Tx): Promise<void> => note(self, true, tx),
 
     /** @throws AppError `invalid_input` for a wrong proof, `rate_limited` after five of them. */
-    async confirm(self: Person, proof: Proof): Promise<void> {
+    async confirm(self: UserCaller, proof: Proof): Promise<void> {
       if (proof.with === "password" && !(await get(self)).password)
         throw conflict("A password isn't enough for this account. Use two-factor authentication.");
       // By session instead of address: a stolen session gains nothing from many addresses, and blocks no other session.

@@ -13,7 +13,7 @@ import { type Role, roles } from "./names.ts";
 export * from "./account-shapes.ts";
 export * from "./grant-shapes.ts";
 export * from "./names.ts";
-export * from "./people-shapes.ts";
+export * from "./user-shapes.ts";
 export * from "./policy-shapes.ts";
 export * from "./sign-in-shapes.ts";
 

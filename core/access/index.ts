@@ -1,7 +1,7 @@
 export { createAccountOperations } from "./account-operations.ts";
 export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
-export { createPeopleOperations } from "./people-operations.ts";
+export { createUserOperations } from "./user-operations.ts";
 export { type AccessService, createAccessService } from "./service.ts";
 export { refusalOfSession } from "./session-needs.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in.ts";

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import type { Clock } from "#core/kernel/clock.ts";
-import { type AccessStore, personKeys } from "./store.ts";
+import { type AccessStore, userKeys } from "./store.ts";
 
 const keptMs = 30 * 24 * 3_600_000;
 const addressesMax = 20;
 const stored = z.array(z.object({ from: z.string(), atMs: z.number() }));
 
 async function read(store: AccessStore, clock: Clock, userId: string) {
-  const text = await store.readSetting(personKeys.addresses(userId));
+  const text = await store.readSetting(userKeys.addresses(userId));
   const since = clock.nowMs() - keptMs;
   return stored.parse(JSON.parse(text ?? "[]")).filter((entry) => entry.atMs > since);
 }
@@ -25,5 +25,5 @@ export async function noteAddress(
 ): Promise<void> {
   const others = (await read(store, clock, userId)).filter((entry) => entry.from !== from);
   const all = [{ from, atMs: clock.nowMs() }, ...others].slice(0, addressesMax);
-  await store.writeSetting(personKeys.addresses(userId), JSON.stringify(all));
+  await store.writeSetting(userKeys.addresses(userId), JSON.stringify(all));
 }

@@ -1,11 +1,11 @@
 import { Secret, TOTP } from "otpauth";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Caller, Person } from "#core/kernel/operation.ts";
+import type { Caller, UserCaller } from "#core/kernel/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/access-room.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime;
-let ada: Person;
+let ada: UserCaller;
 let cookies: Headers;
 
 beforeAll(async () => {
@@ -63,7 +63,7 @@ it("the last administrator's own hand is stayed, too, and the refusal is in the 
 });
 
 it("the administrator of one cluster can't manage users", async () => {
-  const local: Person = { ...ada, grants: [{ role: "administrator", clusterId: "c-1", datacenter: null }] };
+  const local: UserCaller = { ...ada, grants: [{ role: "administrator", clusterId: "c-1", datacenter: null }] };
   for (const work of [
     snapkeep.execute("people.list", {}, local),
     snapkeep.execute("people.create", { name: "eve", grants: [everywhere("administrator")] }, local),

@@ -17,7 +17,7 @@ import type { PasskeySupport, PasskeyView } from "./contract.ts";
 import type { AccessStore } from "./store.ts";
 
 const passkeysMax = 20;
-const askingPerson = { residentKey: "required", userVerification: "required" } as const;
+const askingUser = { residentKey: "required", userVerification: "required" } as const;
 
 export type Passkeys = ReturnType<typeof createPasskeys>;
 
@@ -64,7 +64,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
         userName,
         userID: new TextEncoder().encode(userId),
         attestationType: "none",
-        authenticatorSelection: askingPerson,
+        authenticatorSelection: askingUser,
         excludeCredentials: own.map((row) => ({ id: row.credentialID, ...transportsOf(row.transports) })),
       });
       challenges.add(options.challenge, userId);

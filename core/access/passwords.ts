@@ -3,7 +3,7 @@ import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newOneTimePassword, oneTimeLifeMs } from "./one-time-password.ts";
 import type { PasswordHasher } from "./password-hash.ts";
-import { type AccessStore, personKeys } from "./store.ts";
+import { type AccessStore, userKeys } from "./store.ts";
 import type { Throttle } from "./throttle.ts";
 
 export type Passwords = ReturnType<typeof createPasswords>;
@@ -74,24 +74,24 @@ export function createPasswords(deps: {
     async change(userId: string, password: string, tx: Tx): Promise<void> {
       await assertOther(userId, password, tx);
       await set(userId, password, tx);
-      await store.removeSetting(personKeys.oneTime(userId), tx);
+      await store.removeSetting(userKeys.oneTime(userId), tx);
     },
 
     /** Sets a password that must be changed at the first sign-in. @returns the password, to be shown once. */
     async giveOneTime(userId: string, tx?: Tx): Promise<string> {
       const password = newOneTimePassword();
       await set(userId, password, tx);
-      await store.writeSetting(personKeys.oneTime(userId), String(clock.nowMs()), tx);
+      await store.writeSetting(userKeys.oneTime(userId), String(clock.nowMs()), tx);
       return password;
     },
 
     /** Whether the user has a one-time password, even an expired one. */
     isOneTime: async (userId: string): Promise<boolean> =>
-      (await store.readSetting(personKeys.oneTime(userId))) !== null,
+      (await store.readSetting(userKeys.oneTime(userId))) !== null,
 
     /** @throws AppError `forbidden` if the one-time password has expired. */
     async mustChange(userId: string): Promise<boolean> {
-      const givenMs = await store.readSetting(personKeys.oneTime(userId));
+      const givenMs = await store.readSetting(userKeys.oneTime(userId));
       if (givenMs === null) return false;
       if (Number(givenMs) + oneTimeLifeMs > clock.nowMs()) return true;
       throw new AppError({
@@ -105,7 +105,7 @@ export function createPasswords(deps: {
      * @returns false if the one-time password was used in the meantime.
      */
     async choose(userId: string, password: string, tx: Tx): Promise<boolean> {
-      if ((await store.removeSetting(personKeys.oneTime(userId), tx)).count === 0) return false;
+      if ((await store.removeSetting(userKeys.oneTime(userId), tx)).count === 0) return false;
       await assertOther(userId, password, tx);
       await set(userId, password, tx);
       return true;

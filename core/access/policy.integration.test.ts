@@ -1,9 +1,9 @@
 import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/access-room.ts";
 import { createOidcBrowser } from "#testing/oidc-browser.ts";
-import { type OidcPerson, type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
+import { type OidcUser, type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
 import {
   type InputOf,
   type OperationName,
@@ -43,7 +43,7 @@ afterAll(async () => {
 
 const setPolicy = (policy: Partial<SignInPolicy>) =>
   snapkeep.execute("people.setSignInPolicy", { ...off, ...policy }, systemCaller);
-const whoIs = (cookies: Headers): Promise<Person | null> => snapkeep.runtime.sessions.authenticate(cookies);
+const whoIs = (cookies: Headers): Promise<UserCaller | null> => snapkeep.runtime.sessions.authenticate(cookies);
 /** Moves the clock of Snapkeep, of its sign-in library and of the provider. */
 function pass(minutes: number): void {
   vi.useFakeTimers({ now: Date.now() + minutes * 60_000, toFake: ["Date"] });
@@ -192,7 +192,7 @@ it("a session expires without activity, and stays expired when the policy is tur
 describe("users of the identity provider", () => {
   type Way = { again?: boolean; browser?: ReturnType<typeof createOidcBrowser>; without?: string };
 
-  async function signIn(login: NonNullable<OidcPerson["login"]>, way: Way = {}): Promise<Headers> {
+  async function signIn(login: NonNullable<OidcUser["login"]>, way: Way = {}): Promise<Headers> {
     Object.assign(okta.people.grace ?? {}, { login });
     const { sessions } = snapkeep.runtime;
     const begun = await sessions.beginProvider("/", new Headers(), way.again);

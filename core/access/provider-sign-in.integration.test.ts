@@ -9,7 +9,7 @@ import {
   verdict,
 } from "#testing/access-room.ts";
 import { createOidcBrowser } from "#testing/oidc-browser.ts";
-import { type OidcProvider, oidcClient, oidcPeople, startOidcProvider } from "#testing/oidc-provider.ts";
+import { type OidcProvider, oidcClient, oidcUsers, startOidcProvider } from "#testing/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import type { AccessDeps, AccessService } from "./service.ts";
@@ -45,7 +45,7 @@ beforeAll(async () => {
 });
 afterAll(() => okta?.remove());
 beforeEach(async () => {
-  Object.assign(okta.people, oidcPeople());
+  Object.assign(okta.people, oidcUsers());
   room = await openAccess({ baseUrl, oidc: settings(), findCluster });
 });
 afterEach(() => room.remove());
@@ -109,8 +109,8 @@ describe("signing in with the identity provider", () => {
     });
     expect(next).toBe("/snapshots?state=failed");
     expect(await room.access.authenticate(browserAfter({ setCookies }))).toEqual(caller);
-    const [person] = await room.access.people.list(null);
-    expect(person).toMatchObject({
+    const [user] = await room.access.users.list(null);
+    expect(user).toMatchObject({
       grantsFrom: "group sre-leads",
       ways: { password: false, provider: "Okta" },
       lastSignInAt: expect.stringMatching(/Z$/),
@@ -163,11 +163,11 @@ describe("signing in with the identity provider", () => {
     Object.assign(okta.people.linus ?? {}, { groups: ["sre-leads"] });
     fault = new Error("The log can't be written.");
     expect(await signIn("linus", access)).toHaveProperty("problem");
-    expect(await room.access.people.list(null)).toMatchObject([{ name, grants: [] }]);
+    expect(await room.access.users.list(null)).toMatchObject([{ name, grants: [] }]);
   });
 
   it("follows a new e-mail address by the subject, and is never joined to a local account of that name", async () => {
-    const ada = await room.addPerson("grace", "viewer");
+    const ada = await room.addUser("grace", "viewer");
     const first = await signedIn("grace");
     expect(first.caller.userId).not.toBe(ada);
     expect(first.caller.name).toContain("@");
@@ -222,14 +222,14 @@ describe("users of the identity provider are rejected", () => {
     async (problem, change) => {
       const { caller, setCookies } = await signedIn("linus");
       const other = await signedIn("grace");
-      expect(await room.access.grantsOfPerson(caller.userId)).toEqual([everywhere("operator")]);
+      expect(await room.access.grantsOfUser(caller.userId)).toEqual([everywhere("operator")]);
       Object.assign(okta.people.linus ?? {}, change);
       expect(await signIn("linus")).toMatchObject({ problem });
       expect(await room.access.authenticate(browserAfter({ setCookies }))).toBeNull();
-      expect(await room.access.grantsOfPerson(caller.userId)).toEqual([]);
+      expect(await room.access.grantsOfUser(caller.userId)).toEqual([]);
       // Other users keep their roles, and this user gets them again with the next sign-in.
       expect(await room.access.authenticate(browserAfter(other))).toEqual(other.caller);
-      Object.assign(okta.people, oidcPeople());
+      Object.assign(okta.people, oidcUsers());
       expect((await signedIn("linus")).caller).toEqual({
         ...caller,
         sessionId: expect.not.stringContaining(caller.sessionId),
@@ -243,7 +243,7 @@ describe("users of the identity provider are rejected", () => {
       { email: "grace@acme.example.evil.example" },
       { email_verified: false },
     ]) {
-      Object.assign(okta.people, oidcPeople());
+      Object.assign(okta.people, oidcUsers());
       Object.assign(okta.people.grace ?? {}, change);
       expect(await signIn("grace"), JSON.stringify(change)).toMatchObject({ problem: "domain" });
     }
@@ -257,7 +257,7 @@ describe("users of the identity provider are rejected", () => {
     expect(await signIn("grace")).toMatchObject({ problem: "domain" });
     expect(await signIn("grace", trusting)).toMatchObject({ caller: { role: "administrator" } });
     for (const change of [{ email: "grace@elsewhere.example" }, { email_verified: false }]) {
-      Object.assign(okta.people, oidcPeople());
+      Object.assign(okta.people, oidcUsers());
       delete okta.people.grace?.email_verified;
       Object.assign(okta.people.grace ?? {}, change);
       expect(await signIn("grace", trusting), JSON.stringify(change)).toMatchObject({ problem: "domain" });
@@ -266,8 +266,8 @@ describe("users of the identity provider are rejected", () => {
 
   it("when they are disabled here", async () => {
     const { caller, setCookies } = await signedIn("grace");
-    await room.addPerson("ada", "administrator");
-    await room.db.transaction((tx) => room.access.people.disable(caller.userId, tx));
+    await room.addUser("ada", "administrator");
+    await room.db.transaction((tx) => room.access.users.disable(caller.userId, tx));
     expect(await room.access.authenticate(browserAfter({ setCookies }))).toBeNull();
     expect(await signIn("grace")).toMatchObject({ problem: "disabled" });
     await nobodyCameIn();
@@ -315,7 +315,7 @@ describe("while the identity provider is down", () => {
   afterEach(() => okta.start());
 
   it("local accounts can sign in, and the provider's button shows the problem", async () => {
-    await room.addPerson("ada", "administrator");
+    await room.addUser("ada", "administrator");
     await okta.stop();
     expect(room.access.offer).toMatchObject({ provider: "Okta", localSignIn: "all" });
     expect(await verdict(room.signIn("ada"))).toBe("ok");
@@ -335,13 +335,13 @@ describe("while the identity provider is down", () => {
 
   it("with local sign-in for break-glass accounts alone, the others are sent to the provider", async () => {
     const access = room.build({ localSignIn: "break-glass" });
-    await room.addPerson("ada", "administrator");
-    await room.addPerson("bob", "administrator");
+    await room.addUser("ada", "administrator");
+    await room.addUser("bob", "administrator");
     const local = (username: string) =>
       verdict(access.signIn({ username, password }, new Headers(), address));
     // No user is marked for emergencies yet, so the setting locks out nobody.
     expect(await local("bob")).toBe("ok");
-    await room.addPerson("glass", "administrator", { breakGlass: true });
+    await room.addUser("glass", "administrator", { breakGlass: true });
     expect(await local("bob")).toBe(
       "forbidden: Only break-glass accounts can sign in with a password. Continue with Okta.",
     );

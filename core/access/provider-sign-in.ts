@@ -2,7 +2,7 @@ import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database, Tx } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { isLocal } from "./administrators.ts";
 import { type Attempt, currentAttempt, withAttempt } from "./attempt.ts";
@@ -10,7 +10,7 @@ import { type Auth, callbackPath, providerId } from "./auth.ts";
 import { nextPath, type ProviderProblem, providerProblemWords } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
-import { type PersonRecord, shownName, toRecord } from "./people.ts";
+import { type UserRecord, shownName, toRecord } from "./users.ts";
 import type { Policy } from "./policy.ts";
 import { accountOf, discover, toProviderConfig } from "./provider.ts";
 import {
@@ -39,15 +39,15 @@ export type GroupRoles = {
   userId: string;
   name: string;
   from: string;
-  before: PersonRecord;
-  after: PersonRecord;
+  before: UserRecord;
+  after: UserRecord;
 };
 
 /** Timeout for the whole exchange with the provider. */
 const exchangeMs = 20_000;
 
 export type ProviderOutcome =
-  | { caller: Person; setCookies: string[]; next: string }
+  | { caller: UserCaller; setCookies: string[]; next: string }
   | { problem: ProviderProblem; who: string | null; setCookies: string[] };
 
 /** Signs in with the identity provider: the redirect there, and the callback. */
@@ -60,7 +60,7 @@ export function createProviderSignIn(deps: {
   policy: Policy;
   baseUrl: string;
   findCluster: (nameOrId: string) => Promise<string | null>;
-  authenticate: (headers: Headers) => Promise<Person | null>;
+  authenticate: (headers: Headers) => Promise<UserCaller | null>;
   noteGroupRoles: (change: GroupRoles, tx: Tx) => Promise<unknown>;
 }) {
   const { store, settings } = deps;

@@ -23,7 +23,7 @@ let recoveryCodes: string[];
 
 beforeEach(async () => {
   room = await openAccess();
-  userId = await room.addPerson("ada", "administrator");
+  userId = await room.addUser("ada", "administrator");
   const { secondFactor } = room.access.own;
   const begun = await room.db.transaction((tx) => secondFactor.begin(userId, "ada", tx));
   app = new TOTP({ secret: Secret.fromBase32(begun.secret), algorithm: "SHA1", digits: 6, period: 30 });
@@ -51,7 +51,7 @@ const withRecovery = (browser: Headers, recoveryCode: string) =>
 
 describe("an authenticator app", () => {
   it("is set up by a link that apps read, a picture of it, and one right code", async () => {
-    const bob = await room.addPerson("bob");
+    const bob = await room.addUser("bob");
     const { secondFactor } = room.access.own;
     const begun = await room.db.transaction((tx) => secondFactor.begin(bob, "bob", tx));
     const link = new URL(begun.uri);
@@ -111,13 +111,13 @@ describe("an authenticator app", () => {
 
   it("is only asked for after the password, and in the same browser", async () => {
     expect(await verdict(withCode(new Headers(), codeNow()))).toBe(tooLong);
-    await room.addPerson("bob");
+    await room.addUser("bob");
     const bob = sessionOf(await room.signIn("bob"));
     expect(await verdict(withCode(bob.cookies, codeNow()))).toBe(tooLong);
   });
 
   it("isn't replaced by another user's session in the same browser", async () => {
-    await room.addPerson("bob");
+    await room.addUser("bob");
     const bob = sessionOf(await room.signIn("bob"));
     const pending = await firstStep();
     const both = new Headers({ cookie: `${bob.cookies.get("cookie")}; ${pending.get("cookie")}` });

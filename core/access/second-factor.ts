@@ -8,7 +8,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { Auth } from "./auth.ts";
 import type { TotpBegun } from "./contract.ts";
 import { randomText } from "./one-time-password.ts";
-import { type AccessStore, personKeys } from "./store.ts";
+import { type AccessStore, userKeys } from "./store.ts";
 
 /** The defaults of authenticator apps. */
 const form = { algorithm: "SHA1", digits: 6, period: 30 } as const;
@@ -41,9 +41,9 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
   /** If the same or an older code is used twice, only the first call returns true. Needs an open transaction. */
   async function takeStep(userId: string, step: number, tx: Tx): Promise<boolean> {
-    const last = Number((await store.readSetting(personKeys.totpStep(userId), tx)) ?? -1);
+    const last = Number((await store.readSetting(userKeys.totpStep(userId), tx)) ?? -1);
     if (step <= last) return false;
-    await store.writeSetting(personKeys.totpStep(userId), String(step), tx);
+    await store.writeSetting(userKeys.totpStep(userId), String(step), tx);
     return true;
   }
 

@@ -115,7 +115,7 @@ describe("before the first administrator", () => {
 
 describe("signing in", () => {
   beforeEach(async () => {
-    await room.addPerson("ada");
+    await room.addUser("ada");
   });
 
   it("gives a session by cookies that scripts can't read and other sites don't get", async () => {
@@ -205,7 +205,7 @@ describe("signing in", () => {
   });
 
   it("keeps no password in the records, only a salted hash", async () => {
-    await room.addPerson("bob");
+    await room.addUser("bob");
     const hashes = (await room.db.prisma.account.findMany()).map((account) => account.password ?? "");
     expect(new Set(hashes).size).toBe(2);
     for (const hash of hashes) {
@@ -219,7 +219,7 @@ describe("a session", () => {
   let cookies: Headers;
   let userId: string;
   beforeEach(async () => {
-    userId = await room.addPerson("ada", "administrator");
+    userId = await room.addUser("ada", "administrator");
     cookies = sessionOf(await room.signIn("ada")).cookies;
     expect(await room.access.authenticate(cookies)).not.toBeNull();
   });

@@ -15,7 +15,7 @@ import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
 import { createPasswordHasher, type ScryptCost } from "./password-hash.ts";
 import { createPasswords } from "./passwords.ts";
-import { createPeople } from "./people.ts";
+import { createUsers } from "./users.ts";
 import { createPolicy } from "./policy.ts";
 import { createProviderSignIn, type GroupRoles } from "./provider-sign-in.ts";
 import { createSecondFactor } from "./second-factor.ts";
@@ -63,7 +63,7 @@ export function createAccessService(deps: AccessDeps) {
     clock,
     throttle,
   });
-  const people = createPeople({ auth, store, clock, passwords, secondFactor, mode, provider });
+  const users = createUsers({ auth, store, clock, passwords, secondFactor, mode, provider });
 
   const { authenticate, noteActivity, signOut } = createSessions({ auth, store, clock, policy, baseUrl });
   const proofs = { throttle, passwords, secondFactor, passkeys };
@@ -114,7 +114,7 @@ export function createAccessService(deps: AccessDeps) {
             authenticate,
             noteGroupRoles: deps.noteGroupRoles ?? (async () => undefined),
           }),
-    people,
+    users,
     /** Functions for users' own accounts. */
     own: {
       account: createAccount({ store, clock, secondFactor, passkeys, provider }),
@@ -129,7 +129,7 @@ export function createAccessService(deps: AccessDeps) {
       db,
       store,
       throttle,
-      people,
+      users,
       breakGlass: mode === "break-glass",
       signIn: local.withPassword,
     }),
@@ -140,7 +140,7 @@ export function createAccessService(deps: AccessDeps) {
     knownAccount: async (username: string) => (await store.findUserByName(username))?.id ?? null,
 
     /** A user's current roles, or null if the user was removed or disabled. For API tokens. */
-    async grantsOfPerson(userId: string): Promise<readonly Grant[] | null> {
+    async grantsOfUser(userId: string): Promise<readonly Grant[] | null> {
       const user = await store.findUser(userId);
       return user === null || user.disabledAt !== null ? null : parseGrants(user.grantsJson);
     },
@@ -152,11 +152,11 @@ function createSetup(deps: {
   db: Database;
   store: ReturnType<typeof createAccessStore>;
   throttle: ReturnType<typeof createThrottle>;
-  people: ReturnType<typeof createPeople>;
+  users: ReturnType<typeof createUsers>;
   breakGlass: boolean;
   signIn: ReturnType<typeof createLocalSignIn>["withPassword"];
 }) {
-  const { db, store, throttle, people, breakGlass } = deps;
+  const { db, store, throttle, users, breakGlass } = deps;
   const hashOf = (token: string) => createHash("sha256").update(token).digest("hex");
 
   return {
@@ -186,14 +186,14 @@ function createSetup(deps: {
               : "Snapkeep is already set up. Sign in.",
           });
         }
-        const person = {
+        const user = {
           name: username,
           grants: [everywhereAdministrator],
           breakGlass,
           from: "setup",
           password,
         };
-        await people.create(person, tx);
+        await users.create(user, tx);
       });
       forgive();
       const answer = await deps.signIn({ username, password }, headers, address);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { recommendedPolicy, roles, type SignInPolicy } from "./contract.ts";
 import { lackOf, needsTwoFactor } from "./policy.ts";
 import { reportsTwoFactor } from "./provider-proof.ts";
@@ -40,7 +40,7 @@ it.each([
   "a session that lacks %s: ordinary, sensitive, enrolling and confirming operations",
   (lacks, wanted) => {
     const names = { userId: "u", name: "ada", role: "none", sessionId: "s", signedInWith: "password" };
-    const caller: Person = { kind: "person", ...names, grants: [], lacks };
+    const caller: UserCaller = { kind: "person", ...names, grants: [], lacks };
     const needs = [undefined, "recent", "enrolling", "any"] as const;
     expect(needs.map((need) => refusalOfSession(caller, need)?.code ?? "runs")).toEqual(wanted);
   },

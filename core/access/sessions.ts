@@ -1,10 +1,10 @@
 import type { Clock } from "#core/kernel/clock.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { isLocal } from "./administrators.ts";
 import { type Auth, cookiePrefixOf } from "./auth.ts";
 import { strongestRole } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
-import { shownName } from "./people.ts";
+import { shownName } from "./users.ts";
 import { lackOf, type Policy } from "./policy.ts";
 import { forLibrary } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
@@ -42,7 +42,7 @@ export function createSessions(deps: {
      * Reads the roles and the policy from the database each time. It doesn't count as activity.
      * @returns the user of the session cookie, or null.
      */
-    async authenticate(headers: Headers): Promise<Person | null> {
+    async authenticate(headers: Headers): Promise<UserCaller | null> {
       const [sent] = cookiesIn(headers);
       const found = sent === undefined ? null : await auth.api.getSession({ headers: sent.only });
       const user = found === null ? null : await store.findUser(found.user.id);
@@ -70,7 +70,7 @@ export function createSessions(deps: {
     },
 
     /** The user did something, so the idle time starts again. */
-    async noteActivity({ sessionId }: Person): Promise<void> {
+    async noteActivity({ sessionId }: UserCaller): Promise<void> {
       const session = await store.findSession(sessionId);
       const now = new Date(clock.nowMs());
       if (session === null || Math.abs(now.getTime() - session.updatedAt.getTime()) < activityEveryMs) return;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createPersonInput, nextPath, secondFactorInput, setupInput } from "./contract.ts";
+import { createUserInput, nextPath, secondFactorInput, setupInput } from "./contract.ts";
 
 describe("the page to go on to after a sign-in", () => {
   it.each(["/", "/snapshots", "/snapshots?state=failed&q=a%20b#row", "/restores/r-1"])(
@@ -58,6 +58,6 @@ describe("the first account", () => {
   it("and every later one have a name without capitals, as the sign-in expects it", () => {
     expect(setupInput.parse({ setupToken: "t", username: " Ada ", password }).username).toBe("ada");
     const grants = [{ role: "viewer" as const }];
-    expect(createPersonInput.parse({ name: "Night-Shift", grants }).name).toBe("night-shift");
+    expect(createUserInput.parse({ name: "Night-Shift", grants }).name).toBe("night-shift");
   });
 });

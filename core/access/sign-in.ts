@@ -1,7 +1,7 @@
 import type { Database } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { fallbackAdministrators, type LocalSignIn } from "./administrators.ts";
 import { type Attempt, withAttempt } from "./attempt.ts";
 import type { Auth } from "./auth.ts";
@@ -13,7 +13,7 @@ import { hashOfRecoveryCode, type SecondFactor, wrongCode } from "./second-facto
 import type { AccessStore } from "./store.ts";
 import { networkOf, type Throttle } from "./throttle.ts";
 
-export type SignedIn = { caller: Person; setCookies: string[] };
+export type SignedIn = { caller: UserCaller; setCookies: string[] };
 /** A session, or the next step. In the second case, the cookies only contain the finished steps. */
 export type SignInAnswer =
   | ({ next: "done" } & SignedIn)
@@ -38,7 +38,7 @@ export function createLocalSignIn(deps: {
   passkeys: Passkeys;
   mode: LocalSignIn;
   provider: string | null;
-  authenticate: (headers: Headers) => Promise<Person | null>;
+  authenticate: (headers: Headers) => Promise<UserCaller | null>;
 }) {
   const { db, auth, store, clock, throttle, passwords, secondFactor, passkeys } = deps;
 
@@ -100,7 +100,7 @@ export function createLocalSignIn(deps: {
     return user === null ? null : { userId: user.id, name: user.username ?? user.name };
   }
 
-  async function endEarly(caller: Person): Promise<SignInAnswer> {
+  async function endEarly(caller: UserCaller): Promise<SignInAnswer> {
     await store.endSession(caller.userId, caller.sessionId);
     return { next: "password", caller: null, setCookies: [] };
   }

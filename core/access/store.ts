@@ -31,7 +31,7 @@ type UserChange = {
 type SessionChange = { updatedAt?: Date; expiresAt?: Date; confirmedAt?: Date; twoFactor?: boolean };
 
 /** Settings stored per user. */
-export const personKeys = {
+export const userKeys = {
   /** when a password was given out that must be changed at the first sign-in */
   oneTime: (userId: string) => `password.change:${userId}`,
   /** the time step of the last code that was used */
@@ -48,10 +48,10 @@ export type UserRow = NonNullable<Awaited<ReturnType<AccessStore["findUser"]>>>;
 export type AccessStore = ReturnType<typeof createAccessStore>;
 
 export function createAccessStore(db: Database) {
-  return { ...people(db), ...signIn(db), ...settings(db), ...tickets(db) };
+  return { ...users(db), ...signIn(db), ...settings(db), ...tickets(db) };
 }
 
-function people(db: Database) {
+function users(db: Database) {
   return {
     countUsers: () => db.prisma.user.count(),
     findUser: (id: string, tx: Tx = db.prisma) => tx.user.findUnique({ where: { id }, include: ways }),
@@ -67,7 +67,7 @@ function people(db: Database) {
     async removeUser(id: string, now: Date, tx: Tx): Promise<void> {
       await tx.apiToken.updateMany({ where: { makerId: id, revokedAt: null }, data: { revokedAt: now } });
       await tx.setting.deleteMany({
-        where: { key: { in: Object.values(personKeys).map((key) => key(id)) } },
+        where: { key: { in: Object.values(userKeys).map((key) => key(id)) } },
       });
       await tx.user.delete({ where: { id } });
     },

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { PersonView, Reach, Role } from "#core/access/contract.ts";
+import type { UserView, Reach, Role } from "#core/access/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
@@ -29,7 +29,7 @@ const asked: ChangeRequest = {
   state: "1",
 };
 const copies = { operation: "copies.save" };
-type Account = Pick<PersonView, "id" | "grants" | "disabledAt" | "mustChangePassword">;
+type Account = Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">;
 const account = (id = "bob", role: Role = "administrator", scope: Scope = everywhere): Account => ({
   id,
   grants: [{ role, ...scope }],
@@ -59,12 +59,12 @@ function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: Reque
   );
 }
 const waiting = async () => (await room.prisma.approval.findMany()).map(({ id }) => id);
-const agree = (id: string, caller: Caller) => refusal(approvals.agree(id, { caller, request }));
+const approve = (id: string, caller: Caller) => refusal(approvals.approve(id, { caller, request }));
 
 beforeAll(async () => {
   room = await openApprovalRoom();
   approvals = room.createApprovals({
-    people: async () => accounts,
+    users: async () => accounts,
     permissionOf: (operation) => (operation === "snapshots.get" ? "snapshot.read" : "cluster.manage"),
     perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
   });
@@ -145,7 +145,7 @@ describe("a request", () => {
     ["isn't approved by an API token without a creator", ada, tokenOf(null), onlyUsers],
   ])("%s", async (_, requester, approver, outcome) => {
     const [id, other] = [await change(requester), await change(ada, { input: {} })];
-    expect(await agree(id, approver)).toBe(outcome);
+    expect(await approve(id, approver)).toBe(outcome);
     const isMade = outcome === "ok";
     expect(made).toEqual(
       isMade ? [{ by: approver.name, operation: asked.operation, input: asked.input }] : [],
@@ -157,7 +157,7 @@ describe("a request", () => {
     ["is still approved after a week", () => room.setTime(weekMs), /^ok/, 0],
     ["expires after that", () => room.setTime(weekMs + 1), /^not_found/, 1],
     ["isn't approved after it was declined", (id) => approvals.decline(id, bob), /^not_found/, 0],
-    ["isn't approved twice", (id) => agree(id, bob).then(() => made.pop()), /^not_found/, 0],
+    ["isn't approved twice", (id) => approve(id, bob).then(() => made.pop()), /^not_found/, 0],
     ["stays if the settings have changed", () => (state = "2"), /^conflict: The settings/, 1],
     [
       "of an old version, without a state, stays",
@@ -168,7 +168,7 @@ describe("a request", () => {
   ])("%s", async (_, meanwhile, outcome, left) => {
     const id = await change(ada);
     await meanwhile(id);
-    expect(await agree(id, bob)).toMatch(outcome);
+    expect(await approve(id, bob)).toMatch(outcome);
     expect([made.length, (await waiting()).length]).toEqual([outcome.test("ok") ? 1 : 0, left]);
   });
 

@@ -6,7 +6,7 @@ import { refusal } from "#testing/refusal.ts";
 import {
   administrator,
   clusterId,
-  type Person,
+  type UserCaller,
   startRuntime,
   systemCaller,
   type TestRuntime,
@@ -15,7 +15,7 @@ import {
 import { askRecords } from "#testing/test-records.ts";
 
 const ada = administrator;
-const bob: Person = { ...administrator, userId: "u-bob", name: "bob" };
+const bob: UserCaller = { ...administrator, userId: "u-bob", name: "bob" };
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -34,7 +34,7 @@ afterAll(async () => {
 });
 
 const schedules = async () => (await snapkeep.execute("schedules.list", {})).schedules;
-const waiting = async (caller: Person) => (await snapkeep.execute("approvals.list", {}, caller)).waiting;
+const waiting = async (caller: UserCaller) => (await snapkeep.execute("approvals.list", {}, caller)).waiting;
 
 describe("if a cluster requires approvals", () => {
   it("a schedule is set by one, and switched off by two", async () => {
@@ -65,7 +65,7 @@ describe("if a cluster requires approvals", () => {
   });
 
   it("turning on retention needs an approval, and the requester can cancel the request", async () => {
-    const save = (change: object, caller: Person) =>
+    const save = (change: object, caller: UserCaller) =>
       snapkeep.execute("retention.save", { clusterId, daily: 30, ...change }, caller);
     const { id } = await save({}, ada);
     await snapkeep.execute("approvals.decline", { id }, ada);
@@ -150,7 +150,7 @@ describe("approvals themselves", () => {
 
   it("need the same permission as the change", async () => {
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 5 * * *" }, ada);
-    const restorer: Person = {
+    const restorer: UserCaller = {
       ...bob,
       role: "restorer",
       grants: [{ role: "restorer", clusterId: null, datacenter: null }],

@@ -31,7 +31,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
       signIn: "recent",
       auditAction: "approval.agree",
       run: async (context, { id }) => {
-        await approvals.agree(id, context);
+        await approvals.approve(id, context);
         return { id };
       },
     }),

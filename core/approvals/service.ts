@@ -1,11 +1,11 @@
-import { evaluate, type PersonView, type Reach, touches } from "#core/access/contract.ts";
+import { evaluate, type UserView, type Reach, touches } from "#core/access/contract.ts";
 import type { ClusterService } from "#core/clusters/index.ts";
 import type { ActContext } from "#core/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
-import { type Caller, personOf, type RequestContext } from "#core/kernel/operation.ts";
+import { type Caller, userIdOf, type RequestContext } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { scopesOf, textForAll } from "./audience.ts";
@@ -46,7 +46,7 @@ export function createApprovalService(deps: {
   clusters: Pick<ClusterService, "get">;
   box: SecretBox;
   clock: Clock;
-  people: () => Promise<Pick<PersonView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
+  users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
   /** The permission that an operation requires. */
   permissionOf: (operation: string) => Permission;
   /** Runs an operation as the given caller. */
@@ -77,9 +77,9 @@ export function createApprovalService(deps: {
   async function mustWait(change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">, caller: Caller): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
     const { permission, places: scopes } = requirementOf(change);
-    return (await deps.people()).some(
+    return (await deps.users()).some(
       ({ id, grants, disabledAt, mustChangePassword }) =>
-        id !== personOf(caller) &&
+        id !== userIdOf(caller) &&
         disabledAt === null &&
         !mustChangePassword &&
         evaluate({ grants }, permission, scopes).allowed,
@@ -93,7 +93,7 @@ export function createApprovalService(deps: {
     // The log must not say that the change was made.
     subject.action = `${subject.action}.request`;
     const id = newApprovalId();
-    const by = { byUserId: personOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
+    const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
     const input = { inputJson: "null", sealedInput: box.seal(JSON.stringify(change.input), inputContext(id)) };
     await store.removeBefore(oldestValid(), tx);
@@ -135,13 +135,13 @@ export function createApprovalService(deps: {
           byName,
           at: at.toISOString(),
           expiresAt: new Date(at.getTime() + validMs).toISOString(),
-          isOwn: byUserId !== null && byUserId === personOf(caller),
+          isOwn: byUserId !== null && byUserId === userIdOf(caller),
         })),
       };
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
-    async agree(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
+    async approve(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
       const { caller } = context;
       const { operation, inputJson, sealedInput, byUserId, state } = await find(id);
       if (caller.kind === "token")
@@ -149,7 +149,7 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "Only a user can approve this, not an API token.",
         });
-      if (byUserId !== null && byUserId === personOf(caller))
+      if (byUserId !== null && byUserId === userIdOf(caller))
         throw new AppError({
           code: "forbidden",
           userMessage: "You can't approve your own request.",

@@ -2,7 +2,7 @@ import { readFileSync, rmSync, truncateSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 
 let consul: SingleServer;
@@ -55,7 +55,7 @@ it("says which keys are still missing, where they were last, and how keys change
   expect(missing?.places).toMatchObject([keyPath]);
   expect(bars).toMatchObject([{ snapshots: 1, added: 1, changed: 1, removed: 30 }]);
   // Names of keys are visible only to users who may read the datacenter's snapshots.
-  const elsewhere = personWith("viewer", { clusterId, datacenter: "dc2" });
+  const elsewhere = userWith("viewer", { clusterId, datacenter: "dc2" });
   expect(await snapkeep.execute("changes.list", { clusterId, datacenter: "dc1" }, elsewhere)).toMatchObject({
     missing: null,
     bars: [],
@@ -63,7 +63,7 @@ it("says which keys are still missing, where they were last, and how keys change
 });
 
 it("finds keys by a part of their name, those that were removed among them", async () => {
-  const find = async (q: string, caller = personWith("viewer")) =>
+  const find = async (q: string, caller = userWith("viewer")) =>
     (await snapkeep.execute("changes.findKeys", { q }, caller)).rows.map(({ text, isFolder, missing }) => ({
       text,
       isFolder,
@@ -74,7 +74,7 @@ it("finds keys by a part of their name, those that were removed among them", asy
   expect(await find("checkout/")).toEqual([{ text: "checkout/", isFolder: true, missing: [30, 31, ids[0]] }]);
   expect(await find("search/config")).toEqual([{ text: "search/config", isFolder: false, missing: null }]);
   expect(await find("checkout/*fig")).toEqual([{ text: "checkout/config", isFolder: false, missing: null }]);
-  expect(await find("locks", personWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
+  expect(await find("locks", userWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
 });
 
 it("compares the first one with nothing, and calls none of its records new", async () => {
@@ -83,7 +83,7 @@ it("compares the first one with nothing, and calls none of its records new", asy
 });
 
 it("lists them newest first, with time and place, for users who may see the datacenter", async () => {
-  const listed = async (input = {}, caller = personWith("viewer")) => {
+  const listed = async (input = {}, caller = userWith("viewer")) => {
     const { rows, waiting } = await snapkeep.execute("changes.list", input, caller);
     return { ids: rows.map(({ snapshotId }) => snapshotId), waiting };
   };
@@ -97,7 +97,7 @@ it("lists them newest first, with time and place, for users who may see the data
     ids: [],
     waiting: 0,
   });
-  const elsewhere = personWith("viewer", { clusterId, datacenter: "dc2" });
+  const elsewhere = userWith("viewer", { clusterId, datacenter: "dc2" });
   expect(await listed({}, elsewhere)).toEqual({ ids: [], waiting: 0 });
   await expect(listed({ since: "yesterday" })).rejects.toMatchObject({
     code: "invalid_input",

@@ -7,7 +7,7 @@ import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
 import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
-import { clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const begin = Date.parse("2027-03-01T12:00:00Z");
 const dc = { clusterId, datacenter: "dc1" };
@@ -166,7 +166,7 @@ it("uses the new counts after a confirmation, and keeps the last full snapshot f
   const found = await removal();
   expect(found).toMatchObject({ state: "open", lost: [{ what: "keys", usual: 120, left: 30 }] });
   const input = { id: found?.id ?? "", reason: "moved to another datacenter" };
-  expect(await refusal(snapkeep.execute("removals.confirm", input, personWith("operator")))).toMatch(
+  expect(await refusal(snapkeep.execute("removals.confirm", input, userWith("operator")))).toMatch(
     /^forbidden/,
   );
   await snapkeep.execute("removals.confirm", input);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { clusterId, listArchiveFiles, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, listArchiveFiles, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Comparison, StartInput } from "./contract.ts";
 
@@ -159,7 +159,7 @@ describe("a comparison with the live cluster", () => {
   });
 
   it("needs the permission to take snapshots", async () => {
-    const viewer = personWith("viewer");
+    const viewer = userWith("viewer");
     const input = { a: { snapshotId: after }, b: { clusterId, datacenter: "dc1" } };
     await expect(snapkeep.execute("comparisons.start", input, viewer)).rejects.toMatchObject({
       code: "forbidden",

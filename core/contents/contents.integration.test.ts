@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -130,7 +130,7 @@ describe("looking inside a snapshot", () => {
   });
 
   it("hides values from users with only read permission", async () => {
-    const viewer = personWith("viewer");
+    const viewer = userWith("viewer");
     await expect(
       snapkeep.execute("contents.value", { id, keyId: keyId("app/name") }, viewer),
     ).rejects.toMatchObject({ code: "forbidden" });

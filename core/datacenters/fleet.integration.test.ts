@@ -5,7 +5,7 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFleetFront } from "#testing/fleet-front.ts";
-import { clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
 let front: Awaited<ReturnType<typeof startFleetFront>>;
@@ -62,7 +62,7 @@ it("names the token if Consul doesn't know it or denies snapshots, and groups it
     });
     if (name === "weak") await snapkeep.take({ clusterId: id });
   }
-  const list = (caller = personWith("viewer")) => snapkeep.execute("datacenters.list", {}, caller);
+  const list = (caller = userWith("viewer")) => snapkeep.execute("datacenters.list", {}, caller);
   const titles = Object.keys(tokens).map((name) => `Consul rejected the ACL token of cluster ${name}.`);
   await expect
     .poll(async () => (await list()).groups.map(({ title }) => title).sort(), { timeout: 90_000 })
@@ -70,7 +70,7 @@ it("names the token if Consul doesn't know it or denies snapshots, and groups it
   expect((await list()).datacenters.slice(0, 2).map(({ verdict }) => verdict.label)).toEqual(
     Array(2).fill("ACL token rejected"),
   );
-  expect(await list(personWith("viewer", { clusterId, datacenter: "site-03" }))).toMatchObject({
+  expect(await list(userWith("viewer", { clusterId, datacenter: "site-03" }))).toMatchObject({
     datacenters: [{ datacenter: "site-03" }],
     groups: [],
   });

@@ -3,7 +3,7 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
-import { clusterId, personWith } from "#testing/runtime.ts";
+import { clusterId, userWith } from "#testing/runtime.ts";
 import type { DatacenterAction, TimelineInput } from "./contract.ts";
 import { textOf } from "./phrase.ts";
 
@@ -182,7 +182,7 @@ describe("the page of a datacenter", () => {
         datacenters: [{ clusterName: "other", verdict: { kind: "none" } }],
         counts: { bad: 1 },
       });
-    const caller = personWith("administrator", { clusterId: other.id, datacenter: null });
+    const caller = userWith("administrator", { clusterId: other.id, datacenter: null });
     const list = await snapkeep().execute("datacenters.list", {}, caller);
     expect(JSON.stringify(list)).not.toContain(clusterId);
     const notFound = { code: "not_found" };

@@ -8,7 +8,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { partialRestoreWords } from "#testing/partial-restore-room.ts";
 import { endedPreflight, quickRestores } from "#testing/restore-room.ts";
-import { personWith, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
+import { userWith, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../restore/contract.ts";
@@ -17,9 +17,9 @@ import { type Evidence, evidence } from "./contract.ts";
 vi.setConfig({ hookTimeout: 120_000 });
 
 const hourMs = 3_600_000;
-const ada = { ...personWith("restorer"), userId: "u-ada", name: "ada" };
-const bob = { ...personWith("restorer"), userId: "u-bob", name: "bob" };
-const auditor = { ...personWith("auditor"), userId: "u-eve", name: "eve" };
+const ada = { ...userWith("restorer"), userId: "u-ada", name: "ada" };
+const bob = { ...userWith("restorer"), userId: "u-bob", name: "bob" };
+const auditor = { ...userWith("auditor"), userId: "u-eve", name: "eve" };
 const markup = `<img src=x onerror="alert(1)">`;
 
 let aheadMs = 0;
@@ -172,21 +172,21 @@ describe("a report over a quarter", () => {
       grants: [{ role: "operator" }],
     });
     await snapkeep.execute("tokens.revoke", { id: token.id });
-    const { rolesHeld, people } = await jsonReport();
+    const { rolesHeld, people: users } = await jsonReport();
     const time = expect.stringMatching(/Z$/);
     expect(rolesHeld).toEqual([
       { name: "ops", kind: "person", role: "restorer: dc1 in prod", from: time, until: time },
       { name: "ci", kind: "token", role: "operator: all clusters", from: time, until: time },
     ]);
-    expect(people).toEqual([]);
+    expect(users).toEqual([]);
   });
 
   it("lists everyone who can download secrets, also backup tokens", async () => {
     await snapkeep.execute("tokens.create", { name: "cron", grants: [{ role: "backup" }] }, systemCaller);
-    const { secrets, people } = await jsonReport();
+    const { secrets, people: users } = await jsonReport();
     expect(secrets.rolesHeld.map(({ name }) => name)).toEqual(["ops", "cron"]);
     expect(secrets.people).toEqual([{ name: "cron", kind: "token", roles: ["backup: all clusters"] }]);
-    expect(people).toEqual([]);
+    expect(users).toEqual([]);
   });
 
   it("names the days without a good snapshot, and who deleted some", async () => {

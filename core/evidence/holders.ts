@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { grantView, type PersonView, permissionsOfRole, roles } from "#core/access/contract.ts";
+import { grantView, type UserView, permissionsOfRole, roles } from "#core/access/contract.ts";
 import type { AccessService } from "#core/access/index.ts";
 import type { ClusterView } from "#core/clusters/contract.ts";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
@@ -13,7 +13,7 @@ export type RoleChange = { at: Date; targetId: string | null; changesJson: strin
 type Removal = { targetId: string | null; target: string };
 
 export type HolderSources = {
-  access: Pick<AccessService, "people">;
+  access: Pick<AccessService, "users">;
   tokens: Pick<TokenService, "list">;
   clusters: { list(): Promise<readonly ClusterView[]> };
 };
@@ -46,12 +46,12 @@ export async function holdersOf(
     grants
       .filter(({ role }) => wanted.some((one) => one === role))
       .map((grant) => `${grant.role}: ${scopeText(grant)}`);
-  const people = await deps.access.people.list(null);
+  const users = await deps.access.users.list(null);
   const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
-  const recorded = recordedOf(changes, people, rolesOf);
+  const recorded = recordedOf(changes, users, rolesOf);
   return {
     now: [
-      ...people
+      ...users
         .filter(({ disabledAt }) => disabledAt === null)
         .map(({ name, grants }) => ({ name, kind: "person" as const, roles: rolesOf(grants) })),
       ...tokens
@@ -59,7 +59,7 @@ export async function holdersOf(
         .map(({ name, grants }) => ({ name, kind: "token" as const, roles: rolesOf(grants) })),
     ].filter(({ roles }) => roles.length > 0),
     histories: [
-      ...people.filter(({ id }) => !recorded.has(id)).map((person) => unchanged(person, rolesOf)),
+      ...users.filter(({ id }) => !recorded.has(id)).map((user) => unchanged(user, rolesOf)),
       ...recorded.values(),
       ...tokens.map((token) => historyOf(token, rolesOf)),
     ],
@@ -78,7 +78,7 @@ const recordedChange = z.object({ before: record, after: record });
 /** The history of each user by ID, from the audit log. */
 function recordedOf(
   changes: readonly RoleChange[],
-  people: readonly PersonView[],
+  users: readonly UserView[],
   rolesOf: RolesOf,
 ): Map<string, History> {
   const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
@@ -87,7 +87,7 @@ function recordedOf(
   });
   // Old versions recorded a new user without the ID.
   const ids = new Map([
-    ...people.map(({ name, id }) => [name, id] as const),
+    ...users.map(({ name, id }) => [name, id] as const),
     ...parsed.flatMap(({ id, before }) =>
       id === null || before === null ? [] : [[before.name, id] as const],
     ),
@@ -98,7 +98,7 @@ function recordedOf(
     found !== null && isFromProvider(found.name)
       ? withUnrecorded(history, toHolder(found)?.roles ?? [], atMs)
       : history;
-  const created = new Map(people.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
+  const created = new Map(users.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
   const byId = new Map<string, History>();
   for (const { id, before, after, sinceMs } of parsed) {
     const key = id ?? ids.get(after?.name ?? "") ?? after?.name ?? "";
@@ -111,7 +111,7 @@ function recordedOf(
     const history = withKnown(earlier, before, sinceMs);
     byId.set(key, { ...history, states: [...history.states, { sinceMs, holder: toHolder(after) }] });
   }
-  for (const { id, name, grants, disabledAt } of people) {
+  for (const { id, name, grants, disabledAt } of users) {
     const history = byId.get(id);
     const now = { name, grants, disabled: disabledAt !== null };
     if (history !== undefined) byId.set(id, withKnown(history, now, Number.POSITIVE_INFINITY));
@@ -120,7 +120,7 @@ function recordedOf(
 }
 
 /** A user without a recorded change. */
-const unchanged = ({ name, grants, disabledAt, createdAt }: PersonView, rolesOf: RolesOf): History => ({
+const unchanged = ({ name, grants, disabledAt, createdAt }: UserView, rolesOf: RolesOf): History => ({
   kind: "person",
   states: [
     { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },

@@ -37,7 +37,7 @@ function verdictWords({ verdict, exceptions, datacenters }: Evidence): [headline
   ];
 }
 
-function figuresOf({ datacenters, people, secrets, chain }: Evidence): [string, string][] {
+function figuresOf({ datacenters, people: users, secrets, chain }: Evidence): [string, string][] {
   const sum = (count: (one: Datacenter) => number) =>
     formatCount(datacenters.reduce((total, one) => total + count(one), 0));
   const restores = (isRollback: boolean) =>
@@ -67,7 +67,7 @@ function figuresOf({ datacenters, people, secrets, chain }: Evidence): [string, 
     ["Passed restore drills", `${passed} of ${sum(({ drills }) => drills.length)}`],
     ["Successful restores", `${restores(false)} full, ${partial} partial`],
     ["Successful rollbacks", restores(true)],
-    ["Can restore or delete snapshots now", holders(people)],
+    ["Can restore or delete snapshots now", holders(users)],
     ["Can download secrets now", holders(secrets.people)],
     ["Hash chain of the audit log", chainWords(chain)],
   ];

@@ -44,7 +44,7 @@ export type Caller =
     } & Rights)
   | { kind: "system"; name: string };
 
-export type Person = Extract<Caller, { kind: "person" }>;
+export type UserCaller = Extract<Caller, { kind: "person" }>;
 /** A ticket belongs to a user in a browser or to a program with an API token. */
 export type TicketOwner = Exclude<Caller, { kind: "system" }>;
 
@@ -58,7 +58,7 @@ export function ticketOwnerId(caller: Caller): string {
 }
 
 /** The user behind a caller. A token counts as its creator. null: no specific user. */
-export function personOf(caller: Caller): string | null {
+export function userIdOf(caller: Caller): string | null {
   switch (caller.kind) {
     case "person":
       return caller.userId;
@@ -79,7 +79,7 @@ export type Cause = { kind: "slot"; scheduleId: string; due: Date } | { kind: "a
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. */
 export function sharesAs(caller: Caller): string | null {
-  return personOf(caller) ?? (caller.kind === "token" ? caller.tokenId : null);
+  return userIdOf(caller) ?? (caller.kind === "token" ? caller.tokenId : null);
 }
 
 /** How and from where a request came. Every audit entry contains it. */

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
-import { administrator, clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 
@@ -141,7 +141,7 @@ it("an open alert shows who was notified, and whether it was delivered, to users
     (await snapkeep.execute("alerts.list", {}, caller)).alarms[0]?.told;
   const at = new Date(nowMs).toISOString();
   expect(await told()).toEqual([{ channelName: "ops", at, state: "sent" }]);
-  expect(await told(personWith("viewer"))).toEqual([]);
+  expect(await told(userWith("viewer"))).toEqual([]);
   const { conditions } = await snapkeep.execute("alerts.channels", {});
   expect(conditions.find(({ name }) => name === "overdue")).toMatchObject({
     severity: "critical",
@@ -172,16 +172,16 @@ it("a test message is sent immediately, or the other server's error is shown", a
 
 it("a channel shows its settings again, but for its secrets", async () => {
   const mail = { host: "smtp.example.com", port: "25", encryption: "none", username: "snapkeep" };
-  const people = { from: "snapkeep@example.com", to: "ops@example.com" };
+  const users = { from: "snapkeep@example.com", to: "ops@example.com" };
   await snapkeep.execute("alerts.saveChannel", {
     name: "mail",
     enabled: false,
-    config: { kind: "email", password: "S3CRET-password", ...mail, ...people } as never,
+    config: { kind: "email", password: "S3CRET-password", ...mail, ...users } as never,
   });
   await addHook();
   const { channels } = await snapkeep.execute("alerts.channels", {});
   expect(channels).toMatchObject([
-    { settings: { ...mail, ...people }, secrets: ["password"] },
+    { settings: { ...mail, ...users }, secrets: ["password"] },
     { settings: {}, secrets: ["url", "secret"] },
   ]);
   expect(JSON.stringify(channels)).not.toMatch(/S3CRET|whsec_/);
@@ -230,7 +230,7 @@ it("the checks of the Enterprise agent are there in Consul, and say whether snap
 
 describe("a silence", () => {
   const dc1 = { clusterId, datacenter: "dc1" };
-  const operator = personWith("operator", dc1);
+  const operator = userWith("operator", dc1);
   const silence = (input: object, caller = administrator) =>
     snapkeep.execute("silences.create", { minutes: 48 * 60, reason: "upgrade", ...input }, caller);
   const silences = async (caller = administrator) =>
@@ -305,9 +305,9 @@ describe("a silence", () => {
 
   it("needs the role for its whole scope, and is only listed there", async () => {
     const refused: [object, typeof operator, string][] = [
-      [dc1, personWith("viewer"), "forbidden"],
+      [dc1, userWith("viewer"), "forbidden"],
       [{ clusterId }, operator, "not_found"],
-      [{ clusterId: null }, personWith("operator"), "forbidden"],
+      [{ clusterId: null }, userWith("operator"), "forbidden"],
       [{}, administrator, "invalid_input"],
       [{ ...dc1, datacenter: "dc-1" }, administrator, "not_found"],
       [{ ...dc1, startsAt: "2027-02-01T00:00:00Z" }, administrator, "invalid_input"],
@@ -316,10 +316,10 @@ describe("a silence", () => {
     for (const [input, caller, code] of refused)
       await expect(silence(input, caller)).rejects.toMatchObject({ code });
     await silence(dc1);
-    expect(await silences(personWith("viewer", dc1))).toMatchObject([
+    expect(await silences(userWith("viewer", dc1))).toMatchObject([
       { scope: "all alerts of dc1 in default" },
     ]);
-    expect(await silences(personWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
+    expect(await silences(userWith("viewer", { clusterId, datacenter: "dc2" }))).toEqual([]);
   });
 
   it("of future alerts waits for approval where a cluster requires it, and one of open alerts doesn't", async () => {
@@ -332,9 +332,9 @@ describe("a silence", () => {
     const prod = await snapkeep.execute("clusters.create", guarded);
     expect(await silence({ alerts: [(await openAlert())?.id] })).toMatchObject({ waiting: false });
     expect(await silence({ clusterId: null })).toMatchObject({ waiting: true });
-    const { id, waiting } = await silence({ clusterId: prod.id }, personWith("operator"));
+    const { id, waiting } = await silence({ clusterId: prod.id }, userWith("operator"));
     expect([waiting, (await silences()).length]).toEqual([true, 1]);
-    await snapkeep.execute("approvals.agree", { id }, { ...personWith("operator"), userId: "u-bob" });
+    await snapkeep.execute("approvals.agree", { id }, { ...userWith("operator"), userId: "u-bob" });
     expect((await silences()).map(({ scope }) => scope)).toContain("all alerts of prod");
   });
 });

@@ -12,7 +12,7 @@ import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openRestoreRoom, quickRestores, type RestoreRoom } from "#testing/restore-room.ts";
-import { administrator, clusterId, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -46,7 +46,7 @@ const tellMe = (snapkeep: TestRuntime) =>
   });
 
 /** The alerts in the overview. */
-async function shown(snapkeep: TestRuntime, caller = personWith("viewer")): Promise<string[]> {
+async function shown(snapkeep: TestRuntime, caller = userWith("viewer")): Promise<string[]> {
   const { alarms: alerts } = await snapkeep.execute("alerts.list", {}, caller);
   return alerts.flatMap(({ severity, condition, endedAt }) =>
     endedAt === null ? [`${severity} ${condition}`] : [],
@@ -145,7 +145,7 @@ describe("of restores and drills", () => {
     await snapkeep.runtime.watch();
     expect(received).toContain(`alarm.raised ${clusterId}/dc1/restore`);
     expect(await shown(snapkeep)).toContain("critical restore");
-    expect(await shown(snapkeep, personWith("viewer", { clusterId, datacenter: "dc2" }))).not.toContain(
+    expect(await shown(snapkeep, userWith("viewer", { clusterId, datacenter: "dc2" }))).not.toContain(
       "critical restore",
     );
     received = [];
@@ -201,7 +201,7 @@ describe("of restores and drills", () => {
       laterMs += 11 * minuteMs;
       await snapkeep.runtime.watch();
     }
-    const there = await shown(snapkeep, personWith("viewer", { clusterId, datacenter: "dc2" }));
+    const there = await shown(snapkeep, userWith("viewer", { clusterId, datacenter: "dc2" }));
     expect(there).toContain("warning records");
     expect(there).not.toContain("notice proxy");
     expect(await shown(snapkeep, administrator)).toContain("notice proxy");

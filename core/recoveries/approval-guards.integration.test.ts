@@ -28,7 +28,7 @@ afterAll(() => room.close());
 
 const approvals = () =>
   room.createApprovals({
-    people: async () => [],
+    users: async () => [],
     permissionOf: () => "restore.run",
     perform: (_name, caller, _input, { cause }) => run("recoveries.apply", caller, cause),
   });
@@ -163,7 +163,7 @@ describe("a partial restore that needs approval", () => {
     await run("recoveries.request", ada);
     await meanwhile();
     const { id } = await room.prisma.approval.findFirstOrThrow();
-    await expectOutcome(approvals().agree(id, { caller: bob, request }), refused);
+    await expectOutcome(approvals().approve(id, { caller: bob, request }), refused);
   });
 
   it("tells the approver about ACL records and warnings", async () => {

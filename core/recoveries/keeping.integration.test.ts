@@ -16,7 +16,7 @@ import {
   readTree,
   writeKeys,
 } from "#testing/partial-restore-room.ts";
-import { personWith } from "#testing/runtime.ts";
+import { userWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "./contract.ts";
 import { createPartialRestoreFiles } from "./files.ts";
 import { readWanted } from "./plan-archive.ts";
@@ -284,7 +284,7 @@ it("lists partial restores newest first, in pages, and requires the permission t
     .snapkeep()
     .execute("recoveries.list", { snapshotId: room.snapshotId, limit: 2, cursor: nextCursor ?? "" });
   expect(new Set([...rows, ...next.rows].map(({ id }) => id)).size).toBe(4);
-  const operator = { ...personWith("operator"), name: "bob" };
+  const operator = { ...userWith("operator"), name: "bob" };
   const work = room.snapkeep().execute("recoveries.apply", { id: plan.id, reason: "a test" }, operator);
   await expect(work).rejects.toThrow("Requires the restorer or administrator role.");
   expect(await room.get(plan.id)).toMatchObject({ state: "planned", canApply: true });

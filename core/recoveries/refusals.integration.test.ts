@@ -6,7 +6,7 @@ import { preflightNames } from "#core/restore/contract.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { deleteTree, openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
 import { quickRestores } from "#testing/restore-room.ts";
-import { administrator, clusterId, personWith } from "#testing/runtime.ts";
+import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Selection } from "./contract.ts";
@@ -146,7 +146,7 @@ describe("a cluster", () => {
     expect(await wordsOf(execute("approvals.agree", { id: asked.id }))).toMatch(
       /^forbidden: You can't approve your own/,
     );
-    const bob: Caller = { ...personWith("restorer"), userId: "u-bob", name: "bob" };
+    const bob: Caller = { ...userWith("restorer"), userId: "u-bob", name: "bob" };
     await execute("approvals.agree", { id: asked.id }, bob);
     expect(await room.settled(id)).toMatchObject({ state: "applied", byName: "bob" });
     const small = await guarded.plan(selections);
@@ -181,7 +181,7 @@ describe("permission to see a plan", () => {
     const other = await addCluster("other", "none");
     const id = await other.plan(selections);
     const there = { role: "viewer", clusterId: other.id, datacenter: null };
-    const one: Caller = { ...personWith("viewer"), grants: [there] };
+    const one: Caller = { ...userWith("viewer"), grants: [there] };
     const both: Caller = { ...one, grants: [there, { ...there, clusterId }] };
     for (const name of ["recoveries.get", "recoveries.items"] as const) {
       expect(await wordsOf(room.snapkeep().execute(name, { id }, one))).toMatch(/^not_found/);

@@ -6,7 +6,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { refusal } from "#testing/refusal.ts";
 import { quickRestores } from "#testing/restore-room.ts";
-import { administrator, personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs, preflightNames, preflightValidMs, type StartRestoreInput } from "./contract.ts";
 
@@ -16,15 +16,15 @@ let clusterId: string;
 let snapshotId: string;
 let aheadMs = 0;
 
-const ada = { ...personWith("restorer"), userId: "u-ada", name: "ada" };
-const bob = { ...personWith("restorer"), userId: "u-bob", name: "bob" };
+const ada = { ...userWith("restorer"), userId: "u-ada", name: "ada" };
+const bob = { ...userWith("restorer"), userId: "u-bob", name: "bob" };
 const token = (makerId: string | null): Caller => ({
   kind: "token",
   tokenId: "k-1",
   name: "api:ci",
   role: "restorer",
   makerId,
-  grants: personWith("restorer").grants,
+  grants: userWith("restorer").grants,
 });
 
 const clock = { ...systemClock, nowMs: () => systemClock.nowMs() + aheadMs };
@@ -124,7 +124,7 @@ describe("if a cluster's restores need an approval", () => {
     expect(await refusal(approve(id, token("u-bob")))).toBe(
       "conflict: Only a user can approve this, not an API token.",
     );
-    expect(await refusal(approve(id, { ...personWith("operator"), userId: "u-eve" }))).toMatch(
+    expect(await refusal(approve(id, { ...userWith("operator"), userId: "u-eve" }))).toMatch(
       /^forbidden: /,
     );
     const byToken = await request(token("u-bob"));

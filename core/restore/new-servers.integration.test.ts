@@ -11,7 +11,7 @@ import {
   oldAddress,
 } from "#testing/rebuilt-cluster.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
-import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight } from "./contract.ts";
 
@@ -127,8 +127,8 @@ describe("a restore onto new servers with the old names", () => {
       failureCode: "consul_denied",
     });
     for (const caller of [
-      personWith("restorer"),
-      personWith("administrator", { clusterId, datacenter: "dc1" }),
+      userWith("restorer"),
+      userWith("administrator", { clusterId, datacenter: "dc1" }),
     ])
       await expect(snapkeep.execute("restores.usePreviousToken", { id }, caller)).rejects.toMatchObject({
         code: expect.stringMatching(/^(forbidden|not_found)$/),

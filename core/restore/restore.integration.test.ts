@@ -7,7 +7,7 @@ import { createToken } from "#testing/consul-token.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
 import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
-import { clusterId, personWith } from "#testing/runtime.ts";
+import { clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let room: RestoreRoom;
@@ -132,7 +132,7 @@ describe("refused before anything is sent or written down", () => {
   it("a user without the permission, with an audit entry", async () => {
     const { snapshotId } = room;
     const input = { snapshotId, clusterId, datacenter: "dc1", confirmDatacenter: "dc1", reason: "a test" };
-    const bob = { ...personWith("operator"), name: "bob" };
+    const bob = { ...userWith("operator"), name: "bob" };
     const work = room.snapkeep().execute("restores.start", { ...input, preflightId: "p-none" }, bob);
     expect(await refusal(work)).toBe("forbidden: Requires the restorer or administrator role.");
     const [last] = (await room.snapkeep().auditRows()).slice(-1);

@@ -3,7 +3,7 @@ import { operationNames, operationTable } from "#testing/operation-table.ts";
 import {
   administrator,
   type OperationName,
-  personWith,
+  userWith,
   startRuntime,
   type TestRuntime,
   testRequest,
@@ -41,6 +41,6 @@ it.each(operationNames)("%s: answered for a page only if asking leaves nothing b
   if (isQuiet(name)) expect(await ask(name)).not.toBe(refused);
   else expect(await ask(name)).toBe(refused);
   // The user hasn't opened the page yet, so a denial isn't recorded. The browser repeats the request, which is.
-  await ask(name, personWith("nobody"));
+  await ask(name, userWith("nobody"));
   expect(await entries()).toBe(before);
 });

@@ -3,7 +3,7 @@ import type { AuditService } from "#core/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import type { Person, TicketOwner } from "#core/kernel/operation.ts";
+import type { UserCaller, TicketOwner } from "#core/kernel/operation.ts";
 import { tokenPrefix } from "#core/tokens/contract.ts";
 import type { TokenService } from "#core/tokens/index.ts";
 import type { CommandCaller } from "./command-caller.ts";
@@ -28,7 +28,7 @@ export function bearerIn(authorization: string | null | undefined): { text: stri
  * even with a valid cookie, because it was sent on purpose.
  */
 export function createCallerOf(deps: {
-  sessions: { authenticate(headers: Headers): Promise<Person | null> };
+  sessions: { authenticate(headers: Headers): Promise<UserCaller | null> };
   tokens: TokenService;
   commands: CommandCaller;
   audit: AuditService;
@@ -69,11 +69,11 @@ export function createCallerOf(deps: {
     const authorization = headers.get("authorization");
     const bearer = bearerIn(authorization);
     if (bearer?.own !== true) {
-      const person = await sessions.authenticate(headers);
+      const user = await sessions.authenticate(headers);
       // Streams and metrics aren't operations, so the check in `execute` wouldn't reach them.
-      const refusal = person === null ? null : refusalOfSession(person);
+      const refusal = user === null ? null : refusalOfSession(user);
       if (refusal !== null) throw refusal;
-      if (person !== null) return person;
+      if (user !== null) return user;
     }
     if (bearer === null) {
       if (authorization?.includes(tokenPrefix) !== true) return null;

@@ -11,7 +11,7 @@ import { mayRole, operationNames, operationTable } from "#testing/operation-tabl
 import {
   administrator,
   type OperationName,
-  personWith,
+  userWith,
   startRuntime,
   systemCaller,
   type TestRuntime,
@@ -96,7 +96,7 @@ describe("every operation", () => {
     "%s is allowed to its roles and refused to all others, with a row",
     async (name) => {
       for (const role of [...roles, "none", "toString"]) {
-        const { verdict, rows } = await run(name, personWith(role), null);
+        const { verdict, rows } = await run(name, userWith(role), null);
         if (mayRole(role, name)) {
           // The input is invalid, so this error shows that the permission was checked first.
           expect(verdict, role).toBe("invalid_input");
@@ -268,7 +268,7 @@ it("a wrong input names its field and leaves no row", async () => {
 it("a caller that is refused over and over gets 50 entries, and a summary when Snapkeep stops", async () => {
   const first = await startRuntime({ consulAddress: "" });
   for (let at = 0; at < 53; at += 1)
-    await expect(first.execute("audit.list", {}, personWith("viewer"))).rejects.toMatchObject({
+    await expect(first.execute("audit.list", {}, userWith("viewer"))).rejects.toMatchObject({
       code: "forbidden",
     });
   await first.stop();

@@ -13,7 +13,7 @@ import {
   administrator,
   clusterId,
   type OperationName,
-  personWith,
+  userWith,
   startRuntime,
   type TestRuntime,
 } from "#testing/runtime.ts";
@@ -169,7 +169,7 @@ describe("after a day in which copies failed and a gateway repeats the token", (
       const world = Object.assign(Object.create(nothing), { clusterId, datacenter: "dc1", snapshotId });
       const [mode] = operationTable[name];
       if (mode !== "none") return;
-      for (const caller of [administrator, personWith("viewer"), personWith("operator")]) {
+      for (const caller of [administrator, userWith("viewer"), userWith("operator")]) {
         const answer = await snapkeep.execute(name, inputsFor(world)[name], caller).then(
           (output) => JSON.stringify(output),
           (error: unknown) => (error as Error).message,

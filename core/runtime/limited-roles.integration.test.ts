@@ -11,7 +11,7 @@ import { operationTable } from "#testing/operation-table.ts";
 import {
   administrator,
   type OperationName,
-  personWith,
+  userWith,
   startRuntime,
   type TestRuntime,
 } from "#testing/runtime.ts";
@@ -38,12 +38,12 @@ const inOwn = (role: string): Grant => ({ role, clusterId: world.own.clusterId, 
 
 describe("lists", () => {
   it("show only the user's own cluster, and its totals", async () => {
-    const person = { ...personWith("viewer"), grants: [inOwn("viewer")] };
+    const user = { ...userWith("viewer"), grants: [inOwn("viewer")] };
     const [snapshots, clusters, restores, summary] = await Promise.all([
-      snapkeep.execute("snapshots.list", {}, person),
-      snapkeep.execute("clusters.list", {}, person),
-      snapkeep.execute("restores.list", {}, person),
-      snapkeep.execute("snapshots.summary", {}, person),
+      snapkeep.execute("snapshots.list", {}, user),
+      snapkeep.execute("clusters.list", {}, user),
+      snapkeep.execute("restores.list", {}, user),
+      snapkeep.execute("snapshots.summary", {}, user),
     ]);
     const { clusterId } = world.own;
     expect(new Set(snapshots.rows.map((row) => row.clusterId))).toEqual(new Set([clusterId]));
@@ -65,11 +65,11 @@ it("a snapshot's history hides other clusters from users without a role there", 
     const { state } = await snapkeep.execute("comparisons.get", started);
     return state === "running" ? null : state;
   });
-  const person: TicketOwner = { ...personWith("viewer"), grants: [inOwn("viewer")] };
+  const user: TicketOwner = { ...userWith("viewer"), grants: [inOwn("viewer")] };
   const seen = (caller: TicketOwner) =>
     snapkeep.execute("audit.custody", { id: snapshotId }, caller).then(JSON.stringify);
   expect(await seen(administrator)).toContain(world.foreign.snapshotId);
-  expect(await seen(person)).not.toContain(world.foreign.snapshotId);
+  expect(await seen(user)).not.toContain(world.foreign.snapshotId);
 });
 
 it("no response to a role in one cluster names anything of another one", async () => {
@@ -89,7 +89,7 @@ it("no response to a role in one cluster names anything of another one", async (
   const responses = new Map<string, string>();
   for (const role of ["viewer", "restorer", "administrator"] as const)
     for (const name of reads) {
-      const user = { ...personWith(role), grants: [inOwn(role)] };
+      const user = { ...userWith(role), grants: [inOwn(role)] };
       const response = await snapkeep
         .execute(name, inputs[name], user)
         .catch((error: Error) => error.message);

@@ -1,7 +1,7 @@
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { z } from "zod";
-import { createPeopleOperations } from "#core/access/index.ts";
+import { createUserOperations } from "#core/access/index.ts";
 import { createAuditOperations, verifyArchive } from "#core/audit/index.ts";
 import {
   createChangeOperations,
@@ -98,7 +98,7 @@ export async function openLocal({
       }),
     }),
     ...createTokenOperations(records.tokens),
-    ...createPeopleOperations({ access: records.access }),
+    ...createUserOperations({ access: records.access }),
     ...createEvidenceOperations(records.evidence),
   });
   const executing = {

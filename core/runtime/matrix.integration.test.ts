@@ -12,7 +12,7 @@ import { inputsFor } from "#testing/operation-inputs.ts";
 import { mayRole, operationNames, operationTable } from "#testing/operation-table.ts";
 import {
   type OperationName,
-  personWith,
+  userWith,
   startRuntime,
   type TestRuntime,
   testRequest,
@@ -26,7 +26,7 @@ import { createFailureLog } from "./failure-log.ts";
 
 let snapkeep: TestRuntime;
 let world: { own: ClusterWorld; foreign: ClusterWorld };
-let personId: string;
+let userId: string;
 let release: () => void;
 
 beforeAll(async () => {
@@ -34,9 +34,9 @@ beforeAll(async () => {
   release = block.release;
   snapkeep = await startRuntime({ consulAddress: "" });
   world = await buildAccessWorld(snapkeep, `http://127.0.0.1:${block.ports[0]}`);
-  const person = await snapkeep.execute("people.create", { name: "somebody", grants: [{ role: "viewer" }] });
-  noteSecret(person.password);
-  personId = person.id;
+  const user = await snapkeep.execute("people.create", { name: "somebody", grants: [{ role: "viewer" }] });
+  noteSecret(user.password);
+  userId = user.id;
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -96,7 +96,7 @@ const token = (grants: Grant[], within?: Grant[]): TicketOwner => ({
 });
 /** All kinds of callers with a role for one cluster. */
 const holders: [string, (role: string) => TicketOwner][] = [
-  ["a person", (role) => ({ ...personWith(role), grants: [inOwn(role)] })],
+  ["a person", (role) => ({ ...userWith(role), grants: [inOwn(role)] })],
   ["a token of the command line", (role) => token([inOwn(role)])],
   ["a token whose maker holds more", (role) => token([inOwn(role)], [everywhereOf("administrator")])],
   ["a token that holds more than its maker", (role) => token([everywhereOf("administrator")], [inOwn(role)])],
@@ -107,7 +107,7 @@ const runs = /^runs$|^not_found: This (token|entry|channel|request|destination|c
 describe.each(holders)("a role for one cluster, held by %s", (_who, holderOf) => {
   it.each(operationNames)("%s: in that cluster alone", async (name) => {
     for (const side of ["own", "foreign"] as const) {
-      const input = inputsFor(world[side], personId)[name];
+      const input = inputsFor(world[side], userId)[name];
       for (const role of roles) {
         const found = await verdict(name, holderOf(role), input);
         const about = `${role}, ${side}`;
@@ -121,7 +121,7 @@ describe.each(holders)("a role for one cluster, held by %s", (_who, holderOf) =>
 describe("the command line, available to any user with access to the host", () => {
   it.each(operationNames)("%s: refused nowhere", async (name) => {
     const caller: Caller = { kind: "system", name: "command line" };
-    expect(await verdict(name, caller, inputsFor(world.foreign, personId)[name], "cli")).toMatch(runs);
+    expect(await verdict(name, caller, inputsFor(world.foreign, userId)[name], "cli")).toMatch(runs);
   });
 });
 
@@ -129,8 +129,8 @@ describe("a role for one cluster", () => {
   it.each(
     operationNames.filter((name) => name.startsWith("people.") && operationTable[name][3] === "everywhere"),
   )("%s: existing and unknown users get the same response", async (name) => {
-    const caller: TicketOwner = { ...personWith("administrator"), grants: [inOwn("administrator")] };
-    const found = await verdict(name, caller, inputsFor(world.own, personId)[name]);
+    const caller: TicketOwner = { ...userWith("administrator"), grants: [inOwn("administrator")] };
+    const found = await verdict(name, caller, inputsFor(world.own, userId)[name]);
     expect(found).toBe(await verdict(name, caller, inputsFor(world.own)[name]));
     expect(found).toMatch(/^forbidden|^not_found/);
   });
@@ -140,7 +140,7 @@ describe("a role for one cluster", () => {
     async (name) => {
       // A user with the permission in one place, for an object in another place and for a missing one.
       const role = roles.find((one) => mayRole(one, name)) ?? "administrator";
-      const person: TicketOwner = { ...personWith(role), grants: [inOwn(role)] };
+      const user: TicketOwner = { ...userWith(role), grants: [inOwn(role)] };
       const nothing: ClusterWorld = {
         clusterId: "c-nothing",
         datacenter: "dc1",
@@ -156,8 +156,8 @@ describe("a role for one cluster", () => {
         removalId: "m-nothing",
         silenceId: "q-nothing",
       };
-      const foreign = await verdict(name, person, inputsFor(world.foreign)[name], "route");
-      expect(foreign).toBe(await verdict(name, person, inputsFor(nothing)[name], "route"));
+      const foreign = await verdict(name, user, inputsFor(world.foreign)[name], "route");
+      expect(foreign).toBe(await verdict(name, user, inputsFor(nothing)[name], "route"));
       expect(foreign).toMatch(/^not_found/);
     },
   );
@@ -167,7 +167,7 @@ describe("a role for all clusters", () => {
   it.each(operationNames)("%s: everywhere", async (name) => {
     for (const role of roles) {
       for (const side of ["own", "foreign"] as const) {
-        const found = await verdict(name, personWith(role), inputsFor(world[side], personId)[name]);
+        const found = await verdict(name, userWith(role), inputsFor(world[side], userId)[name]);
         if (mayRole(role, name)) expect(found, role).toMatch(runs);
         else expect(found, role).toMatch(/^forbidden/);
       }
@@ -177,17 +177,17 @@ describe("a role for all clusters", () => {
 
 it("restoring from one cluster into another needs the role in both", async () => {
   const input = { ...inputsFor(world.own)["restores.start"], snapshotId: world.foreign.snapshotId };
-  const person: TicketOwner = { ...personWith("restorer"), grants: [inOwn("restorer")] };
-  expect(await verdict("restores.start", person, input, "action")).toMatch(/^not_found/);
+  const user: TicketOwner = { ...userWith("restorer"), grants: [inOwn("restorer")] };
+  expect(await verdict("restores.start", user, input, "action")).toMatch(/^not_found/);
   const both = {
-    ...person,
+    ...user,
     grants: [inOwn("restorer"), { ...inOwn("restorer"), clusterId: world.foreign.clusterId }],
   };
   expect(await verdict("restores.start", both, input, "action")).toBe("runs");
 });
 
 it("a restore from another cluster's snapshot is answered like one from none, and one into another cluster, too", async () => {
-  const person: TicketOwner = { ...personWith("restorer"), grants: [inOwn("restorer")] };
+  const user: TicketOwner = { ...userWith("restorer"), grants: [inOwn("restorer")] };
   const own = inputsFor(world.own);
   for (const name of [
     "restores.start",
@@ -195,9 +195,9 @@ it("a restore from another cluster's snapshot is answered like one from none, an
     "restores.startPreflight",
     "recoveries.plan",
   ] as const) {
-    const from = (snapshotId: string) => verdict(name, person, { ...own[name], snapshotId }, "route");
+    const from = (snapshotId: string) => verdict(name, user, { ...own[name], snapshotId }, "route");
     expect(await from(world.foreign.snapshotId)).toBe(await from("s-nothing"));
-    const into = (clusterId: string) => verdict(name, person, { ...own[name], clusterId }, "route");
+    const into = (clusterId: string) => verdict(name, user, { ...own[name], clusterId }, "route");
     expect(await into(world.foreign.clusterId)).toBe(await into("c-nothing"));
   }
 });

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { createAccountOperations, createPeopleOperations } from "#core/access/index.ts";
+import { createAccountOperations, createUserOperations } from "#core/access/index.ts";
 import { type ApprovalService, createApprovalOperations } from "#core/approvals/index.ts";
 import { createAuditOperations } from "#core/audit/index.ts";
 import {
@@ -51,7 +51,7 @@ export function createOperations(deps: OperationDeps) {
       rollbacks: deps.stores.restores,
       issueTicket: deps.tickets.issue,
     }),
-    ...createPeopleOperations(deps),
+    ...createUserOperations(deps),
     ...createAccountOperations(deps),
     ...createEvidenceOperations(deps.evidence),
     ...createTokenOperations(deps.tokens),

@@ -77,7 +77,7 @@ export function createRecords({ env, db, box, clock, log, dataFolder, version, w
   const tokens = createTokenService({
     store: createTokenStore(db),
     clock,
-    grantsOfPerson: access.grantsOfPerson,
+    grantsOfUser: access.grantsOfUser,
   });
   const evidence = {
     store: createEvidenceStore(db),

@@ -4,11 +4,11 @@ import { operation } from "#core/db/index.ts";
 import { noSuch } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
 
-const nobodyMuch: Person = {
+const nobodyMuch: UserCaller = {
   kind: "person",
   userId: "u-1",
   name: "mallory",

@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => snapkeep?.remove());
 
 /** A signed-in user with this role, who has set their password. */
-async function addPerson(name: string, role: "viewer" | "operator" | "administrator") {
+async function addUser(name: string, role: "viewer" | "operator" | "administrator") {
   const made = await snapkeep.execute("people.create", { name, grants: [{ role }] });
   noteSecret(made.password);
   const signedIn = await snapkeep.runtime.sessions.signIn(
@@ -57,7 +57,7 @@ async function makeToken(headers: Headers, role: "viewer" | "operator" | "admini
 }
 
 it("a role that is lowered during a session counts from the next request on, for its token too", async () => {
-  const { id, headers } = await addPerson("grace", "administrator");
+  const { id, headers } = await addUser("grace", "administrator");
   const token = await makeToken(headers, "administrator");
   expect([await tryIt(headers, "people.list"), await tryIt(token.headers, "people.list")]).toEqual([
     "ok",
@@ -72,7 +72,7 @@ it("a role that is lowered during a session counts from the next request on, for
 });
 
 it("a disabled user is signed out at once, and their tokens stop working until they are enabled", async () => {
-  const { id, headers } = await addPerson("linus", "operator");
+  const { id, headers } = await addUser("linus", "operator");
   const token = await makeToken(headers, "viewer");
   await snapkeep.execute("people.disable", { id });
   expect([await tryIt(headers), await tryIt(token.headers)]).toEqual(["unauthenticated", "unauthenticated"]);
@@ -81,7 +81,7 @@ it("a disabled user is signed out at once, and their tokens stop working until t
 });
 
 it("tokens of a removed user never work again", async () => {
-  const { id, headers } = await addPerson("dennis", "operator");
+  const { id, headers } = await addUser("dennis", "operator");
   const token = await makeToken(headers, "operator");
   expect(await tryIt(token.headers)).toBe("ok");
   await snapkeep.execute("people.remove", { id });
@@ -91,14 +91,14 @@ it("tokens of a removed user never work again", async () => {
 });
 
 it("ended sessions are refused", async () => {
-  const { id, headers } = await addPerson("barbara", "viewer");
+  const { id, headers } = await addUser("barbara", "viewer");
   expect(await tryIt(headers)).toBe("ok");
   await snapkeep.execute("people.endSessions", { id });
   expect(await tryIt(headers)).toBe("unauthenticated");
 });
 
 it("a token can't have more permissions than its creator, can't be created with a token, and is revoked only by its creator", async () => {
-  const { headers } = await addPerson("ken", "operator");
+  const { headers } = await addUser("ken", "operator");
   const caller = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
   const make = (role: "administrator" | "viewer", by = caller) =>
     snapkeep.execute("tokens.create", { name: "more", grants: [{ role }] }, by).then(
@@ -110,7 +110,7 @@ it("a token can't have more permissions than its creator, can't be created with 
   const asToken = await snapkeep.runtime.callerOf(own.headers, "127.0.0.1");
   expect(await make("viewer", asToken)).toBe("forbidden");
 
-  const other = await addPerson("rob", "operator");
+  const other = await addUser("rob", "operator");
   const stranger = await snapkeep.runtime.callerOf(other.headers, "127.0.0.1");
   const revoke = (by: typeof stranger) =>
     snapkeep.execute("tokens.revoke", { id: own.id }, by).then(
@@ -125,7 +125,7 @@ it("a token can't have more permissions than its creator, can't be created with 
 });
 
 it("a token that is no good is refused even beside a good session", async () => {
-  const { headers } = await addPerson("margaret", "viewer");
+  const { headers } = await addUser("margaret", "viewer");
   const both = new Headers(headers);
   both.set("authorization", "Bearer skt_wrong");
   expect(await tryIt(both)).toBe("unauthenticated");
@@ -134,7 +134,7 @@ it("a token that is no good is refused even beside a good session", async () => 
 it.each(["Basic b3BzOndvcmQ=", "Negotiate YII=", "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x"])(
   "a proxy's own Authorization header (%s) doesn't affect a session, and gives no access without one",
   async (authorization) => {
-    const { headers } = await addPerson(`behind${authorization.length}`, "viewer");
+    const { headers } = await addUser(`behind${authorization.length}`, "viewer");
     const both = new Headers(headers);
     both.set("authorization", authorization);
     expect(await tryIt(both)).toBe("ok");
@@ -143,7 +143,7 @@ it.each(["Basic b3BzOndvcmQ=", "Negotiate YII=", "Bearer eyJhbGciOiJSUzI1NiJ9.e3
 );
 
 it("a ticket stops working if its user loses the role", async () => {
-  const { id, headers } = await addPerson("edsger", "administrator");
+  const { id, headers } = await addUser("edsger", "administrator");
   const before = await snapkeep.runtime.callerOf(headers, "127.0.0.1");
   const upload = await snapkeep.execute("snapshots.beginUpload", { fileName: "a.snap", bytes: 3 }, before);
   const log = await snapkeep.execute("audit.export", { format: "csv" }, before);

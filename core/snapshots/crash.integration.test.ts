@@ -69,7 +69,7 @@ beforeAll(async () => {
     "remove:after": await heldAt("remove:after", () => beginDelete(doomed.after)),
   };
   await beginDownload();
-  await victim.execute("snapshots.download", { id: safe.id }, victim.person);
+  await victim.execute("snapshots.download", { id: safe.id }, victim.user);
   secondStart = await startRuntime({ consulAddress: proxy.address, dataFolder }).catch(
     (error: unknown) => error,
   );
@@ -119,7 +119,7 @@ function waitForBytes(id: string): Promise<true> {
 /** Sends the first `bytes` of the archive. The request ends only with the last one. */
 async function beginUpload(bytes: number): Promise<string> {
   const input = { fileName: "backup.snap", bytes: uploaded.length };
-  const { url, snapshotId } = await victim.execute("snapshots.beginUpload", input, victim.person);
+  const { url, snapshotId } = await victim.execute("snapshots.beginUpload", input, victim.user);
   const outgoing = request(`${victim.origin}${url}`, {
     method: "PUT",
     headers: { Cookie: victim.cookie, Origin: victim.origin, "Content-Length": String(uploaded.length) },
@@ -138,7 +138,7 @@ async function beginDelete(id: string): Promise<string> {
 
 /** Receives only the headers, so that the download is still in progress when the process dies. */
 async function beginDownload(): Promise<void> {
-  const { url } = await victim.execute("snapshots.download", { id: safe.id }, victim.person);
+  const { url } = await victim.execute("snapshots.download", { id: safe.id }, victim.user);
   await new Promise<void>((resolve, reject) => {
     const outgoing = request(`${victim.origin}${url}`, { headers: { Cookie: victim.cookie }, agent: false });
     outgoing.on("response", (answer) => {

@@ -88,7 +88,7 @@ describe.each([
 
   it("refuses an upload that announces more than the free space before its first byte", async () => {
     const input = { fileName: "huge.snap", bytes: 2 ** 52 };
-    await expect(snapkeep.execute("snapshots.beginUpload", input, snapkeep.person)).rejects.toThrow(
+    await expect(snapkeep.execute("snapshots.beginUpload", input, snapkeep.user)).rejects.toThrow(
       /^The upload has .+, but the archive disk has only .+ left\./,
     );
   });
@@ -99,7 +99,7 @@ describe.each([
     // The upload fits when it is announced. Then a snapshot takes the space, or the limit for files ends it.
     const body = isLimitedByFile ? tooBig : await fetchArchive(consul.target());
     const input = { fileName: "big.snap", bytes: body.length };
-    const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, snapkeep.person);
+    const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, snapkeep.user);
     const other = await snapkeep.take();
     const answer = await exchangeRaw(`${snapkeep.origin}${url}`, {
       method: "PUT",

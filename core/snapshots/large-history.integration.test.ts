@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { personWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords, openTestDatabase } from "#testing/test-records.ts";
 
 const nowMs = Date.now();
@@ -123,7 +123,7 @@ it("the status has the latest attempts, and a running snapshot however old it is
 });
 
 it("the status and the charts leave out datacenters in which the user has no role", async () => {
-  const viewer = personWith("viewer", { clusterId: "c-many", datacenter: "dc1" });
+  const viewer = userWith("viewer", { clusterId: "c-many", datacenter: "dc1" });
   const { recent } = await snapkeep.execute("snapshots.status", {}, viewer);
   const { datacenters, charted } = await snapkeep.execute("snapshots.charts", {}, viewer);
   for (const rows of [recent, datacenters, charted])

@@ -34,7 +34,7 @@ function tokensOf(
   return createTokenService({
     store: store as unknown as TokenStore,
     clock: { nowMs: () => 1, monotonicMs: () => 1 },
-    grantsOfPerson: async () => answers.shift() ?? null,
+    grantsOfUser: async () => answers.shift() ?? null,
   });
 }
 const callerOf = (makerId: string | null, ...answers: (readonly Grant[] | null)[]) =>

@@ -24,13 +24,13 @@ export function createTokenService(deps: {
   store: TokenStore;
   clock: Clock;
   /** A user's current roles, or null if the user was removed or disabled. */
-  grantsOfPerson: (userId: string) => Promise<readonly Grant[] | null>;
+  grantsOfUser: (userId: string) => Promise<readonly Grant[] | null>;
 }) {
-  const { store, clock, grantsOfPerson } = deps;
+  const { store, clock, grantsOfUser } = deps;
 
   /** The creator's roles: undefined for a token from the command line, null if the creator no longer exists. */
   const makersGrants = async (row: TokenRow) =>
-    row.makerId === null ? undefined : await grantsOfPerson(row.makerId);
+    row.makerId === null ? undefined : await grantsOfUser(row.makerId);
 
   function stateOf(row: TokenRow, within: readonly Grant[] | null | undefined): TokenView["state"] {
     if (row.revokedAt !== null) return "revoked";

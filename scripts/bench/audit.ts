@@ -13,7 +13,7 @@ import { createAuditService } from "#core/audit/index.ts";
 import { openDatabase } from "#core/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { fillLog, plausibleRows, testChainKey } from "#testing/audit-log.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 
@@ -148,7 +148,7 @@ async function pages() {
   return { ms: summary(every), plainMs: summary(rival), byFilter };
 }
 
-const caller: Person = {
+const caller: UserCaller = {
   kind: "person",
   userId: "u-ada",
   name: "ada",

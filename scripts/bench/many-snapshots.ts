@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import Sqlite from "better-sqlite3";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { Person } from "#core/kernel/operation.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
 import { buildRuntime, moveRecords } from "#core/runtime/index.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { createDatabase, hasPostgres, startPostgres } from "#testing/postgres.ts";
@@ -80,7 +80,7 @@ async function fill(): Promise<void> {
   db.close();
 }
 
-const caller: Person = {
+const caller: UserCaller = {
   kind: "person",
   userId: "u-ada",
   name: "ada",

@@ -2,13 +2,13 @@
 
 import { action } from "#app/_server/action.ts";
 
-export const listPeople = action("people.list");
-export const createPerson = action("people.create");
+export const listUsers = action("people.list");
+export const createUser = action("people.create");
 export const setGrants = action("people.setGrants");
 export const setBreakGlass = action("people.setBreakGlass");
-export const disablePerson = action("people.disable");
-export const enablePerson = action("people.enable");
-export const removePerson = action("people.remove");
+export const disableUser = action("people.disable");
+export const enableUser = action("people.enable");
+export const removeUser = action("people.remove");
 export const resetPassword = action("people.resetPassword");
 export const resetSecondFactor = action("people.resetSecondFactor");
 export const endSessions = action("people.endSessions");

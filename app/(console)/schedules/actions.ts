@@ -4,7 +4,7 @@ import { action } from "#app/_server/action.ts";
 
 export const saveSchedule = action("schedules.save");
 export const saveRetention = action("retention.save");
-export const agreeToChange = action("approvals.agree");
+export const approveChange = action("approvals.agree");
 export const declineChange = action("approvals.decline");
 export const removeSchedule = action("schedules.remove");
 export const releaseSnapshots = action("retention.release");

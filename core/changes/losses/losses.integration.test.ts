@@ -9,7 +9,7 @@ import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/restore-room.ts";
 import {
   clusterId,
-  personWith,
+  userWith,
   startRuntime,
   type TestRuntime,
   type TestRuntimeOptions,
@@ -233,7 +233,7 @@ it("ends a loss that is marked as intended, but not what goes later", async () =
   expect(loss).toMatchObject({ count: 30, isCritical: true });
   const input = { id: loss?.id ?? "", reason: "moved" };
   const mark = (more = {}, role = "administrator") =>
-    snapkeep.execute("losses.markIntended", { ...input, ...more }, personWith(role));
+    snapkeep.execute("losses.markIntended", { ...input, ...more }, userWith(role));
   expect(await refusal(mark({}, "operator"))).toMatch(/^forbidden/);
   expect(await refusal(mark({ count: 29 }))).toContain("More is missing by now: 30 keys");
   await mark({ count: 30 });

@@ -18,12 +18,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     case "reset":
       return reset(rest, io);
     case "reset-second-factor":
-      return onPerson(rest, io, async (local, { id, name }) => {
+      return onUser(rest, io, async (local, { id, name }) => {
         await local.execute("people.resetSecondFactor", { id });
         return `Removed the authenticator app and passkeys of ${name}.`;
       });
     case "revoke-sessions":
-      return onPerson(rest, io, async (local, { id, name }) => {
+      return onUser(rest, io, async (local, { id, name }) => {
         const { ended } = await local.execute("people.endSessions", { id });
         return `${ended} ${ended === 1 ? "session" : "sessions"} of ${name} ended.`;
       });
@@ -36,22 +36,22 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 
 type Local = Parameters<Parameters<typeof withRecords>[0]>[0];
 
-async function onPerson(
+async function onUser(
   args: readonly string[],
   io: CommandIo,
-  work: (local: Local, person: { id: string; name: string }) => Promise<string>,
+  work: (local: Local, user: { id: string; name: string }) => Promise<string>,
 ): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [wanted = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
-    await io.out.write(`${await work(local, await findPerson(local, wanted))}\n`);
+    await io.out.write(`${await work(local, await findUser(local, wanted))}\n`);
     return exitCodes.fine;
   });
 }
 
-async function findPerson(local: Local, wanted: string): Promise<{ id: string; name: string }> {
-  const { people } = await local.execute("people.list", {});
-  const found = people.find((person) => person.name === wanted || person.id === wanted);
+async function findUser(local: Local, wanted: string): Promise<{ id: string; name: string }> {
+  const { people: users } = await local.execute("people.list", {});
+  const found = users.find((user) => user.name === wanted || user.id === wanted);
   if (found === undefined) throw new UsageError(`No user named ${wanted}.`);
   return found;
 }
@@ -61,7 +61,7 @@ async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> 
   const format = formatOf(values, user.actions.reset.flags);
   const [wanted = ""] = names(positionals, 1, 1, "the username");
   return withRecords(async (local) => {
-    const { id, name } = await findPerson(local, wanted);
+    const { id, name } = await findUser(local, wanted);
     const { password } = await local.execute("people.resetPassword", { id });
     const text = `One-time password for ${name}. All sessions were ended.\n${password}`;
     await io.out.write(`${format === "json" ? JSON.stringify({ name, password }) : text}\n`);
@@ -92,16 +92,16 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, user.actions.list.flags);
   const format = formatOf(values, user.actions.list.flags);
   return withRecords(async (local) => {
-    const { people } = await local.execute("people.list", {});
-    if (format === "json") await io.out.write(`${JSON.stringify(people)}\n`);
+    const { people: users } = await local.execute("people.list", {});
+    if (format === "json") await io.out.write(`${JSON.stringify(users)}\n`);
     else {
-      const rows = people.map((person) => [
-        person.name,
-        person.role,
-        person.disabledAt === null ? "active" : "disabled",
-        person.ways.provider ?? (person.breakGlass ? "local, break-glass" : "local"),
-        String(person.sessions),
-        person.lastSignInAt?.slice(0, 16) ?? "never",
+      const rows = users.map((user) => [
+        user.name,
+        user.role,
+        user.disabledAt === null ? "active" : "disabled",
+        user.ways.provider ?? (user.breakGlass ? "local, break-glass" : "local"),
+        String(user.sessions),
+        user.lastSignInAt?.slice(0, 16) ?? "never",
       ]);
       await writeTable(
         (text) => io.out.write(text),

@@ -47,9 +47,9 @@ async function foldersOfDestinations(env: Env): Promise<string[]> {
 
 /** The file with the setup token stays until the next start, so only the database knows this. */
 export async function hasUsers(env: Env): Promise<boolean> {
-  const { people } = await withRecords((local) => local.execute("people.list", {}), {
+  const { people: users } = await withRecords((local) => local.execute("people.list", {}), {
     env,
     mayMigrate: false,
   });
-  return people.length > 0;
+  return users.length > 0;
 }

@@ -2,31 +2,31 @@
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import type { PersonView } from "#core/access/contract.ts";
+import type { UserView } from "#core/access/contract.ts";
 import { scopeKey } from "../_lib/grant-words.ts";
 import { roleNames } from "../_lib/role-names.ts";
 import { setGrants } from "../actions.ts";
 import { firstDraft, type GrantDraft, GrantsEditor, newDraft, toGrants } from "./grants-editor.tsx";
 
-type Props = { person: PersonView; opened: boolean; onClose: () => void };
+type Props = { user: UserView; opened: boolean; onClose: () => void };
 
-export function RolesDialog({ person, ...common }: Props) {
-  const [grants, setDrafts] = useState(() => draftsOf(person));
+export function RolesDialog({ user, ...common }: Props) {
+  const [grants, setDrafts] = useState(() => draftsOf(user));
   const save = useAction(setGrants, common.onClose);
   return (
     <ActionDialog
       {...common}
-      title={`Change roles for ${person.name}`}
+      title={`Change roles for ${user.name}`}
       size={600}
       act={save}
       verb="Change roles"
       failed="Could not change the roles."
       hint={
-        person.you
+        user.you
           ? "These are your own roles. The change takes effect immediately."
           : "Takes effect immediately, including in open sessions."
       }
-      onAct={() => save.mutate({ id: person.id, grants: toGrants(grants) })}
+      onAct={() => save.mutate({ id: user.id, grants: toGrants(grants) })}
     >
       <GrantsEditor value={grants} onChange={setDrafts} />
     </ActionDialog>
@@ -34,8 +34,8 @@ export function RolesDialog({ person, ...common }: Props) {
 }
 
 /** An unknown role has no permissions, so it isn't offered again. */
-function draftsOf(person: PersonView): GrantDraft[] {
-  const drafts = person.grants.flatMap((grant) => {
+function draftsOf(user: UserView): GrantDraft[] {
+  const drafts = user.grants.flatMap((grant) => {
     const role = roleNames.find((name) => name === grant.role);
     return role === undefined ? [] : [newDraft(role, scopeKey(grant))];
   });

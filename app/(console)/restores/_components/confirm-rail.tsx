@@ -60,7 +60,7 @@ export function ConfirmRail({ review, facts, draft, onChange }: Props) {
         />
         <hr />
         {preflight !== undefined && <Warnings preflight={preflight} ticks={ticks} onTicks={setTicks} />}
-        {asks && <SecondPerson />}
+        {asks && <ApprovalNeeded />}
         <ActFields draft={draft} onChange={onChange} name={name} blocked={isBlocked} />
         {start.isError && (
           <ErrorNote
@@ -134,7 +134,7 @@ function Warnings({ preflight, ticks, onTicks }: WarningsProps) {
   );
 }
 
-function SecondPerson() {
+function ApprovalNeeded() {
   return (
     <div className="row" style={{ gap: 10, alignItems: "flex-start" }}>
       <IconUsers size={16} className="c-warn" aria-hidden style={{ flex: "none", marginTop: 2 }} />

@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Ago, Utc } from "#app/_ui/time.tsx";
 import type { ApprovalList } from "#core/approvals/contract.ts";
-import { agreeToChange, declineChange } from "../actions.ts";
+import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";
 
 type Waiting = ApprovalList["waiting"][number];
@@ -32,7 +32,7 @@ export function PendingApproval({
 }: {
   one: Waiting;
 }) {
-  const end = useAction((isAgreed: boolean) => (isAgreed ? agreeToChange({ id }) : declineChange({ id })));
+  const end = useAction((isApproved: boolean) => (isApproved ? approveChange({ id }) : declineChange({ id })));
   const common = { permission, scopes, size: "xs" } as const;
   return (
     <div id={id}>

@@ -3,46 +3,46 @@ import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import type { OneTimePassword, PersonView } from "#core/access/contract.ts";
-import { actWords, type PersonAct } from "../_lib/person-acts.ts";
+import type { OneTimePassword, UserView } from "#core/access/contract.ts";
+import { actWords, type UserAction } from "../_lib/user-actions.ts";
 import {
-  disablePerson,
-  enablePerson,
+  disableUser,
+  enableUser,
   endSessions,
-  removePerson,
+  removeUser,
   resetPassword,
   resetSecondFactor,
   setBreakGlass,
 } from "../actions.ts";
 import { PasswordShown } from "./password-shown.tsx";
 
-const calls: Record<PersonAct, (id: string) => Promise<ActionResult<{ id: string }>>> = {
+const calls: Record<UserAction, (id: string) => Promise<ActionResult<{ id: string }>>> = {
   password: (id) => resetPassword({ id }),
   secondFactor: (id) => resetSecondFactor({ id }),
   sessions: (id) => endSessions({ id }),
   breakGlassOn: (id) => setBreakGlass({ id, breakGlass: true }),
   breakGlassOff: (id) => setBreakGlass({ id, breakGlass: false }),
-  disable: (id) => disablePerson({ id }),
-  enable: (id) => enablePerson({ id }),
-  remove: (id) => removePerson({ id }),
+  disable: (id) => disableUser({ id }),
+  enable: (id) => enableUser({ id }),
+  remove: (id) => removeUser({ id }),
 };
 
-type Props = { act: PersonAct; person: PersonView; opened: boolean; onClose: () => void };
+type Props = { act: UserAction; user: UserView; opened: boolean; onClose: () => void };
 
 /** Explains the consequences of an action on a user before it is confirmed. */
-export function PersonActDialog({ act, person, opened, onClose }: Props) {
+export function UserActionDialog({ act, user, opened, onClose }: Props) {
   const [made, setMade] = useState<OneTimePassword | null>(null);
-  const words = actWords(act, person);
+  const words = actWords(act, user);
   const run = useAction(calls[act], (answer) => (isOneTimePassword(answer) ? setMade(answer) : onClose()));
   return (
     <ActionDialog
       opened={opened}
-      title={made === null ? words.title : `Password reset for ${person.name}`}
+      title={made === null ? words.title : `Password reset for ${user.name}`}
       act={run}
       verb={words.confirm}
       failed={words.failed}
       danger={words.danger}
-      onAct={() => run.mutate(person.id)}
+      onAct={() => run.mutate(user.id)}
       onClose={onClose}
       result={made && <PasswordShown made={made} onClose={onClose} />}
     >
@@ -51,7 +51,7 @@ export function PersonActDialog({ act, person, opened, onClose }: Props) {
           {line}
         </p>
       ))}
-      {person.you && words.danger && (
+      {user.you && words.danger && (
         <p className="c-warn med">This is your own account. You will be signed out immediately.</p>
       )}
     </ActionDialog>

@@ -1,7 +1,7 @@
-import type { PersonView } from "#core/access/contract.ts";
+import type { UserView } from "#core/access/contract.ts";
 
 /** A user's sign-in methods: `password`, `Okta`, `password, 2 passkeys`. */
-export function waysWords({ password, passkeys, provider }: PersonView["ways"]): string {
+export function waysWords({ password, passkeys, provider }: UserView["ways"]): string {
   const ways = [
     ...(provider === null ? [] : [provider]),
     ...(password ? ["password"] : []),
@@ -11,30 +11,30 @@ export function waysWords({ password, passkeys, provider }: PersonView["ways"]):
 }
 
 /** What is required besides the password, or null. */
-export function secondFactorWords({ code, passkeys, password, provider }: PersonView["ways"]): string | null {
+export function secondFactorWords({ code, passkeys, password, provider }: UserView["ways"]): string | null {
   if (code) return "authenticator app";
   if (provider !== null) return `handled by ${provider}`;
   return passkeys > 0 && !password ? "passkey" : null;
 }
 
 /** An administrator with only a password. */
-export function isWeaklyGuarded(person: PersonView): boolean {
-  return person.role === "administrator" && secondFactorWords(person.ways) === null;
+export function isWeaklyGuarded(user: UserView): boolean {
+  return user.role === "administrator" && secondFactorWords(user.ways) === null;
 }
 
 /** Why actions on a user are disabled, or null for allowed ones. The server checks the same. */
-export function refusals(person: PersonView) {
-  const { provider } = person.ways;
+export function refusals(user: UserView) {
+  const { provider } = user.ways;
   const atProvider = provider === null ? null : `The account is managed by ${provider}`;
-  const disabled = person.disabledAt !== null;
+  const disabled = user.disabledAt !== null;
   return {
     roles: provider === null ? null : `Roles come from groups in ${provider}`,
-    password: person.ways.password ? null : (atProvider ?? "No password set"),
+    password: user.ways.password ? null : (atProvider ?? "No password set"),
     secondFactor:
-      person.ways.code || person.ways.passkeys > 0 ? null : "Two-factor authentication isn't set up",
-    sessions: person.sessions > 0 ? null : "No active sessions",
+      user.ways.code || user.ways.passkeys > 0 ? null : "Two-factor authentication isn't set up",
+    sessions: user.sessions > 0 ? null : "No active sessions",
     breakGlass: provider === null ? null : `Signs in with ${provider}, so can't sign in when it is down`,
-    disable: disabled ? null : person.keptBecause,
-    remove: person.keptBecause,
+    disable: disabled ? null : user.keptBecause,
+    remove: user.keptBecause,
   };
 }

@@ -10,20 +10,20 @@ import {
   IconUserOff,
 } from "@tabler/icons-react";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
-import type { PersonView } from "#core/access/contract.ts";
-import type { PersonAct } from "../_lib/person-acts.ts";
-import { refusals } from "../_lib/person-words.ts";
+import type { UserView } from "#core/access/contract.ts";
+import type { UserAction } from "../_lib/user-actions.ts";
+import { refusals } from "../_lib/user-words.ts";
 
-export type PersonMenuAct = PersonAct | "roles";
-type Props = { person: PersonView; onAct: (act: PersonMenuAct, person: PersonView) => void };
+export type UserMenuAction = UserAction | "roles";
+type Props = { user: UserView; onAct: (act: UserMenuAction, user: UserView) => void };
 
-export function PersonMenu({ person, onAct }: Props) {
-  const why = refusals(person);
-  const act = (name: PersonMenuAct) => () => onAct(name, person);
-  const disabled = person.disabledAt !== null;
+export function UserRowMenu({ user, onAct }: Props) {
+  const why = refusals(user);
+  const act = (name: UserMenuAction) => () => onAct(name, user);
+  const disabled = user.disabledAt !== null;
   return (
     <ActionMenu
-      label={`Actions for ${person.name}`}
+      label={`Actions for ${user.name}`}
       actions={[
         { label: "Change roles…", icon: IconUserCog, onSelect: act("roles"), disabledReason: why.roles },
         { label: "Reset password…", icon: IconKey, onSelect: act("password"), disabledReason: why.password },
@@ -40,9 +40,9 @@ export function PersonMenu({ person, onAct }: Props) {
           disabledReason: why.sessions,
         },
         {
-          label: person.breakGlass ? "Remove break-glass access…" : "Make break-glass account…",
+          label: user.breakGlass ? "Remove break-glass access…" : "Make break-glass account…",
           icon: IconShieldCheck,
-          onSelect: act(person.breakGlass ? "breakGlassOff" : "breakGlassOn"),
+          onSelect: act(user.breakGlass ? "breakGlassOff" : "breakGlassOn"),
           disabledReason: why.breakGlass,
         },
         {

@@ -4,7 +4,7 @@ import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
-import { signInAs } from "./support/people.ts";
+import { signInAs } from "./support/users.ts";
 
 test("a restore that needs an approval waits for another user, and both see its progress", async ({
   browser,

@@ -1,11 +1,11 @@
 import { type ActContext, operation } from "#core/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import {
-  createPersonInput,
+  createUserInput,
   endedSessions,
   oneTimePassword,
-  peopleList,
-  personRef,
+  userList,
+  userRef,
   setBreakGlassInput,
   setGrantsInput,
 } from "./contract.ts";
@@ -23,12 +23,12 @@ const change = {
   auditFields: ["name", "grants", "breakGlass", "disabled"],
 } as const;
 
-export function createPeopleOperations(deps: { access: AccessService }) {
-  const { people, offer } = deps.access;
+export function createUserOperations(deps: { access: AccessService }) {
+  const { users, offer } = deps.access;
   const target = async (_: ActContext, input: { id: string }) => ({
     kind: "person",
     id: input.id,
-    label: await people.nameOf(input.id),
+    label: await users.nameOf(input.id),
     scopes,
   });
   /**
@@ -40,24 +40,24 @@ export function createPeopleOperations(deps: { access: AccessService }) {
   return {
     ...createPolicyOperations(deps),
     "people.list": operation({
-      output: peopleList,
+      output: userList,
       permission: "access.manage",
       audit: "none",
       auditAction: "person.list",
       target: () => ({ kind: "person", id: null, label: "people", scopes }),
       run: async ({ caller }) => {
-        const list = await people.list(caller.kind === "person" ? caller.userId : null);
+        const list = await users.list(caller.kind === "person" ? caller.userId : null);
         return { people: list, provider: offer.provider, localSignIn: offer.localSignIn };
       },
     }),
     "people.create": operation({
-      input: createPersonInput,
+      input: createUserInput,
       output: oneTimePassword,
       ...change,
       auditAction: "person.add",
       target: (_, input) => ({ kind: "person", id: null, label: input.name, scopes }),
       run: async (context, input) => {
-        const made = await people.create({ ...input, from: from(context), password: null }, context.tx);
+        const made = await users.create({ ...input, from: from(context), password: null }, context.tx);
         context.subject.target = { ...context.subject.target, id: made.id };
         context.changed(null, made.record);
         return { id: made.id, name: input.name, password: made.password ?? "" };
@@ -65,24 +65,24 @@ export function createPeopleOperations(deps: { access: AccessService }) {
     }),
     "people.setGrants": operation({
       input: setGrantsInput,
-      output: personRef,
+      output: userRef,
       ...change,
       auditAction: "person.grants",
       ...ofOne,
       run: async (context, { id, grants }) => {
-        const { before, after } = await people.setGrants(id, grants, from(context), context.tx);
+        const { before, after } = await users.setGrants(id, grants, from(context), context.tx);
         context.changed(before, after);
         return { id };
       },
     }),
     "people.setBreakGlass": operation({
       input: setBreakGlassInput,
-      output: personRef,
+      output: userRef,
       ...change,
       auditAction: "person.break_glass",
       ...ofOne,
       run: async (context, { id, breakGlass }) => {
-        const { before, after } = await people.setBreakGlass(id, breakGlass, context.tx);
+        const { before, after } = await users.setBreakGlass(id, breakGlass, context.tx);
         context.changed(before, after);
         return { id };
       },
@@ -91,43 +91,43 @@ export function createPeopleOperations(deps: { access: AccessService }) {
     "people.enable": simple("person.enable", "enable"),
     "people.remove": simple("person.remove", "remove"),
     "people.resetPassword": operation({
-      input: personRef,
+      input: userRef,
       output: oneTimePassword,
       ...change,
       auditAction: "person.reset_password",
       ...ofOne,
-      run: async (context, { id }) => ({ id, ...(await people.resetPassword(id, context.tx)) }),
+      run: async (context, { id }) => ({ id, ...(await users.resetPassword(id, context.tx)) }),
     }),
     "people.resetSecondFactor": operation({
-      input: personRef,
-      output: personRef,
+      input: userRef,
+      output: userRef,
       ...change,
       auditAction: "person.reset_second_factor",
       ...ofOne,
       run: async (context, { id }) => {
-        await people.resetSecondFactor(id, context.tx);
+        await users.resetSecondFactor(id, context.tx);
         return { id };
       },
     }),
     "people.endSessions": operation({
-      input: personRef,
+      input: userRef,
       output: endedSessions,
       ...change,
       auditAction: "session.end",
       ...ofOne,
-      run: async (context, { id }) => ({ id, ended: await people.endSessions(id, context.tx) }),
+      run: async (context, { id }) => ({ id, ended: await users.endSessions(id, context.tx) }),
     }),
   };
 
   function simple(auditAction: string, act: "disable" | "enable" | "remove") {
     return operation({
-      input: personRef,
-      output: personRef,
+      input: userRef,
+      output: userRef,
       ...change,
       auditAction,
       ...ofOne,
       run: async (context, { id }) => {
-        const { before, after } = await people[act](id, context.tx);
+        const { before, after } = await users[act](id, context.tx);
         context.changed(before, after);
         return { id };
       },

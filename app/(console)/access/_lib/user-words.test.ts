@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import type { PersonView } from "#core/access/contract.ts";
-import { isWeaklyGuarded, refusals, secondFactorWords, waysWords } from "./person-words.ts";
+import type { UserView } from "#core/access/contract.ts";
+import { isWeaklyGuarded, refusals, secondFactorWords, waysWords } from "./user-words.ts";
 
 const local = { password: true, code: false, passkeys: 0, provider: null };
 
-function person(given: Partial<PersonView>): PersonView {
+function user(given: Partial<UserView>): UserView {
   return {
     id: "u-1",
     name: "sam",
@@ -42,22 +42,22 @@ describe("secondFactorWords", () => {
 
 describe("isWeaklyGuarded", () => {
   it("warns only about administrators with nothing but a password", () => {
-    expect(isWeaklyGuarded(person({ role: "administrator" }))).toBe(true);
-    expect(isWeaklyGuarded(person({ role: "operator" }))).toBe(false);
-    expect(isWeaklyGuarded(person({ role: "administrator", ways: { ...local, code: true } }))).toBe(false);
+    expect(isWeaklyGuarded(user({ role: "administrator" }))).toBe(true);
+    expect(isWeaklyGuarded(user({ role: "operator" }))).toBe(false);
+    expect(isWeaklyGuarded(user({ role: "administrator", ways: { ...local, code: true } }))).toBe(false);
   });
 });
 
 describe("refusals", () => {
   it("keeps the last administrator, with the server's reason", () => {
-    const kept = refusals(person({ keptBecause: "This is the last administrator." }));
+    const kept = refusals(user({ keptBecause: "This is the last administrator." }));
     expect(kept.disable).toBe("This is the last administrator.");
     expect(kept.remove).toBe("This is the last administrator.");
     expect(kept.roles).toBeNull();
   });
 
   it("offers no password to users of the identity provider", () => {
-    const elsewhere = refusals(person({ ways: { ...local, password: false, provider: "Okta" } }));
+    const elsewhere = refusals(user({ ways: { ...local, password: false, provider: "Okta" } }));
     expect(elsewhere.password).toBe("The account is managed by Okta");
     expect(elsewhere.roles).toBe("Roles come from groups in Okta");
   });

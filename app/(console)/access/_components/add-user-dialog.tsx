@@ -5,7 +5,7 @@ import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import type { OneTimePassword } from "#core/access/contract.ts";
-import { createPerson } from "../actions.ts";
+import { createUser } from "../actions.ts";
 import { firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { PasswordShown } from "./password-shown.tsx";
 
@@ -13,12 +13,12 @@ type Props = { provider: string | null; opened: boolean; onClose: () => void };
 
 const fields = ["name", "grants"] as const;
 
-export function AddPersonDialog({ provider, opened, onClose }: Props) {
+export function AddUserDialog({ provider, opened, onClose }: Props) {
   const [made, setMade] = useState<OneTimePassword | null>(null);
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [firstDraft()]);
   const [breakGlass, setBreakGlass] = useState(false);
-  const create = useAction(createPerson, setMade);
+  const create = useAction(createUser, setMade);
   const errors = fieldErrors(create.error, fields);
   return (
     <ActionDialog

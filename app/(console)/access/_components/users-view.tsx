@@ -14,38 +14,38 @@ import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tip } from "#app/_ui/tip.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { PeopleList, PersonView } from "#core/access/contract.ts";
+import type { UserList, UserView } from "#core/access/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { peopleQuery } from "../queries.ts";
+import { usersQuery } from "../queries.ts";
 import { AccessFrame } from "./access-frame.tsx";
-import { PeopleTable } from "./people-table.tsx";
-import type { PersonMenuAct } from "./person-menu.tsx";
+import { UserTable } from "./user-table.tsx";
+import type { UserMenuAction } from "./user-row-menu.tsx";
 
-const AddPersonDialog = lazy(() =>
-  import("./add-person-dialog.tsx").then((module) => ({ default: module.AddPersonDialog })),
+const AddUserDialog = lazy(() =>
+  import("./add-user-dialog.tsx").then((module) => ({ default: module.AddUserDialog })),
 );
 const RolesDialog = lazy(() =>
   import("./roles-dialog.tsx").then((module) => ({ default: module.RolesDialog })),
 );
-const PersonActDialog = lazy(() =>
-  import("./person-act-dialog.tsx").then((module) => ({ default: module.PersonActDialog })),
+const UserActionDialog = lazy(() =>
+  import("./user-action-dialog.tsx").then((module) => ({ default: module.UserActionDialog })),
 );
 
-type Open = { act: "add"; person: null } | { act: PersonMenuAct; person: PersonView };
+type Open = { act: "add"; user: null } | { act: UserMenuAction; user: UserView };
 
 /** Users belong to no cluster, so a role for a single one isn't enough. */
 const refusal = "Requires the administrator role for all clusters";
 
 /** The users and their roles. */
-export function PeopleView() {
+export function UsersView() {
   const can = useCan("access.manage", everywhere);
-  const people = useQuery({ ...peopleQuery, enabled: can.allowed });
+  const users = useQuery({ ...usersQuery, enabled: can.allowed });
   const dialog = useDialog<Open>();
-  const list = people.data;
+  const list = users.data;
   const add = (
     <AddButton
       refusal={can.allowed ? null : refusal}
-      onAdd={() => dialog.open({ act: "add", person: null })}
+      onAdd={() => dialog.open({ act: "add", user: null })}
     />
   );
   return (
@@ -55,15 +55,15 @@ export function PeopleView() {
       sub={list === undefined ? undefined : formatCount(list.people.length, "user")}
     >
       {!can.allowed && <NotShown />}
-      {can.allowed && people.error !== null && list === undefined && (
-        <ErrorPanel title="Could not load users" error={people.error} onRetry={() => void people.refetch()} />
+      {can.allowed && users.error !== null && list === undefined && (
+        <ErrorPanel title="Could not load users" error={users.error} onRetry={() => void users.refetch()} />
       )}
       {list !== undefined && <BreakGlassNote list={list} />}
-      {can.allowed && (list !== undefined || people.error === null) && (
-        <Panel aria-busy={people.isPending}>
+      {can.allowed && (list !== undefined || users.error === null) && (
+        <Panel aria-busy={users.isPending}>
           {list === undefined && <SkeletonList rows={4} />}
           {list !== undefined && (
-            <PeopleTable people={list.people} onAct={(act, person) => dialog.open({ act, person })} />
+            <UserTable users={list.people} onAct={(act, user) => dialog.open({ act, user })} />
           )}
         </Panel>
       )}
@@ -89,9 +89,9 @@ function NotShown() {
 }
 
 /** Only if the others can't sign in with a password. */
-function BreakGlassNote({ list }: { list: PeopleList }) {
+function BreakGlassNote({ list }: { list: UserList }) {
   if (list.provider === null || list.localSignIn === "all") return null;
-  if (list.people.some((person) => person.breakGlass && person.disabledAt === null)) return null;
+  if (list.people.some((user) => user.breakGlass && user.disabledAt === null)) return null;
   return (
     <Note tone="warn" title="No break-glass account">
       Until there is one, every local administrator can sign in with a password. Turn the account for outages
@@ -120,7 +120,7 @@ function AddButton({ refusal, onAdd }: { refusal: string | null; onAdd: () => vo
 type DialogProps = { asked: Open; provider: string | null; opened: boolean; onClose: () => void };
 
 function OpenDialog({ asked, provider, ...common }: DialogProps) {
-  if (asked.act === "add") return <AddPersonDialog provider={provider} {...common} />;
-  if (asked.act === "roles") return <RolesDialog person={asked.person} {...common} />;
-  return <PersonActDialog act={asked.act} person={asked.person} {...common} />;
+  if (asked.act === "add") return <AddUserDialog provider={provider} {...common} />;
+  if (asked.act === "roles") return <RolesDialog user={asked.user} {...common} />;
+  return <UserActionDialog act={asked.act} user={asked.user} {...common} />;
 }

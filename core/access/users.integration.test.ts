@@ -31,7 +31,7 @@ let room: TestAccess;
 let ada: string;
 beforeEach(async () => {
   room = await openAccess();
-  ada = await room.addPerson("ada", "administrator");
+  ada = await room.addUser("ada", "administrator");
 });
 afterEach(() => room.remove());
 
@@ -39,7 +39,7 @@ type Tx = Parameters<Parameters<TestAccess["db"]["transaction"]>[0]>[0];
 const change = (work: (tx: Tx) => Promise<unknown>) => verdict(room.db.transaction(work));
 /** An administrator from the identity provider. */
 async function addForeign(name: string): Promise<string> {
-  const id = await room.addPerson(name, "administrator");
+  const id = await room.addUser(name, "administrator");
   await room.db.prisma.account.updateMany({
     where: { userId: id },
     data: { providerId: "oidc", password: null },
@@ -49,15 +49,15 @@ async function addForeign(name: string): Promise<string> {
 
 describe("the last administrator", () => {
   it("can be neither disabled, removed nor lowered, and the list says why beforehand", async () => {
-    const { people } = room.access;
-    await room.addPerson("bob", "restorer");
-    await room.addPerson("carol", "administrator", {
+    const { users } = room.access;
+    await room.addUser("bob", "restorer");
+    await room.addUser("carol", "administrator", {
       grants: [{ role: "administrator", clusterId: "c-prod", datacenter: null }],
     });
-    expect(await change((tx) => people.disable(ada, tx))).toBe(last);
-    expect(await change((tx) => people.remove(ada, tx))).toBe(last);
-    expect(await change((tx) => people.setGrants(ada, [everywhere("viewer")], "console", tx))).toBe(last);
-    const list = await people.list(ada);
+    expect(await change((tx) => users.disable(ada, tx))).toBe(last);
+    expect(await change((tx) => users.remove(ada, tx))).toBe(last);
+    expect(await change((tx) => users.setGrants(ada, [everywhere("viewer")], "console", tx))).toBe(last);
+    const list = await users.list(ada);
     expect(list.map((one) => [one.name, one.keptBecause !== null])).toEqual([
       ["ada", true],
       ["bob", false],
@@ -67,33 +67,33 @@ describe("the last administrator", () => {
   });
 
   it("can be removed once there is another one", async () => {
-    const { people } = room.access;
-    const bob = await room.addPerson("bob", "administrator");
-    expect(await change((tx) => people.disable(ada, tx))).toBe("ok");
-    expect(await change((tx) => people.remove(bob, tx))).toBe(last);
-    expect(await change((tx) => people.enable(ada, tx))).toBe("ok");
-    expect(await change((tx) => people.remove(bob, tx))).toBe("ok");
+    const { users } = room.access;
+    const bob = await room.addUser("bob", "administrator");
+    expect(await change((tx) => users.disable(ada, tx))).toBe("ok");
+    expect(await change((tx) => users.remove(bob, tx))).toBe(last);
+    expect(await change((tx) => users.enable(ada, tx))).toBe("ok");
+    expect(await change((tx) => users.remove(bob, tx))).toBe("ok");
   });
 
   it("stays when two remove each other at the same moment", async () => {
-    const { people } = room.access;
-    const bob = await room.addPerson("bob", "administrator");
-    const verdicts = await Promise.all([ada, bob].map((id) => change((tx) => people.remove(id, tx))));
+    const { users } = room.access;
+    const bob = await room.addUser("bob", "administrator");
+    const verdicts = await Promise.all([ada, bob].map((id) => change((tx) => users.remove(id, tx))));
     expect(verdicts.sort()).toEqual([last, "ok"]);
     expect(await room.db.prisma.user.count()).toBe(1);
   });
 
   it("has to be able to sign in without the identity provider", async () => {
-    const { people } = room.build({ oidc: okta });
+    const { users } = room.build({ oidc: okta });
     await addForeign("grace");
-    expect(await change((tx) => people.remove(ada, tx))).toBe(lastLocal);
+    expect(await change((tx) => users.remove(ada, tx))).toBe(lastLocal);
   });
 
   it("has to have used their password: an unused one-time password doesn't count", async () => {
-    const { people } = room.access;
+    const { users } = room.access;
     const add = async (name: string) => {
       const made = await room.db.transaction((tx) =>
-        people.create(
+        users.create(
           { name, grants: [everywhere("administrator")], breakGlass: false, from: "console", password: null },
           tx,
         ),
@@ -101,24 +101,24 @@ describe("the last administrator", () => {
       return { id: made.id, password: made.password ?? "" };
     };
     const eve = await add("eve");
-    expect(await change((tx) => people.remove(ada, tx))).toBe(last);
-    expect(await change((tx) => people.disable(ada, tx))).toBe(last);
-    expect((await people.list(null)).find(({ id }) => id === ada)?.keptBecause).toMatch(/last administrator/);
+    expect(await change((tx) => users.remove(ada, tx))).toBe(last);
+    expect(await change((tx) => users.disable(ada, tx))).toBe(last);
+    expect((await users.list(null)).find(({ id }) => id === ada)?.keptBecause).toMatch(/last administrator/);
     const own = noteSecret("a password of her very own");
     const input = { username: "eve", password: eve.password, newPassword: own };
     expect(await verdict(room.access.signIn(input, new Headers(), address))).toBe("ok");
-    expect(await change((tx) => people.remove(ada, tx))).toBe("ok");
+    expect(await change((tx) => users.remove(ada, tx))).toBe("ok");
     // If no other user is left, even one with an unused password can't be removed.
     await room.resetPassword("eve");
-    expect(await change((tx) => people.remove(eve.id, tx))).toBe(last);
+    expect(await change((tx) => users.remove(eve.id, tx))).toBe(last);
   });
 
   it("is a break-glass account where no other local account may sign in", async () => {
-    const { people } = room.build({ oidc: okta, localSignIn: "break-glass" });
-    const glass = await room.addPerson("glass", "administrator", { breakGlass: true });
-    expect(await change((tx) => people.remove(ada, tx))).toBe("ok");
-    expect(await change((tx) => people.disable(glass, tx))).toBe(lastLocal);
-    expect(await change((tx) => people.setGrants(glass, [everywhere("operator")], "console", tx))).toBe(
+    const { users } = room.build({ oidc: okta, localSignIn: "break-glass" });
+    const glass = await room.addUser("glass", "administrator", { breakGlass: true });
+    expect(await change((tx) => users.remove(ada, tx))).toBe("ok");
+    expect(await change((tx) => users.disable(glass, tx))).toBe(lastLocal);
+    expect(await change((tx) => users.setGrants(glass, [everywhere("operator")], "console", tx))).toBe(
       lastLocal,
     );
   });
@@ -126,27 +126,27 @@ describe("the last administrator", () => {
 
 describe("a user", () => {
   it("who is disabled loses every session at once, and comes back without the old ones", async () => {
-    const { people } = room.access;
-    const bob = await room.addPerson("bob");
+    const { users } = room.access;
+    const bob = await room.addUser("bob");
     const { cookies } = sessionOf(await room.signIn("bob"));
-    await change((tx) => people.disable(bob, tx));
+    await change((tx) => users.disable(bob, tx));
     expect(await room.access.authenticate(cookies)).toBeNull();
     expect(await verdict(room.signIn("bob"))).toBe(
       "forbidden: This account is disabled. Contact your Snapkeep administrator.",
     );
-    await change((tx) => people.enable(bob, tx));
+    await change((tx) => users.enable(bob, tx));
     expect(await room.access.authenticate(cookies)).toBeNull();
     expect(await verdict(room.signIn("bob"))).toBe("ok");
   });
 
   it("who is disabled learns this only with the right password", async () => {
-    const bob = await room.addPerson("bob");
-    await change((tx) => room.access.people.disable(bob, tx));
+    const bob = await room.addUser("bob");
+    await change((tx) => room.access.users.disable(bob, tx));
     expect(await verdict(room.signIn("bob", "wrong-horse-battery"))).toMatch(/^unauthenticated/);
   });
 
   it("who is removed leaves nothing that opens anything", async () => {
-    const bob = await room.addPerson("bob");
+    const bob = await room.addUser("bob");
     await room.signIn("bob");
     await room.db.prisma.apiToken.create({
       data: {
@@ -160,7 +160,7 @@ describe("a user", () => {
         createdAt: new Date(),
       },
     });
-    await change((tx) => room.access.people.remove(bob, tx));
+    await change((tx) => room.access.users.remove(bob, tx));
     expect(await room.db.prisma.apiToken.findFirst()).toMatchObject({ revokedAt: expect.any(Date) });
     expect(await room.db.prisma.session.count()).toBe(0);
     expect(await room.db.prisma.account.count({ where: { userId: bob } })).toBe(0);
@@ -168,16 +168,16 @@ describe("a user", () => {
   });
 
   it("needs a unique name", async () => {
-    expect(await verdict(room.addPerson("ada"))).toBe("conflict: A user named ada already exists.");
+    expect(await verdict(room.addUser("ada"))).toBe("conflict: A user named ada already exists.");
   });
 
   it("of the identity provider has neither roles, a password nor a break-glass mark to be changed here", async () => {
-    const { people } = room.build({ oidc: okta });
+    const { users } = room.build({ oidc: okta });
     const grace = await addForeign("grace");
     const refusals = [
-      await change((tx) => people.setGrants(grace, [], "console", tx)),
-      await change((tx) => people.resetPassword(grace, tx)),
-      await change((tx) => people.setBreakGlass(grace, true, tx)),
+      await change((tx) => users.setGrants(grace, [], "console", tx)),
+      await change((tx) => users.resetPassword(grace, tx)),
+      await change((tx) => users.setBreakGlass(grace, true, tx)),
     ];
     for (const refusal of refusals) expect(refusal).toMatch(/^conflict: .*Okta/);
   });
@@ -188,7 +188,7 @@ describe("a user", () => {
     expect(await room.access.authenticate(cookies)).toBeNull();
     expect(await verdict(room.signIn("ada"))).toMatch(/^unauthenticated/);
     expect((await room.signIn("ada", given)).next).toBe("password");
-    const [view] = await room.access.people.list(null);
+    const [view] = await room.access.users.list(null);
     expect(view?.mustChangePassword).toBe(true);
   });
 });

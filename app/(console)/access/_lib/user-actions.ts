@@ -1,8 +1,8 @@
 import { formatCount } from "#app/_ui/format.ts";
-import type { PersonView } from "#core/access/contract.ts";
+import type { UserView } from "#core/access/contract.ts";
 
 /** Actions on a user besides changing roles. */
-export type PersonAct =
+export type UserAction =
   | "password"
   | "secondFactor"
   | "sessions"
@@ -21,34 +21,34 @@ export type ActWords = {
   failed: string;
 };
 
-const sessionsEnd = ({ sessions }: PersonView): string =>
+const sessionsEnd = ({ sessions }: UserView): string =>
   sessions === 0
     ? ""
     : ` ${sessions === 1 ? "Their session ends" : `Their ${sessions} sessions end`} immediately.`;
 
-const passkeyWords = ({ ways }: PersonView): string =>
+const passkeyWords = ({ ways }: UserView): string =>
   ways.passkeys === 0 ? "" : formatCount(ways.passkeys, "passkey");
 
 /** Describes the configured methods: `the authenticator app with its recovery codes, and 2 passkeys`. */
-function secondFactor(person: PersonView): string {
-  const app = person.ways.code ? "the authenticator app and its recovery codes" : "";
-  return [app, passkeyWords(person)].filter((part) => part !== "").join(", and ");
+function secondFactor(user: UserView): string {
+  const app = user.ways.code ? "the authenticator app and its recovery codes" : "";
+  return [app, passkeyWords(user)].filter((part) => part !== "").join(", and ");
 }
 
-function tokensStop({ tokens }: PersonView, how: string): string {
+function tokensStop({ tokens }: UserView, how: string): string {
   if (tokens === 0) return "";
   return ` ${tokens === 1 ? "Their API token" : `Their ${tokens} API tokens`} ${how}.`;
 }
 
 /** The texts of the confirmation dialog: what happens, and what doesn't. */
-export function actWords(act: PersonAct, person: PersonView): ActWords {
-  const { name } = person;
+export function actWords(act: UserAction, user: UserView): ActWords {
+  const { name } = user;
   switch (act) {
     case "password":
       return {
         title: `Reset password for ${name}`,
         lines: [
-          `Their password stops working.${sessionsEnd(person)}`,
+          `Their password stops working.${sessionsEnd(user)}`,
           "You get a one-time password to send them. They choose a new password when they sign in.",
         ],
         confirm: "Reset password",
@@ -59,7 +59,7 @@ export function actWords(act: PersonAct, person: PersonView): ActWords {
       return {
         title: `Reset two-factor authentication for ${name}`,
         lines: [
-          `Removes ${secondFactor(person)}.${sessionsEnd(person)}`,
+          `Removes ${secondFactor(user)}.${sessionsEnd(user)}`,
           "Until they set up two-factor authentication again, their password alone is enough to sign in. Verify that the request really came from them.",
         ],
         confirm: "Reset two-factor authentication",
@@ -70,9 +70,9 @@ export function actWords(act: PersonAct, person: PersonView): ActWords {
       return {
         title: `Sign out ${name} everywhere`,
         lines: [
-          `Signs them out of ${formatCount(person.sessions, "session")}. They can sign in again, and their API tokens keep working.`,
+          `Signs them out of ${formatCount(user.sessions, "session")}. They can sign in again, and their API tokens keep working.`,
         ],
-        confirm: person.sessions === 1 ? "End session" : `End ${person.sessions} sessions`,
+        confirm: user.sessions === 1 ? "End session" : `End ${user.sessions} sessions`,
         danger: true,
         failed: "Could not end the sessions.",
       };
@@ -102,7 +102,7 @@ export function actWords(act: PersonAct, person: PersonView): ActWords {
       return {
         title: `Disable ${name}`,
         lines: [
-          `They can no longer sign in.${sessionsEnd(person)}${tokensStop(person, "are rejected")}`,
+          `They can no longer sign in.${sessionsEnd(user)}${tokensStop(user, "are rejected")}`,
           "Nothing is deleted. You can enable the account again at any time.",
         ],
         confirm: `Disable ${name}`,
@@ -113,7 +113,7 @@ export function actWords(act: PersonAct, person: PersonView): ActWords {
       return {
         title: `Enable ${name}`,
         lines: [
-          `They can sign in again with the same roles.${tokensStop(person, "work again, unless they have expired")}`,
+          `They can sign in again with the same roles.${tokensStop(user, "work again, unless they have expired")}`,
         ],
         confirm: `Enable ${name}`,
         danger: false,
@@ -123,7 +123,7 @@ export function actWords(act: PersonAct, person: PersonView): ActWords {
       return {
         title: `Remove ${name}`,
         lines: [
-          `Deletes the account with its password and two-factor setup.${sessionsEnd(person)}${tokensStop(person, "are revoked")}`,
+          `Deletes the account with its password and two-factor setup.${sessionsEnd(user)}${tokensStop(user, "are revoked")}`,
           "Their snapshots are kept, and so is their name in the audit log.",
         ],
         confirm: `Remove ${name}`,

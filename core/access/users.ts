@@ -4,21 +4,21 @@ import { AppError, noSuch } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { isLocal, type LocalSignIn, lockOut } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
-import { type PersonView, strongestRole } from "./contract.ts";
+import { type UserView, strongestRole } from "./contract.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
 import type { Passwords } from "./passwords.ts";
 import type { SecondFactor } from "./second-factor.ts";
-import { type AccessStore, personKeys, type UserRow } from "./store.ts";
+import { type AccessStore, userKeys, type UserRow } from "./store.ts";
 
 /** The sign-in library needs an address per account; `.invalid` can never receive mail. */
 const mailDomain = "snapkeep.invalid";
 
 /** A user's fields in the audit log. */
-export type PersonRecord = { name: string; grants: Grant[]; breakGlass: boolean; disabled: boolean };
-type Changed = { before: PersonRecord; after: PersonRecord | null };
+export type UserRecord = { name: string; grants: Grant[]; breakGlass: boolean; disabled: boolean };
+type Changed = { before: UserRecord; after: UserRecord | null };
 
 /** Manages accounts: users, their roles, and new ways to sign in for those who lost theirs. */
-export function createPeople(deps: {
+export function createUsers(deps: {
   auth: Auth;
   store: AccessStore;
   clock: Clock;
@@ -51,7 +51,7 @@ export function createPeople(deps: {
 
   /** Users with an unused one-time password. */
   async function unproven(tx?: Tx): Promise<Set<string>> {
-    const prefix = personKeys.oneTime("");
+    const prefix = userKeys.oneTime("");
     return new Set((await store.settingsThatBegin(prefix, tx)).map(({ key }) => key.slice(prefix.length)));
   }
 
@@ -66,12 +66,12 @@ export function createPeople(deps: {
     get,
     nameOf: async (id: string) => shownName(await get(id)),
 
-    async list(callerId: string | null): Promise<PersonView[]> {
+    async list(callerId: string | null): Promise<UserView[]> {
       const users = await store.listUsers();
       const counts = await store.countsByUser(now());
       const waiting = await unproven();
       return users.map((user) => ({
-        ...toPersonView(user, deps.provider),
+        ...toUserView(user, deps.provider),
         mustChangePassword: waiting.has(user.id),
         sessions: counts.sessions.get(user.id) ?? 0,
         tokens: counts.tokens.get(user.id) ?? 0,
@@ -88,7 +88,7 @@ export function createPeople(deps: {
      * @param password null: create and return a one-time password. @throws AppError `conflict` if the name is taken.
      */
     async create(
-      person: {
+      account: {
         name: string;
         grants: readonly Grant[];
         breakGlass: boolean;
@@ -96,8 +96,8 @@ export function createPeople(deps: {
         password: string | null;
       },
       tx: Tx,
-    ): Promise<{ id: string; password: string | null; record: PersonRecord }> {
-      const { name } = person;
+    ): Promise<{ id: string; password: string | null; record: UserRecord }> {
+      const { name } = account;
       if ((await store.findUserByName(name, tx)) !== null) {
         throw new AppError({
           code: "conflict",
@@ -115,10 +115,10 @@ export function createPeople(deps: {
         providerId: "credential",
         accountId: user.id,
       });
-      if (person.password !== null) await passwords.set(user.id, person.password, tx);
-      await store.setGrants(user.id, toGrantsJson(person.grants), person.from, tx);
-      await store.changeUser(user.id, { breakGlass: person.breakGlass }, tx);
-      const given = person.password === null ? await passwords.giveOneTime(user.id, tx) : null;
+      if (account.password !== null) await passwords.set(user.id, account.password, tx);
+      await store.setGrants(user.id, toGrantsJson(account.grants), account.from, tx);
+      await store.changeUser(user.id, { breakGlass: account.breakGlass }, tx);
+      const given = account.password === null ? await passwords.giveOneTime(user.id, tx) : null;
       return { id: user.id, password: given, record: toRecord(await get(user.id, tx)) };
     },
 
@@ -179,7 +179,7 @@ export function createPeople(deps: {
 
 export const shownName = (user: Pick<UserRow, "username" | "name">): string => user.username ?? user.name;
 
-export function toRecord(user: UserRow): PersonRecord {
+export function toRecord(user: UserRow): UserRecord {
   return {
     name: shownName(user),
     grants: parseGrants(user.grantsJson),
@@ -188,7 +188,7 @@ export function toRecord(user: UserRow): PersonRecord {
   };
 }
 
-export function waysOf(user: UserRow, provider: string | null): PersonView["ways"] {
+export function waysOf(user: UserRow, provider: string | null): UserView["ways"] {
   const foreign = user.accounts.some((account) => account.providerId === providerId);
   return {
     password: isLocal(user),
@@ -198,7 +198,7 @@ export function waysOf(user: UserRow, provider: string | null): PersonView["ways
   };
 }
 
-function toPersonView(user: UserRow, provider: string | null) {
+function toUserView(user: UserRow, provider: string | null) {
   const grants = parseGrants(user.grantsJson);
   return {
     id: user.id,

@@ -6,27 +6,27 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { PersonView } from "#core/access/contract.ts";
-import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/person-words.ts";
+import type { UserView } from "#core/access/contract.ts";
+import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/user-words.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
-import { PersonMenu, type PersonMenuAct } from "./person-menu.tsx";
+import { UserRowMenu, type UserMenuAction } from "./user-row-menu.tsx";
 
 type Props = {
-  people: readonly PersonView[];
-  onAct: (act: PersonMenuAct, person: PersonView) => void;
+  users: readonly UserView[];
+  onAct: (act: UserMenuAction, user: UserView) => void;
 };
 
-const rolesOf = ({ grants }: PersonView): string => grants.map(({ role }) => role).join(" ");
+const rolesOf = ({ grants }: UserView): string => grants.map(({ role }) => role).join(" ");
 
-const columns: readonly Column<PersonView>[] = [
-  { head: "Name", cell: (person) => <PersonName person={person} />, sortBy: ({ name }) => name },
+const columns: readonly Column<UserView>[] = [
+  { head: "Name", cell: (user) => <UserName user={user} />, sortBy: ({ name }) => name },
   {
     head: "Roles",
     wraps: true,
     phone: "value",
     cell: ({ grants }) => <GrantList grants={grants} />,
-    sortBy: (person) => rolesOf(person) || null,
+    sortBy: (user) => rolesOf(user) || null,
   },
   {
     head: "Sign-in method",
@@ -37,7 +37,7 @@ const columns: readonly Column<PersonView>[] = [
   },
   {
     head: "Two-factor",
-    cell: (person) => <SecondFactor person={person} />,
+    cell: (user) => <SecondFactor user={user} />,
     sortBy: ({ ways }) => secondFactorWords(ways) ?? "",
   },
   {
@@ -59,59 +59,59 @@ const columns: readonly Column<PersonView>[] = [
     head: "State",
     columnClass: css.behindNumber,
     phone: "side",
-    cell: (person) => <PersonState person={person} />,
+    cell: (user) => <UserState user={user} />,
   },
 ];
 
-export function PeopleTable({ people, onAct }: Props) {
+export function UserTable({ users, onAct }: Props) {
   return (
     <SortableTable
       label="Users"
       columns={columns}
-      rows={people}
+      rows={users}
       rowKey={({ id }) => id}
-      filter={{ label: "Filter users", text: (person) => `${person.name} ${rolesOf(person)}` }}
+      filter={{ label: "Filter users", text: (user) => `${user.name} ${rolesOf(user)}` }}
       look={({ disabledAt }) => ({ tone: disabledAt === null ? undefined : "muted" })}
-      actions={(person) => <PersonMenu person={person} onAct={onAct} />}
+      actions={(user) => <UserRowMenu user={user} onAct={onAct} />}
     />
   );
 }
 
-function PersonName({ person }: { person: PersonView }) {
+function UserName({ user }: { user: UserView }) {
   return (
     <span className="row" style={{ gap: 6 }}>
-      <span className="med trunc">{person.name}</span>
-      {person.you && <Tag>you</Tag>}
-      {person.breakGlass && <Tag>break-glass</Tag>}
+      <span className="med trunc">{user.name}</span>
+      {user.you && <Tag>you</Tag>}
+      {user.breakGlass && <Tag>break-glass</Tag>}
     </span>
   );
 }
 
-function SecondFactor({ person }: { person: PersonView }) {
-  const words = secondFactorWords(person.ways);
+function SecondFactor({ user }: { user: UserView }) {
+  const words = secondFactorWords(user.ways);
   if (words !== null) return <span className="t2">{words}</span>;
-  return isWeaklyGuarded(person) ? (
+  return isWeaklyGuarded(user) ? (
     <StateText state="warning" word="none" small />
   ) : (
     <span className="t3">none</span>
   );
 }
 
-function PersonState({ person }: { person: PersonView }) {
-  if (person.disabledAt !== null) {
+function UserState({ user }: { user: UserView }) {
+  if (user.disabledAt !== null) {
     return (
       <span className="nowrap c-idle">
         <IconBan size={15} aria-hidden /> Disabled
       </span>
     );
   }
-  if (person.mustChangePassword) {
+  if (user.mustChangePassword) {
     return (
       <span className="nowrap t2" title="Has a one-time password and hasn't set their own yet">
         <IconKey size={15} className="t3" aria-hidden /> One-time password
       </span>
     );
   }
-  if (person.grants.length === 0) return <span className="t3">No role</span>;
-  return <span className="t3">{person.lastSignInAt === null ? unknownText : "Active"}</span>;
+  if (user.grants.length === 0) return <span className="t3">No role</span>;
+  return <span className="t3">{user.lastSignInAt === null ? unknownText : "Active"}</span>;
 }

@@ -18,7 +18,7 @@ export const signInWays = z.object({
   provider: z.string().nullable(),
 });
 
-export const personView = z.object({
+export const userView = z.object({
   id: z.string(),
   name: z.string(),
   grants: z.array(grantView),
@@ -42,27 +42,27 @@ export const personView = z.object({
   keptBecause: z.string().nullable(),
 });
 
-export const peopleList = z.object({
-  people: z.array(personView),
+export const userList = z.object({
+  people: z.array(userView),
   /** The identity provider's name, or null. */
   provider: z.string().nullable(),
   /** "break-glass": other local accounts can't sign in. */
   localSignIn: z.enum(["all", "break-glass"]),
 });
 
-export const personRef = z.object({ id: idSchema });
-export const createPersonInput = z.object({
+export const userRef = z.object({ id: idSchema });
+export const createUserInput = z.object({
   name: newUsernameSchema,
   grants: grantsSchema.min(1, "Select at least one role"),
   breakGlass: z.boolean().default(false),
 });
-export const setGrantsInput = personRef.extend({ grants: grantsSchema });
-export const setBreakGlassInput = personRef.extend({ breakGlass: z.boolean() });
+export const setGrantsInput = userRef.extend({ grants: grantsSchema });
+export const setBreakGlassInput = userRef.extend({ breakGlass: z.boolean() });
 
 /** A one-time password. It is only shown here, and the administrator must pass it on. */
 export const oneTimePassword = z.object({ id: z.string(), name: z.string(), password: z.string() });
 export const endedSessions = z.object({ id: z.string(), ended: z.number().int() });
 
-export type PersonView = z.output<typeof personView>;
-export type PeopleList = z.output<typeof peopleList>;
+export type UserView = z.output<typeof userView>;
+export type UserList = z.output<typeof userList>;
 export type OneTimePassword = z.output<typeof oneTimePassword>;
