@@ -105,7 +105,7 @@ async function startContainer(): Promise<DriverRoom> {
 }
 
 /** Adds encryption to any destination. */
-async function sealed(room: DriverRoom): Promise<DriverRoom> {
+async function encrypted(room: DriverRoom): Promise<DriverRoom> {
   const identity = await generateX25519Identity();
   const keys = { identities: [identity], recipients: [await identityToRecipient(identity)] };
   return {
@@ -122,17 +122,17 @@ export const driversUnderTest: readonly DriverUnderTest[] = [
   { ...plain, title: "a bucket", isHere: hasS3, start: () => startBucket(false) },
   { ...plain, title: "a bucket with versions", isHere: hasS3, start: () => startBucket(true) },
   { ...plain, title: "a container of Azure", isHere: hasAzure, start: startContainer },
-  { ...inSecret, title: "a sealed folder", isHere: true, start: async () => sealed(await startFolder()) },
+  { ...inSecret, title: "a sealed folder", isHere: true, start: async () => encrypted(await startFolder()) },
   {
     ...inSecret,
     title: "a sealed bucket",
     isHere: hasS3,
-    start: async () => sealed(await startBucket(true)),
+    start: async () => encrypted(await startBucket(true)),
   },
   {
     ...inSecret,
     title: "a sealed container of Azure",
     isHere: hasAzure,
-    start: async () => sealed(await startContainer()),
+    start: async () => encrypted(await startContainer()),
   },
 ];

@@ -55,10 +55,10 @@ export async function openKeyRoom(consulAddress: string, disk: string, first: Va
         bytesTotal: 0,
         correlationId: "x",
       },
-      sealedAuthMethods: opened.box.seal("[]", encryptedColumns.Restore.sealedAuthMethods("r-1")),
+      sealedAuthMethods: opened.box.encrypt("[]", encryptedColumns.Restore.sealedAuthMethods("r-1")),
     },
   });
-  const sealedInput = opened.box.seal("{}", encryptedColumns.Approval.sealedInput("a-1"));
+  const sealedInput = opened.box.encrypt("{}", encryptedColumns.Approval.sealedInput("a-1"));
   const request = { operation: "clusters.update", inputJson: "null", clusterId, text: "", byName: "ada" };
   await opened.db.prisma.approval.create({ data: { ...request, id: "a-1", at: new Date(), sealedInput } });
   await opened.db.close();
@@ -80,7 +80,7 @@ export async function openKeyRoom(consulAddress: string, disk: string, first: Va
       for (const [table, columns] of Object.entries(encryptedColumns))
         for (const row of await db.prisma.$queryRawUnsafe<Variables[]>(`SELECT * FROM "${table}"`))
           for (const [column, contextOf] of Object.entries(columns))
-            if (opens(() => its.open(row[column] ?? "", contextOf(row.id ?? ""))))
+            if (opens(() => its.decrypt(row[column] ?? "", contextOf(row.id ?? ""))))
               found.add(`${table}.${column}`);
       await db.close();
       return [...found].sort();

@@ -11,10 +11,10 @@ export const librarySecretOf = (box: SecretBox): string => box.sign("auth", "ses
  * @returns the number of ended sessions.
  */
 export async function changeSignInKey(from: SecretBox, to: SecretBox, tx: Tx): Promise<number> {
-  async function again(sealed: string): Promise<string> {
-    const data = await symmetricDecrypt({ key: librarySecretOf(from), data: sealed }).catch(() => null);
+  async function again(encrypted: string): Promise<string> {
+    const data = await symmetricDecrypt({ key: librarySecretOf(from), data: encrypted }).catch(() => null);
     // A value of a lost key stays as it is.
-    return data === null ? sealed : symmetricEncrypt({ key: librarySecretOf(to), data });
+    return data === null ? encrypted : symmetricEncrypt({ key: librarySecretOf(to), data });
   }
   for (const { id, secret, backupCodes } of await tx.twoFactor.findMany()) {
     const data = { secret: await again(secret), backupCodes: await again(backupCodes) };

@@ -26,14 +26,14 @@ export type SecondFactor = ReturnType<typeof createSecondFactor>;
 export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock: Clock; label: string }) {
   const { auth, store, clock } = deps;
   const key = async () => (await auth.$context).secretConfig;
-  const seal = async (data: string) => symmetricEncrypt({ key: await key(), data });
+  const encrypt = async (data: string) => symmetricEncrypt({ key: await key(), data });
   const open = async (data: string) => symmetricDecrypt({ key: await key(), data });
   const totp = (secret: string, name = "") =>
     new TOTP({ ...form, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
 
   /** @returns the time step that this code belongs to, now or half a minute to either side; null for none. */
-  async function stepOf(sealedSecret: string, code: string): Promise<number | null> {
-    const secret = (await open(sealedSecret)).slice(secretMark.length);
+  async function stepOf(encryptedSecret: string, code: string): Promise<number | null> {
+    const secret = (await open(encryptedSecret)).slice(secretMark.length);
     const timestamp = clock.nowMs();
     const delta = totp(secret).validate({ token: code, timestamp, window: 1 });
     return delta === null ? null : TOTP.counter({ period: form.period, timestamp }) + delta;
@@ -49,7 +49,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
   async function newCodes(): Promise<{ shown: string[]; sealed: string }> {
     const shown = Array.from({ length: recoveryCodeCount }, () => `${randomText(5)}-${randomText(5)}`);
-    return { shown, sealed: await seal(JSON.stringify(shown.map(hashOfRecoveryCode))) };
+    return { shown, sealed: await encrypt(JSON.stringify(shown.map(hashOfRecoveryCode))) };
   }
 
   async function enabled(userId: string, tx?: Tx) {
@@ -80,7 +80,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       const codes = await recoveryCodesOf(userId, tx);
       const left = codes.filter((hash) => hash !== hashOfRecoveryCode(code));
       if (left.length === codes.length) return false;
-      await store.confirmTwoFactor(userId, await seal(JSON.stringify(left)), tx);
+      await store.confirmTwoFactor(userId, await encrypt(JSON.stringify(left)), tx);
       return true;
     },
 
@@ -92,8 +92,8 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
         throw new AppError({ code: "conflict", userMessage: "An authenticator app is already set up." });
       }
       const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
-      const sealed = await seal(`${secretMark}${secret}`);
-      const row = { id: randomText(24), userId, secret: sealed, backupCodes: await seal("[]") };
+      const encrypted = await encrypt(`${secretMark}${secret}`);
+      const row = { id: randomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
       await store.putTwoFactor(row, tx);
       const uri = totp(secret, name).toString();
       return { secret, uri, qr: toPath(uri) };

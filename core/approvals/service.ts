@@ -95,7 +95,7 @@ export function createApprovalService(deps: {
     const id = newApprovalId();
     const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
-    const input = { inputJson: "null", sealedInput: box.seal(JSON.stringify(change.input), inputContext(id)) };
+    const input = { inputJson: "null", sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)) };
     await store.removeBefore(oldestValid(), tx);
     await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
     return id;
@@ -155,7 +155,7 @@ export function createApprovalService(deps: {
           userMessage: "You can't approve your own request.",
         });
       const input = JSON.parse(
-        sealedInput === null ? inputJson : box.open(sealedInput, inputContext(id)),
+        sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id)),
       ) as object;
       await deps.perform(operation, caller, input, {
         ...context.request,

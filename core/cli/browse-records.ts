@@ -10,7 +10,7 @@ import { createHeldOutput } from "./held-output.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
 import { headingsOf, type ShownRecord, toRecordRow } from "./record-columns.ts";
-import { createRunSeal } from "./seal.ts";
+import { createRunFingerprinter } from "./fingerprinter.ts";
 import { createTable } from "./table.ts";
 
 export type RecordsQuestion = {
@@ -70,12 +70,12 @@ async function readRecords(
   { kind, reveal }: RecordsQuestion,
   add: (record: ShownRecord) => Promise<void> | undefined,
 ): Promise<VerifyReport> {
-  const seal = createRunSeal();
+  const fingerprintOf = createRunFingerprinter();
   let found: ShownRecord[] = [];
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
-        if (record.kind === kind) found.push(reveal ? record : { ...record, ...redactRecord(record, seal) });
+        if (record.kind === kind) found.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
       },
     },
   });

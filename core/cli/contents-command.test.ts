@@ -258,7 +258,7 @@ describe("snapkeep browse", slow, () => {
     expect(out).toBe((await room.run(["browse", "a.snap", "app/"])).out);
     const records = await room.run(["browse", "kept.snap", "--records", "tokens"]);
     // The fingerprints use the key of the index's creator.
-    expect(records.out).toContain(`redacted ${seal(Buffer.from("secret-one-of-a-token"))}`);
+    expect(records.out).toContain(`redacted ${fingerprintOf(Buffer.from("secret-one-of-a-token"))}`);
     await room.write("other.snap", writeArchive({ records: recordsB }));
     await room.write("other.contents", index);
     expect((await room.run(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
@@ -268,11 +268,11 @@ describe("snapkeep browse", slow, () => {
   });
 });
 
-const seal = (secret: Uint8Array) => createHmac("sha256", "test").update(secret).digest("hex").slice(0, 12);
+const fingerprintOf = (secret: Uint8Array) => createHmac("sha256", "test").update(secret).digest("hex").slice(0, 12);
 
 async function makeIndex(archive: Buffer): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), seal });
+  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf });
   async function* source() {
     yield archive;
   }

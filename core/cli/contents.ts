@@ -8,7 +8,7 @@ import {
 } from "#core/archive/contents-index/index.ts";
 import { createArchiveVerifier, type VerifyReport, verifyArchive } from "#core/archive/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
-import { createRunSeal } from "./seal.ts";
+import { createRunFingerprinter } from "./fingerprinter.ts";
 
 export type OpenContents =
   | { readonly index: ContentsIndex; readonly report: null; readonly close: () => Promise<void> }
@@ -82,7 +82,7 @@ async function isOf(index: ContentsIndex, archive: ArchiveFile): Promise<boolean
 
 async function makeInMemory(archive: ArchiveFile): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), seal: createRunSeal() });
+  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf: createRunFingerprinter() });
   const report = await verifyArchive(archive.open(), { visitor: writer });
   const close = async () => undefined;
   if (!report.ok) return { index: null, report, close };

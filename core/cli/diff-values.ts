@@ -1,5 +1,5 @@
 import { type Difference, diffFields, type FieldDifference } from "#core/archive/compare/index.ts";
-import { credentialRule, redactFields, type Seal } from "#core/archive/redaction/index.ts";
+import { credentialRule, redactFields, type Fingerprinter } from "#core/archive/redaction/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import type { DiffQuestion } from "./diff-question.ts";
 import { createSideReader, type FoundRecord, type SideReader } from "./diff-side.ts";
@@ -23,7 +23,7 @@ export async function* withValues(
   differences: readonly Difference[],
   archives: readonly [ArchiveFile, ArchiveFile],
   question: DiffQuestion,
-  seal: Seal,
+  fingerprintOf: Fingerprinter,
 ): AsyncGenerator<{ difference: Difference; values: DifferenceValues | null }> {
   const offsets = (side: "before" | "after") =>
     new Set(differences.flatMap((each) => (hasValues(each) ? (each[side]?.offset ?? []) : [])));
@@ -32,7 +32,7 @@ export async function* withValues(
   try {
     for (const difference of differences) {
       const pair = hasValues(difference) ? await readPair(difference, a, b) : null;
-      const values = pair === null ? null : toValues(difference, pair, question, seal);
+      const values = pair === null ? null : toValues(difference, pair, question, fingerprintOf);
       yield { difference, values };
     }
   } finally {
@@ -59,27 +59,27 @@ function toValues(
   difference: Difference,
   { before, after }: Pair,
   { reveal, includeChurn }: DiffQuestion,
-  seal: Seal,
+  fingerprintOf: Fingerprinter,
 ): DifferenceValues {
   if (difference.kind === "kv") {
     const rule = reveal ? null : credentialRule(Buffer.from(difference.key).toString("utf8"));
-    const shown = (record: FoundRecord | null) => record && toShownValue(record, rule, seal);
+    const shown = (record: FoundRecord | null) => record && toShownValue(record, rule, fingerprintOf);
     return { of: "key", before: shown(before), after: shown(after) };
   }
   const { kind, identity } = difference;
   const fields = (record: FoundRecord | null) => {
     const found = record?.of === "record" ? record.fields : {};
-    return reveal ? found : redactFields(kind, found, seal);
+    return reveal ? found : redactFields(kind, found, fingerprintOf);
   };
   const differing = diffFields(fields(before), fields(after), { kind, identity });
   return { of: "record", fields: differing.filter(({ churn }) => includeChurn || !churn) };
 }
 
-function toShownValue(record: FoundRecord, rule: string | null, seal: Seal): ShownValue | null {
+function toShownValue(record: FoundRecord, rule: string | null, fingerprintOf: Fingerprinter): ShownValue | null {
   if (record.of !== "key") return null;
   const { value, valueBytes: bytes } = record;
   if (value === null) return { state: "too-large", bytes };
   return rule === null
     ? { state: "open", bytes: value }
-    : { state: "closed", rule, bytes, fingerprint: seal(value) };
+    : { state: "closed", rule, bytes, fingerprint: fingerprintOf(value) };
 }

@@ -81,11 +81,11 @@ async function printWithValues(archives: Archives, question: DiffQuestion, io: C
   });
   const form = createDiffForm(question, io.out.write);
   if (result.outcome === "compared") {
-    const [{ withValues }, { createRunSeal }] = await Promise.all([
+    const [{ withValues }, { createRunFingerprinter }] = await Promise.all([
       import("./diff-values.ts"),
-      import("./seal.ts"),
+      import("./fingerprinter.ts"),
     ]);
-    for await (const difference of withValues(differences, archives, question, createRunSeal())) {
+    for await (const difference of withValues(differences, archives, question, createRunFingerprinter())) {
       await form.add(difference);
     }
   }

@@ -12,8 +12,8 @@ const contexts = encryptedColumns.Cluster;
 /** Encrypts the credentials of clusters, and decrypts them for a connection. */
 export function createCredentials(box: SecretBox, proxies: Proxies) {
   function connectionOf(found: ClusterRow): ConsulConnection {
-    const open = (sealed: string | null, context: (id: string) => string) =>
-      sealed === null ? null : box.open(sealed, context(found.id));
+    const open = (encrypted: string | null, context: (id: string) => string) =>
+      encrypted === null ? null : box.decrypt(encrypted, context(found.id));
     return {
       addresses: parseTexts(found.addressesJson),
       token: open(found.sealedToken, contexts.sealedToken),
@@ -27,20 +27,20 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     };
   }
 
-  function seal(id: string, { token, httpAuth, clientKeyPem }: Secrets) {
-    const sealed = (text: string | null | undefined, context: (id: string) => string) =>
-      text === undefined || text === null || text === "" ? null : box.seal(text, context(id));
+  function encrypt(id: string, { token, httpAuth, clientKeyPem }: Secrets) {
+    const encrypted = (text: string | null | undefined, context: (id: string) => string) =>
+      text === undefined || text === null || text === "" ? null : box.encrypt(text, context(id));
     return {
-      sealedToken: sealed(token, contexts.sealedToken),
-      sealedHttpAuth: sealed(httpAuth, contexts.sealedHttpAuth),
-      sealedClientKey: sealed(clientKeyPem, contexts.sealedClientKey),
+      sealedToken: encrypted(token, contexts.sealedToken),
+      sealedHttpAuth: encrypted(httpAuth, contexts.sealedHttpAuth),
+      sealedClientKey: encrypted(clientKeyPem, contexts.sealedClientKey),
     };
   }
 
   /** For comparing. A secret whose key is lost is left encrypted. */
   function secretsOf({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
-    const open = (sealed: string | null, context: (id: string) => string) =>
-      sealed === null ? null : (openIfFits(box, sealed, context(id)) ?? sealed);
+    const open = (encrypted: string | null, context: (id: string) => string) =>
+      encrypted === null ? null : (openIfFits(box, encrypted, context(id)) ?? encrypted);
     return {
       token: open(sealedToken, contexts.sealedToken),
       httpAuth: open(sealedHttpAuth, contexts.sealedHttpAuth),
@@ -48,5 +48,5 @@ export function createCredentials(box: SecretBox, proxies: Proxies) {
     };
   }
 
-  return { connectionOf, seal, secretsOf };
+  return { connectionOf, encrypt, secretsOf };
 }

@@ -11,7 +11,7 @@ export function createEnvironmentCluster({
   store,
   clock,
   connectionOf,
-  seal,
+  encrypt,
 }: Credentials & { store: ClusterStore; clock: Clock }) {
   let connection: RenewedConnection | null = null;
 
@@ -52,7 +52,7 @@ export function createEnvironmentCluster({
         name: before?.name ?? ((await store.findByName("default")) === null ? "default" : "environment"),
         source: "environment" as const,
         addressesJson: JSON.stringify(wanted.addresses),
-        ...seal(environmentClusterId, wanted),
+        ...encrypt(environmentClusterId, wanted),
         caPem: wanted.caPem,
         clientCertPem: wanted.clientCertPem,
         tlsServerName: wanted.tlsServerName,

@@ -245,10 +245,10 @@ describe("a cluster of the console", () => {
   it("keeps its token if an edit leaves it out, accepts a new one, and removes it for an empty text", async () => {
     const base = { name: "edited", addresses: [guarded.server.httpAddress] };
     const { id } = await snapkeep.execute("clusters.create", { ...base, token: "wrong" });
-    const sealed = await storedToken(id);
-    expect(sealed).toMatch(/^v1\./);
+    const encrypted = await storedToken(id);
+    expect(encrypted).toMatch(/^v1\./);
     await snapkeep.execute("clusters.update", { ...base, id, objectiveMinutes: 60 });
-    expect(await storedToken(id)).toBe(sealed);
+    expect(await storedToken(id)).toBe(encrypted);
     const take = async () => (await snapkeep.take({ clusterId: id })).failureCode;
     expect(await take()).toBe("consul_denied");
     await snapkeep.execute("clusters.update", { ...base, id, token: management });

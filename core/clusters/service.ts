@@ -43,7 +43,7 @@ export function createClusterService(deps: {
 }) {
   const { store, box, clock, targets, managed, proxies } = deps;
   const credentials = createCredentials(box, proxies);
-  const { connectionOf, seal, secretsOf } = credentials;
+  const { connectionOf, encrypt, secretsOf } = credentials;
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
   const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
   // Running operations were planned for this connection. They must not continue in another cluster.
@@ -147,7 +147,7 @@ export function createClusterService(deps: {
         ...settings(input),
         restoreApproval: input.restoreApproval ?? "none",
         ...watching(input, firstWatching),
-        ...seal(id, input),
+        ...encrypt(id, input),
         createdAt: now,
         updatedAt: now,
       };
@@ -163,7 +163,7 @@ export function createClusterService(deps: {
       await assertFree(id);
       assertSecretsStayHome(before, input);
       await assertNameFree(input.name, id);
-      const secrets = seal(id, input);
+      const secrets = encrypt(id, input);
       const changes = {
         ...settings(input),
         restoreApproval: input.restoreApproval ?? before.restoreApproval,
@@ -181,7 +181,7 @@ export function createClusterService(deps: {
 
     async replaceToken(id: string, token: string, tx: Tx): Promise<void> {
       await assertFree(id);
-      const { sealedToken } = seal(id, { token, httpAuth: null });
+      const { sealedToken } = encrypt(id, { token, httpAuth: null });
       await store.update(id, { sealedToken, updatedAt: new Date(clock.nowMs()) }, tx);
     },
 

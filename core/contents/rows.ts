@@ -2,7 +2,7 @@ import { describeValue } from "#core/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord, KvChild, KvEntry } from "#core/archive/contents-index/index.ts";
 import { type Inspection, type RecordFields, toPlainFields } from "#core/archive/index.ts";
 import { credentialRule, isRedactedValue } from "#core/archive/redaction/index.ts";
-import { createSeal } from "#core/archive/thread/index.ts";
+import { createFingerprinter } from "#core/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
   type ContentsSummary,
@@ -77,7 +77,7 @@ export function toKeyValue(
 ): KeyValue {
   const bytes = value ?? new Uint8Array();
   if (entry.closed === null || isRevealed) return { entry, value: { state: "open", ...toRevealed(value) } };
-  const fingerprint = createSeal(fingerprintKey)(bytes);
+  const fingerprint = createFingerprinter(fingerprintKey)(bytes);
   return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
 }
 

@@ -6,7 +6,7 @@ import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type Driver, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, encryptedSuffix } from "#core/storage/index.ts";
 import { createChecks } from "./checks.ts";
 import { createCopyRetention } from "./copy-retention.ts";
 import { copyRow } from "./copy-row.ts";
@@ -86,7 +86,7 @@ export function createCopier(deps: CopierDeps) {
 
   async function plan(destination: DestinationRecord): Promise<void> {
     const rows: Parameters<CopyStore["create"]>[0] = [];
-    const suffix = drivers.isSealed(destination) ? sealedSuffix : "";
+    const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
     for (const { id } of await store.missing(destination)) {
       const found = await snapshots.get(id);
       rows.push(copyRow(destination.id, found, `${objectNameOf(found)}${suffix}`));

@@ -29,7 +29,7 @@ async function roomWith(others: Record<string, CopyChange>) {
   await room.addSnapshots({ new: { takenAt: daysAgo(1) } });
   await room.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
   const drivers = {
-    isSealed: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
+    isEncrypted: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
     locksByRules: ({ kind }: { kind: string }) => kind === "s3",
   };
   const store = room.copies;

@@ -24,7 +24,7 @@ const failuresMost = 5;
 export type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
   locks: Locks;
-  drivers: Pick<Drivers, "isSealed">;
+  drivers: Pick<Drivers, "isEncrypted">;
   snapshots: Pick<SnapshotService, "newestAttempt">;
   deletion: Pick<Deletion, "claimCopy" | "removeCopy">;
   /** Reads a copy in another destination, to prove that it can replace a deleted one. */
@@ -53,9 +53,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function planCopies(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isDue(destination) && drivers.isSealed(destination)) {
+    if (isDue(destination) && drivers.isEncrypted(destination)) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
-      await store.sealAll(id, { now, seenAfter });
+      await store.encryptAll(id, { now, seenAfter });
     }
     const rules = ownRules(destination);
     if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;

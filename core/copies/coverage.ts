@@ -31,7 +31,7 @@ export function coverageState(latestAt: StoredTime | null, missing: GapRow | nul
 /** Shows what would be left after the loss of this host. */
 export function createCoverage(deps: {
   store: Pick<CopyStore, "destinations" | "gaps" | "latest" | "datacenters" | "troubles">;
-  drivers: Pick<Drivers, "isSealed">;
+  drivers: Pick<Drivers, "isEncrypted">;
   lostWith: (destination: DestinationRecord) => Promise<LostWith | null>;
   clock: Clock;
 }) {
@@ -98,7 +98,7 @@ export function createCoverage(deps: {
           id: record.id,
           name: record.name,
           lostWith,
-          isSealed: drivers.isSealed(record),
+          isSealed: drivers.isEncrypted(record),
         })),
       datacenters,
       troubles: (await store.troubles())

@@ -14,7 +14,7 @@ const lostConfigText =
 /** A destination and its copies for pages, without secrets. */
 export function createDestinationView(deps: {
   store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
-  drivers: Pick<Drivers, "isSealed" | "keysOf" | "knownConfigOf">;
+  drivers: Pick<Drivers, "isEncrypted" | "keysOf" | "knownConfigOf">;
   managed: Managed;
   /** For Snapkeep's database. */
   backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
@@ -50,7 +50,7 @@ export function createDestinationView(deps: {
       place: config === null ? "unknown" : locationWords(config),
       placeFields: config === null ? {} : shownConfig(config),
       fixed: managed.why(record.id),
-      isSealed: drivers.isSealed(record),
+      isSealed: drivers.isEncrypted(record),
       rules: ownRules(record),
       lostWith: await lostWith(record),
       counts: {

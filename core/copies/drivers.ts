@@ -25,7 +25,7 @@ export function createDrivers({
 }) {
   const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
   const configOf = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
-    storedConfig(box.open(sealedConfig, contextOf(id)));
+    storedConfig(box.decrypt(sealedConfig, contextOf(id)));
   const keysOf = ({
     id,
     sealedKeys,
@@ -38,7 +38,7 @@ export function createDrivers({
     configOf,
     keysOf,
     /** Whether copies are encrypted there. */
-    isSealed(destination: DestinationRecord): boolean {
+    isEncrypted(destination: DestinationRecord): boolean {
       const keys = keysOf(destination);
       return keys !== null && (keys.areLost || keys.used.length > 0);
     },
@@ -59,9 +59,9 @@ export function createDrivers({
       const config = configOf(destination);
       return "lockBy" in config && config.lockBy === "rules";
     },
-    sealKeys: (id: string, keys: DestinationKeys): string =>
-      box.seal(JSON.stringify(keys), keysContextOf(id)),
-    seal: (id: string, config: DriverConfig): string => box.seal(JSON.stringify(config), contextOf(id)),
+    encryptKeys: (id: string, keys: DestinationKeys): string =>
+      box.encrypt(JSON.stringify(keys), keysContextOf(id)),
+    encrypt: (id: string, config: DriverConfig): string => box.encrypt(JSON.stringify(config), contextOf(id)),
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
       const whole = await openDriver(configOf(destination), { targets, signal });

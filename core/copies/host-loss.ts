@@ -50,9 +50,9 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
       help: null,
     };
   }
-  const sealed = away.filter(({ isSealed }) => isSealed).map(({ name }) => name);
+  const encrypted = away.filter(({ isSealed }) => isSealed).map(({ name }) => name);
   const kits =
-    sealed.length === 0 ? "" : ` Keep the recovery kit of ${allOf(sealed)} outside this host, too.`;
+    encrypted.length === 0 ? "" : ` Keep the recovery kit of ${allOf(encrypted)} outside this host, too.`;
   return {
     tone: "good",
     title: `${namesOf(safe)} can be restored without this host`,

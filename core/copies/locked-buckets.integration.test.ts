@@ -96,8 +96,8 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
     const recipients = [await identityToRecipient(own)];
     const driver = await open({ lockDays: 2 });
     const trial = (identity: string) => {
-      const sealed = createEncryptingDriver(driver, { recipients, identities: [identity] });
-      return tryDriver(guarded.deletion, guarded.guard(sealed), { isSealed: true });
+      const encrypted = createEncryptingDriver(driver, { recipients, identities: [identity] });
+      return tryDriver(guarded.deletion, guarded.guard(encrypted), { isSealed: true });
     };
     await trial(own);
     await expect(trial(other)).rejects.toThrow();

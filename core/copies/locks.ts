@@ -4,7 +4,7 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { certainUntil, type RetentionService } from "#core/retention/index.ts";
-import { type Driver, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, encryptedSuffix } from "#core/storage/index.ts";
 import { guaranteedUntil } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import { firstLock } from "./names.ts";
@@ -31,7 +31,7 @@ export type Locks = ReturnType<typeof createLocks>;
  */
 export function createLocks(deps: {
   store: CopyStore;
-  drivers: Pick<Drivers, "isSealed" | "locksByRules">;
+  drivers: Pick<Drivers, "isEncrypted" | "locksByRules">;
   retention: Pick<RetentionService, "judge" | "rulesAt">;
   clock: SeenClock;
   log: Logger;
@@ -75,7 +75,7 @@ export function createLocks(deps: {
         if (driver.signal.aborted || failures >= failuresMost) return;
         const copy = await store.find(id);
         // An unencrypted copy is replaced by an encrypted one as soon as it can be deleted.
-        const isLeaving = drivers.isSealed(destination) && !copy?.objectName.endsWith(sealedSuffix);
+        const isLeaving = drivers.isEncrypted(destination) && !copy?.objectName.endsWith(encryptedSuffix);
         if (copy === null || isLeaving) continue;
         if (!(await extendOne(driver, copy, new Date(until)))) failures += 1;
       }

@@ -4,7 +4,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { OldDatabase } from "#core/retention/index.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type Driver, type Listed, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, type Listed, encryptedSuffix } from "#core/storage/index.ts";
 import { copyIdOf, copyRow, fileIdOf } from "./copy-row.ts";
 import type { FoundStore, KnownObject } from "./found-store.ts";
 import { parseCopyName } from "./object-name.ts";
@@ -16,7 +16,7 @@ import { isUnencrypted } from "./unencrypted.ts";
 export type ReconcileDeps = {
   store: Pick<CopyStore, "create" | "updateIf">;
   found: FoundStore;
-  drivers: Pick<Drivers, "isSealed">;
+  drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<Ownership, "isRight" | "whyHeld">;
   oldDatabase: Pick<OldDatabase, "noteNewer">;
   snapshots: Pick<SnapshotService, "get">;
@@ -95,7 +95,7 @@ async function readListing(
   const files = new Map<string, Listed>();
   const inOrder = new Set<string>();
   const unencrypted: string[] = [];
-  const isSealed = drivers.isSealed(destination);
+  const isEncrypted = drivers.isEncrypted(destination);
   const page: Listed[] = [];
 
   async function sortPage(): Promise<void> {
@@ -112,7 +112,7 @@ async function readListing(
   }
 
   for await (const file of driver.list()) {
-    if (isSealed && isUnencrypted(file.name)) unencrypted.push(file.name);
+    if (isEncrypted && isUnencrypted(file.name)) unencrypted.push(file.name);
     if (!isOwnFile(file.name) && page.push(file) === filesAtOnce) await sortPage();
   }
   await sortPage();
@@ -157,7 +157,7 @@ async function correct(
 
 /** The header of an encrypted file has no fixed size. */
 const hasSize = ({ name, bytes }: Listed, archiveBytes: number): boolean =>
-  name.endsWith(sealedSuffix) ? bytes > archiveBytes : bytes === archiveBytes;
+  name.endsWith(encryptedSuffix) ? bytes > archiveBytes : bytes === archiveBytes;
 
 /** Handles a file without a row. If it is named after a snapshot of the history, it gets its row at once. */
 async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, file: Listed): Promise<boolean> {
@@ -170,7 +170,7 @@ async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, fil
   const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
   if (isForgotten) await deps.oldDatabase.noteNewer(own.takenAt);
   // Without keys, Snapkeep can't tell what an encrypted file contains.
-  if (name.endsWith(sealedSuffix) && !deps.drivers.isSealed(destination)) return false;
+  if (name.endsWith(encryptedSuffix) && !deps.drivers.isEncrypted(destination)) return false;
   if (known !== "in the history") return known !== "has a row";
   const row = copyRow(destination.id, await deps.snapshots.get(own.snapshotId), name);
   await deps.store.create([{ ...row, copiedAt: changedAt }]);

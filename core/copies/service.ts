@@ -103,7 +103,7 @@ export function createCopyService(deps: {
       if (before === null || config === undefined || !isMoved) return;
       await assertNothingLeftBehind(deps, before, {
         ...before,
-        sealedConfig: drivers.seal(before.id, config),
+        sealedConfig: drivers.encrypt(before.id, config),
       });
     },
 
@@ -115,7 +115,7 @@ export function createCopyService(deps: {
       const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
       const { known, config, isMoved } = locationOf(input, before);
       const id = before?.id ?? newDestinationId();
-      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.seal(id, config);
+      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
       if (sealedConfig === undefined)
         throw new AppError({
           code: "invalid_input",
@@ -193,7 +193,7 @@ export function createCopyService(deps: {
     async beginKeys(id: string, tx: Tx): Promise<string> {
       const record = await find(id);
       const { keys, recoveryIdentity } = await beginKeys(drivers.keysOf(record));
-      await store.putDestination({ ...record, sealedKeys: drivers.sealKeys(id, keys) }, tx);
+      await store.putDestination({ ...record, sealedKeys: drivers.encryptKeys(id, keys) }, tx);
       return recoveryIdentity;
     },
     /** Enables encryption for new copies and replaces the existing ones. */
@@ -202,11 +202,11 @@ export function createCopyService(deps: {
       const before = drivers.keysOf(record);
       const keys = await confirmKeys(before, typed);
       const now = new Date(clock.nowMs());
-      await store.putDestination({ ...record, placedAt: now, sealedKeys: drivers.sealKeys(id, keys) }, tx);
+      await store.putDestination({ ...record, placedAt: now, sealedKeys: drivers.encryptKeys(id, keys) }, tx);
       // Copies that only the lost keys can decrypt are created again or marked as lost.
       if (before?.areLost) await store.readAllAgain(id, { isMoved: false }, tx);
       const seenAfter = new Date((await deps.oldDatabase.read(tx))?.seenMs ?? 0);
-      await store.sealAll(id, { now, seenAfter }, tx);
+      await store.encryptAll(id, { now, seenAfter }, tx);
     },
 
     /** Retries waiting copies within seconds. */
@@ -226,7 +226,7 @@ export function createCopyService(deps: {
       const record = await find(id);
       const driver = await drivers.open(record, AbortSignal.timeout(trialMs));
       try {
-        await tryDriver(deps.deletion, driver, { isSealed: drivers.isSealed(record) });
+        await tryDriver(deps.deletion, driver, { isSealed: drivers.isEncrypted(record) });
       } finally {
         driver.close();
       }

@@ -275,7 +275,7 @@ export function createCopyStore({ prisma, words }: Database) {
      * ones until they can be deleted.
      * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
      */
-    sealAll: (destinationId: string, { now, seenAfter }: { now: Date; seenAfter: Date }, tx: Tx = prisma) =>
+    encryptAll: (destinationId: string, { now, seenAfter }: { now: Date; seenAfter: Date }, tx: Tx = prisma) =>
       tx.$executeRaw`
         UPDATE "Copy" SET "objectName" = "objectName" || '.age', "nextTryAt" = NULL, "attempts" = 0,
           "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END,

@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { type Deletion, type Found, trialPrefix } from "#core/deletion/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Driver, PutOptions, Stored } from "#core/storage/contract.ts";
-import { sealedSuffix } from "#core/storage/index.ts";
+import { encryptedSuffix } from "#core/storage/index.ts";
 import type { CopyRecord } from "./store.ts";
 
 type Written = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;
@@ -42,8 +42,8 @@ export async function removeBefore(
   stored: Stored,
 ): Promise<void> {
   // The unencrypted copy from before encryption was enabled.
-  if (objectName.endsWith(sealedSuffix))
-    await removeReplaced(driver, id, { objectName: objectName.slice(0, -sealedSuffix.length) });
+  if (objectName.endsWith(encryptedSuffix))
+    await removeReplaced(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
   // A damaged version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
     await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
@@ -59,7 +59,7 @@ export async function tryDriver(
   { isSealed }: { isSealed: boolean },
 ): Promise<void> {
   const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
-  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isSealed ? sealedSuffix : ""}`;
+  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isSealed ? encryptedSuffix : ""}`;
   const copy = {
     id: objectName,
     snapshotId: "",

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { backupPrefix } from "#core/deletion/index.ts";
-import { sealedSuffix } from "#core/storage/index.ts";
+import { encryptedSuffix } from "#core/storage/index.ts";
 import { isCopyName } from "./object-name.ts";
 
 /** Snapkeep's files that an encrypted destination has without encryption. */
@@ -17,7 +17,7 @@ export type UnencryptedFiles = z.infer<typeof unencryptedFiles>;
 /** Whether a file is an unencrypted copy or backup, or the start of one. Files of other programs don't count. */
 export function isUnencrypted(name: string): boolean {
   const whole = name.replace(/\.partial$/, "");
-  return !whole.endsWith(sealedSuffix) && (whole.startsWith(backupPrefix) || isCopyName(whole));
+  return !whole.endsWith(encryptedSuffix) && (whole.startsWith(backupPrefix) || isCopyName(whole));
 }
 
 /** @returns null if there are none. */

@@ -5,7 +5,7 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SnapshotService } from "#core/snapshots/index.ts";
-import { type Driver, type Stored, sealedSuffix } from "#core/storage/index.ts";
+import { type Driver, type Stored, encryptedSuffix } from "#core/storage/index.ts";
 import type { Checks } from "./checks.ts";
 import type { FromOtherCopies } from "./from-copies.ts";
 import type { Locks } from "./locks.ts";
@@ -21,7 +21,7 @@ const readsMost = 3;
 
 export type CopyWriterDeps = {
   store: CopyStore;
-  drivers: Pick<Drivers, "isSealed">;
+  drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<Ownership, "whyHeld">;
   deletion: Pick<Deletion, "readCopy" | "removeReplaced">;
   snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
@@ -105,8 +105,8 @@ export function createCopyWriter(
 
   /** Writes a copy from the local archive, or else from another copy. */
   async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, isLocal: boolean) {
-    const mustSeal = drivers.isSealed(destination) && !row.objectName.endsWith(sealedSuffix);
-    const copy = mustSeal ? { ...row, objectName: `${row.objectName}${sealedSuffix}` } : row;
+    const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
+    const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.first(destination, copy);
     let stored: Stored = { version: null, lockedUntil: null };
     const put = async (source: Readable): Promise<void> => {

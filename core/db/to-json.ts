@@ -9,7 +9,7 @@ type Stored<View> = {
 };
 
 /** The store has to leave out encrypted columns, so that no change of a schema can publish one. */
-type Unsealed = { [column: `sealed${string}`]: never };
+type WithoutEncryptedColumns = { [column: `sealed${string}`]: never };
 
 /**
  * Takes the fields of a schema from a row, with dates as ISO 8601 and BigInts as numbers. The compiler reports the
@@ -17,7 +17,7 @@ type Unsealed = { [column: `sealed${string}`]: never };
  */
 export function toJson<Schema extends z.ZodObject>(
   schema: Schema,
-  row: Stored<z.output<Schema>> & Unsealed,
+  row: Stored<z.output<Schema>> & WithoutEncryptedColumns,
 ): z.output<Schema> {
   const columns: Record<string, unknown> = row;
   const fields = Object.keys(schema.shape).map((name) => [name, jsonOf(columns[name])]);

@@ -25,7 +25,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     )
     .filter((file) => /\.tsx?$/.test(file) && !/\.test\.|\/generated\//.test(file));
   const calls = sources.flatMap((file) => {
-    const count = read(file).match(/\b(?:\w*box|keyring|to)\.seal\(|\bsymmetricEncrypt\(/gi)?.length;
+    const count = read(file).match(/\b(?:\w*box|keyring|to)\.encrypt\(|\bsymmetricEncrypt\(/gi)?.length;
     return count === undefined ? [] : [[file, count]];
   });
   expect(Object.fromEntries(calls)).toEqual({

@@ -19,15 +19,15 @@ const doesNotOpen = /^internal: Can't decrypt a stored secret/;
 
 describe("a sealed secret", () => {
   it.each(["", "s3cr3t", "schlüssel 🔑", "x".repeat(100_000)])("decrypts to the original value", (plain) => {
-    expect(box.open(box.seal(plain, context), context)).toBe(plain);
+    expect(box.decrypt(box.encrypt(plain, context), context)).toBe(plain);
   });
 
   it("opens in another process that has the same key", () => {
-    expect(createSecretBox(key).open(box.seal("s3cr3t", context), context)).toBe("s3cr3t");
+    expect(createSecretBox(key).decrypt(box.encrypt("s3cr3t", context), context)).toBe("s3cr3t");
   });
 
   it("doesn't contain its text, and differs from another one with the same text", () => {
-    const [first, second] = [box.seal("s3cr3t", context), box.seal("s3cr3t", context)];
+    const [first, second] = [box.encrypt("s3cr3t", context), box.encrypt("s3cr3t", context)];
     expect(first).not.toBe(second);
     const bytes = Buffer.from(first.slice(3), "base64url");
     expect(bytes.includes("s3cr3t")).toBe(false);
@@ -35,30 +35,30 @@ describe("a sealed secret", () => {
 
   it("doesn't open with another key", () => {
     const other = createSecretBox(`${key}.`);
-    expect(refusal(() => other.open(box.seal("s3cr3t", context), context))).toMatch(doesNotOpen);
+    expect(refusal(() => other.decrypt(box.encrypt("s3cr3t", context), context))).toMatch(doesNotOpen);
   });
 
   it("doesn't open in another row", () => {
-    const sealed = box.seal("s3cr3t", context);
+    const encrypted = box.encrypt("s3cr3t", context);
     for (const elsewhere of ["cluster:c-2:token", "cluster:c-1:clientKey", ""]) {
-      expect(refusal(() => box.open(sealed, elsewhere))).toMatch(doesNotOpen);
+      expect(refusal(() => box.decrypt(encrypted, elsewhere))).toMatch(doesNotOpen);
     }
   });
 
   it("doesn't open with any one bit of it turned over, nor cut short, nor under another version", () => {
-    const sealed = box.seal("s3cr3t", context);
-    const bytes = Buffer.from(sealed.slice(3), "base64url");
+    const encrypted = box.encrypt("s3cr3t", context);
+    const bytes = Buffer.from(encrypted.slice(3), "base64url");
     for (let bit = 0; bit < bytes.length * 8; bit += 1) {
       const changed = Buffer.from(bytes);
       const at = bit >> 3;
       changed[at] = (changed[at] ?? 0) ^ (1 << (bit & 7));
-      expect(refusal(() => box.open(`v1.${changed.toString("base64url")}`, context))).toMatch(doesNotOpen);
+      expect(refusal(() => box.decrypt(`v1.${changed.toString("base64url")}`, context))).toMatch(doesNotOpen);
     }
     for (let length = 0; length < bytes.length; length += 1) {
       const cut = bytes.subarray(0, length).toString("base64url");
-      expect(refusal(() => box.open(`v1.${cut}`, context))).toMatch(doesNotOpen);
+      expect(refusal(() => box.decrypt(`v1.${cut}`, context))).toMatch(doesNotOpen);
     }
-    expect(refusal(() => box.open(`v2.${sealed.slice(3)}`, context))).toMatch(doesNotOpen);
+    expect(refusal(() => box.decrypt(`v2.${encrypted.slice(3)}`, context))).toMatch(doesNotOpen);
   });
 });
 

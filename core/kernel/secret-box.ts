@@ -6,9 +6,9 @@ import { AppError } from "./errors.ts";
  * too, so that a value copied into another row can't be decrypted there.
  */
 export type SecretBox = {
-  seal(plain: string, context: string): string;
+  encrypt(plain: string, context: string): string;
   /** Throws if the key, the context or any bit is different. */
-  open(sealed: string, context: string): string;
+  decrypt(encrypted: string, context: string): string;
   /** HMAC-SHA-256 in hex, with a key derived for this purpose. For tickets and fingerprints. */
   sign(purpose: string, text: string): string;
 };
@@ -20,21 +20,21 @@ const tagBytes = 16;
 /** @param masterKey a secret of at least 32 characters, or 32 random bytes as text. */
 export function createSecretBox(masterKey: string): SecretBox {
   const derive = (purpose: string) => Buffer.from(hkdfSync("sha256", masterKey, "snapkeep", purpose, 32));
-  const sealKey = derive("seal");
+  const encryptionKey = derive("seal");
 
   return {
-    seal(plain, context) {
+    encrypt(plain, context) {
       const nonce = randomBytes(nonceBytes);
-      const cipher = createCipheriv("aes-256-gcm", sealKey, nonce);
+      const cipher = createCipheriv("aes-256-gcm", encryptionKey, nonce);
       cipher.setAAD(Buffer.from(context));
       const body = Buffer.concat([cipher.update(plain, "utf8"), cipher.final()]);
       return `${version}.${Buffer.concat([nonce, cipher.getAuthTag(), body]).toString("base64url")}`;
     },
-    open(sealed, context) {
+    decrypt(encrypted, context) {
       try {
-        if (!sealed.startsWith(`${version}.`)) throw new Error("unknown version of a sealed value");
-        const bytes = Buffer.from(sealed.slice(version.length + 1), "base64url");
-        const decipher = createDecipheriv("aes-256-gcm", sealKey, bytes.subarray(0, nonceBytes));
+        if (!encrypted.startsWith(`${version}.`)) throw new Error("unknown version of a sealed value");
+        const bytes = Buffer.from(encrypted.slice(version.length + 1), "base64url");
+        const decipher = createDecipheriv("aes-256-gcm", encryptionKey, bytes.subarray(0, nonceBytes));
         decipher.setAAD(Buffer.from(context));
         decipher.setAuthTag(bytes.subarray(nonceBytes, nonceBytes + tagBytes));
         const body = bytes.subarray(nonceBytes + tagBytes);
@@ -60,9 +60,9 @@ export function createSecretBox(masterKey: string): SecretBox {
  * Returns null if the value was encrypted with a lost key. A page must show that, so that a user enters the
  * value again.
  */
-export function openIfFits(box: SecretBox, sealed: string, context: string): string | null {
+export function openIfFits(box: SecretBox, encrypted: string, context: string): string | null {
   try {
-    return box.open(sealed, context);
+    return box.decrypt(encrypted, context);
   } catch {
     return null;
   }

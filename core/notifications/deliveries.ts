@@ -47,7 +47,7 @@ export function createDeliveries(deps: {
   const now = () => new Date(clock.nowMs());
 
   const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
-    channelConfig.parse(JSON.parse(box.open(sealedConfig, configContext(id))));
+    channelConfig.parse(JSON.parse(box.decrypt(sealedConfig, configContext(id))));
 
   async function sendOne(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });

@@ -102,7 +102,7 @@ export function createAlertService(deps: {
       ...rest,
       id,
       kind: config.kind,
-      sealedConfig: box.seal(JSON.stringify(config), configContext(id)),
+      sealedConfig: box.encrypt(JSON.stringify(config), configContext(id)),
       leastSeverity: "warning",
       onlyJson: "[]",
       repeatHours: 0,
@@ -172,7 +172,7 @@ export function createAlertService(deps: {
       const id = before?.id ?? newChannelId();
       const { config, only, ...rest } = input;
       const sealedConfig =
-        config === undefined ? before?.sealedConfig : box.seal(JSON.stringify(config), configContext(id));
+        config === undefined ? before?.sealedConfig : box.encrypt(JSON.stringify(config), configContext(id));
       if (sealedConfig === undefined)
         throw new AppError({
           code: "invalid_input",

@@ -84,7 +84,7 @@ it("a failed run counts until a later one of this datacenter succeeds", async ()
 });
 
 it("a failed delivery counts from its first attempt until a later one arrives", async () => {
-  const sealedConfig = box.seal(JSON.stringify({ kind: "slack", url: "https://chat.invalid" }), "channel:n");
+  const sealedConfig = box.encrypt(JSON.stringify({ kind: "slack", url: "https://chat.invalid" }), "channel:n");
   await room.prisma.channel.create({
     data: {
       id: "n",
@@ -120,7 +120,7 @@ it.each([
 ] as const)("a copy %s", async (_, config, heldFor, state, expected) => {
   await room.prisma.copy.deleteMany();
   await room.prisma.destination.deleteMany();
-  const sealedConfig = drivers.seal("e", driverConfig.parse({ path: room.folder, ...config }));
+  const sealedConfig = drivers.encrypt("e", driverConfig.parse({ path: room.folder, ...config }));
   const kept = { checkDays: 7, outliveDays: 30, since: at(0), heldFor };
   await room.prisma.destination.create({
     data: { id: "e", name: "far", kind: config.kind, sealedConfig, ...kept, ...made },

@@ -43,7 +43,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
       await syncFolder(folder);
       const appender = createAppender(handle, (await handle.stat()).size);
       const addRecord = (record: StoredRecord): ByteRange =>
-        appender.add(Buffer.from(box.seal(JSON.stringify(record), contextOf(id))));
+        appender.add(Buffer.from(box.encrypt(JSON.stringify(record), contextOf(id))));
       return { ...appender, addRecord };
     },
 
@@ -93,7 +93,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
         async readRecord(range: ByteRange): Promise<StoredRecord> {
           const text = (await read(range)).toString("utf8");
           // Older versions didn't encrypt them.
-          return JSON.parse(text.startsWith("{") ? text : box.open(text, contextOf(id))) as StoredRecord;
+          return JSON.parse(text.startsWith("{") ? text : box.decrypt(text, contextOf(id))) as StoredRecord;
         },
         close: () => handle.close(),
       };

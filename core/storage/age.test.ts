@@ -6,7 +6,7 @@ import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } fro
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { seal, sealedBytes, unseal } from "./age.ts";
+import { encrypt, encryptedBytes, decrypt } from "./age.ts";
 
 const hasAge = spawnSync("age", ["--version"]).status === 0;
 
@@ -38,40 +38,40 @@ const sizes = [0, 1, piece - 1, piece, piece + 1, 3 * piece, 300_000];
 describe("a sealed copy", () => {
   it.each(sizes)("of %i bytes is opened by the library with either key", async (size) => {
     const plain = randomBytes(size);
-    const sealed = await all(seal(inPieces(plain, 50_000), recipients));
+    const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
     for (const identity of identities) {
       const decrypter = new Decrypter();
       decrypter.addIdentity(identity);
-      expect(Buffer.from(await decrypter.decrypt(sealed)).equals(plain)).toBe(true);
+      expect(Buffer.from(await decrypter.decrypt(encrypted)).equals(plain)).toBe(true);
     }
-    expect(sealed.length - sealedBytes(size)).toBeLessThan(500);
+    expect(encrypted.length - encryptedBytes(size)).toBeLessThan(500);
   });
 
   it.each(sizes)("of %i bytes that the library made is opened here", async (size) => {
     const plain = randomBytes(size);
     const encrypter = new Encrypter();
     encrypter.addRecipient(recipients[0] ?? "");
-    const sealed = Buffer.from(await encrypter.encrypt(plain));
-    expect((await all(unseal(inPieces(sealed, 7_001), identities))).equals(plain)).toBe(true);
+    const encrypted = Buffer.from(await encrypter.encrypt(plain));
+    expect((await all(decrypt(inPieces(encrypted, 7_001), identities))).equals(plain)).toBe(true);
   });
 
   it("gives nothing false, wherever it was changed or cut", async () => {
     const plain = randomBytes(3 * piece + 10);
-    const sealed = await all(seal(inPieces(plain, 50_000), recipients));
-    const position = fc.integer({ min: 0, max: sealed.length - 1 });
+    const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
+    const position = fc.integer({ min: 0, max: encrypted.length - 1 });
     await fc.assert(
       fc.asyncProperty(position, fc.boolean(), async (at, isCut) => {
-        const changed = Buffer.from(isCut ? sealed.subarray(0, at) : sealed);
+        const changed = Buffer.from(isCut ? encrypted.subarray(0, at) : encrypted);
         if (!isCut) changed[at] = (changed[at] ?? 0) ^ 1;
-        expect(await words(all(unseal(inPieces(changed, 100_000), identities)))).not.toBe("opened");
+        expect(await words(all(decrypt(inPieces(changed, 100_000), identities)))).not.toBe("opened");
       }),
       { seed: 17, numRuns: 60 },
     );
   });
 
   it("can't be decrypted with another key", async () => {
-    const sealed = await all(seal(inPieces(Buffer.from("x"), 1), [recipients[0] ?? ""]));
-    expect(await words(all(unseal(inPieces(sealed, 100), [identities[1] ?? ""])))).toContain(
+    const encrypted = await all(encrypt(inPieces(Buffer.from("x"), 1), [recipients[0] ?? ""]));
+    expect(await words(all(decrypt(inPieces(encrypted, 100), [identities[1] ?? ""])))).toContain(
       "no matching key",
     );
   });
@@ -80,7 +80,7 @@ describe("a sealed copy", () => {
     const folder = makeTempFolder("snapkeep-age-");
     const plain = randomBytes(200_000);
     const file = path.join(folder, "copy.age");
-    writeFileSync(file, await all(seal(inPieces(plain, 50_000), recipients)));
+    writeFileSync(file, await all(encrypt(inPieces(plain, 50_000), recipients)));
     writeFileSync(path.join(folder, "key.txt"), identities[1] ?? "");
     try {
       const opened = execFileSync("age", ["-d", "-i", path.join(folder, "key.txt"), file], {

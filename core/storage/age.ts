@@ -24,7 +24,7 @@ function nonceOf(piece: number, isLast: boolean): Buffer {
 }
 
 /** The encrypted size of a text without the header. */
-export const sealedBytes = (bytes: number): number =>
+export const encryptedBytes = (bytes: number): number =>
   nonceBytes + bytes + tagBytes * Math.max(1, Math.ceil(bytes / pieceBytes));
 
 /** Splits a stream into pieces of the same size. The last piece has `true` and can be shorter or empty. */
@@ -49,7 +49,7 @@ async function* inPieces(source: AsyncIterable<Buffer>, bytes: number): AsyncGen
 }
 
 /** Encrypts for all of these recipients (`age1…`). Any of their identities can decrypt it. */
-export async function* seal(
+export async function* encrypt(
   source: AsyncIterable<Buffer>,
   recipients: readonly string[],
 ): AsyncGenerator<Buffer> {
@@ -95,7 +95,7 @@ const broken = (why: string): AppError =>
   new AppError({ code: "archive_invalid", userMessage: `Can't decrypt the copy: ${why}.` });
 
 /** Decrypts with whichever identity (`AGE-SECRET-KEY-1…`) matches. Only returns authenticated data. */
-export async function* unseal(
+export async function* decrypt(
   source: AsyncIterable<Buffer>,
   identities: readonly string[],
 ): AsyncGenerator<Buffer> {
@@ -117,11 +117,11 @@ export async function* unseal(
     }
   }
   let count = 0;
-  for await (const [sealed, isLast] of inPieces(payload(), pieceBytes + tagBytes)) {
-    if (key === null || sealed.length < tagBytes) throw broken("it is incomplete");
+  for await (const [encrypted, isLast] of inPieces(payload(), pieceBytes + tagBytes)) {
+    if (key === null || encrypted.length < tagBytes) throw broken("it is incomplete");
     const decipher = createDecipheriv(cipherName, key, nonceOf(count++, isLast), { authTagLength: tagBytes });
-    decipher.setAuthTag(sealed.subarray(-tagBytes));
-    const plain = decipher.update(sealed.subarray(0, -tagBytes));
+    decipher.setAuthTag(encrypted.subarray(-tagBytes));
+    const plain = decipher.update(encrypted.subarray(0, -tagBytes));
     try {
       decipher.final();
     } catch {

@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import { seal, sealedBytes, unseal } from "./age.ts";
+import { encrypt, encryptedBytes, decrypt } from "./age.ts";
 import type { RemovableDriver } from "./contract.ts";
 
 export type DriverKeys = {
@@ -10,7 +10,7 @@ export type DriverKeys = {
 };
 
 /** The suffix of encrypted copies. Only files with it are decrypted. */
-export const sealedSuffix = ".age";
+export const encryptedSuffix = ".age";
 
 /**
  * Wraps a stream that is derived from another one. Destroying it also destroys its source. With `Readable.from`, it
@@ -40,14 +40,14 @@ export function createEncryptingDriver(
   return {
     ...driver,
     put(name, source, options) {
-      if (!name.endsWith(sealedSuffix)) return driver.put(name, source, options);
-      const sealed = madeOf(source, seal(source, recipients));
-      return driver.put(name, sealed, { ...options, bytes: sealedBytes(options.bytes) });
+      if (!name.endsWith(encryptedSuffix)) return driver.put(name, source, options);
+      const encrypted = madeOf(source, encrypt(source, recipients));
+      return driver.put(name, encrypted, { ...options, bytes: encryptedBytes(options.bytes) });
     },
     async open(name, version) {
       const source = await driver.open(name, version);
-      if (source === null || !name.endsWith(sealedSuffix)) return source;
-      return madeOf(source, unseal(source, identities));
+      if (source === null || !name.endsWith(encryptedSuffix)) return source;
+      return madeOf(source, decrypt(source, identities));
     },
   };
 }

@@ -13,4 +13,4 @@ export type {
 export { openDriver, withOwnRegion } from "./open-driver.ts";
 export { configOfAddress } from "./driver-address.ts";
 export { createReadOnlyDriver } from "./read-only-driver.ts";
-export { createEncryptingDriver, type DriverKeys, sealedSuffix } from "./encrypting-driver.ts";
+export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";

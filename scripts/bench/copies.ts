@@ -8,7 +8,7 @@ import { pipeline } from "node:stream/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { driverConfig } from "#core/storage/contract.ts";
-import { createEncryptingDriver, openDriver, sealedSuffix } from "#core/storage/index.ts";
+import { createEncryptingDriver, openDriver, encryptedSuffix } from "#core/storage/index.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startS3Server } from "#testing/s3-server.ts";
 
@@ -39,7 +39,7 @@ const driver = await openDriver(
 );
 const identity = await generateX25519Identity();
 const keys = { recipients: [await identityToRecipient(identity)], identities: [identity] };
-const sealed = createEncryptingDriver(driver, keys);
+const encrypted = createEncryptingDriver(driver, keys);
 const put = (to: typeof driver, name: string) =>
   to.put(name, createReadStream(file, { highWaterMark: 1024 * 1024 }), { bytes: megabytes * 1_000_000 });
 const rclone = async (name: string) =>
@@ -72,7 +72,7 @@ const found = { plain: [] as number[], sealed: [] as number[], rival: [] as numb
 for (let run = 0; run < runs; run += 1) {
   found.plain.push(await timed(() => put(driver, `plain-${run}`)));
   found.rival.push(await timed(() => rclone(`rival-${run}`)));
-  found.sealed.push(await timed(() => put(sealed, `sealed-${run}${sealedSuffix}`)));
+  found.sealed.push(await timed(() => put(encrypted, `sealed-${run}${encryptedSuffix}`)));
 }
 driver.close();
 s3.stop();

@@ -16,7 +16,7 @@ export async function measureCopies({ runs, megabytes, environment }) {
   const env = { ...environment, ...serverEnvironment, S3_BIN: s3 };
   const { code, output } = await runNode(args, { env });
   if (code !== 0) throw new Trouble(`Copies could not be measured:\n${output.slice(-2_000)}`);
-  const { plain, sealed, rival, peakBytes } = JSON.parse(output.slice(output.lastIndexOf("{")));
+  const { plain, sealed: encrypted, rival, peakBytes } = JSON.parse(output.slice(output.lastIndexOf("{")));
   const note = `${megabytes} MB; peak of memory ${(peakBytes / 1e6).toFixed(0)} MB`;
   return [
     toFigure({
@@ -29,7 +29,7 @@ export async function measureCopies({ runs, megabytes, environment }) {
     }),
     toFigure({
       name: "the same, sealed",
-      ours: sealed,
+      ours: encrypted,
       against: "not sealed",
       rival: plain,
       target: 1 / 0.8,

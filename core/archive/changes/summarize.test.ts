@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { encodeMsgpack, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
 import { compareArchives } from "../compare/compare-archives.ts";
 import { churnOfKind, type Difference } from "../compare/contract.ts";
-import { kvRecord, makeIndex, sourceOf, testSeal } from "../contents-index/index-for-tests.ts";
+import { kvRecord, makeIndex, sourceOf, testFingerprinter } from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
 import { createContentsIndexWriter } from "../contents-index/writer.ts";
 import type { RecordKind } from "../records/visitor.ts";
@@ -21,7 +21,7 @@ async function indexOf(archive: Buffer): Promise<ContentsIndex> {
   const pieces: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => void pieces.push(Uint8Array.from(bytes)),
-    seal: testSeal,
+    fingerprintOf: testFingerprinter,
   });
   const report = await verifyArchive(inPieces(archive), { visitor: writer });
   expect(report.findings).toEqual([]);

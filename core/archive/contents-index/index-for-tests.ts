@@ -7,7 +7,7 @@ import { createContentsIndexWriter } from "./writer.ts";
 
 export const testFacts: ContentsFacts = { stateSha256: "ab".repeat(32), lastIndex: 42, servers: ["a", "b"] };
 
-export const testSeal = (bytes: Uint8Array) =>
+export const testFingerprinter = (bytes: Uint8Array) =>
   createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
 
 export function kvRecord(key: string | Uint8Array, more: Partial<KvRecord> = {}): KvRecord {
@@ -48,7 +48,7 @@ export function makeIndex(
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
-    seal: testSeal,
+    fingerprintOf: testFingerprinter,
     ...options,
   });
   let offset = 12;

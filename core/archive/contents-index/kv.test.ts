@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ContentsQueryError } from "./errors.ts";
-import { kvRecord, makeIndex, sourceOf, testFacts, testSeal } from "./index-for-tests.ts";
+import { kvRecord, makeIndex, sourceOf, testFacts, testFingerprinter } from "./index-for-tests.ts";
 import { keyBytesOfId } from "./key-bytes.ts";
 import { parseKeyId } from "./key-namespaces.ts";
 import { openContentsIndex } from "./open.ts";
@@ -28,7 +28,7 @@ describe("an index of keys", () => {
   it("keeps nothing of the memory in which the keys came", async () => {
     const memory = Buffer.alloc(16);
     const chunks: Uint8Array[] = [];
-    const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), seal: testSeal });
+    const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf: testFingerprinter });
     const names = Array.from({ length: 1000 }, (_, i) => `k${(i * 7) % 1000}`.padEnd(6, "x"));
     for (const name of names) {
       memory.write(name);

@@ -1,6 +1,6 @@
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
-import type { Seal } from "../redaction/redacted-value.ts";
+import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import { type BlockSink, writeBlockRange } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { fieldBytesMax, recordBlockCharsFull, recordBlockRecordsMax } from "./limits.ts";
@@ -14,7 +14,7 @@ export type KindWriter = {
 };
 
 /** Redacts records first, so that the index never contains a secret, not even a part of one. */
-export function createKindWriter(kind: RecordKind, sink: BlockSink, seal: Seal): KindWriter {
+export function createKindWriter(kind: RecordKind, sink: BlockSink, fingerprintOf: Fingerprinter): KindWriter {
   const rows = new ByteWriter();
   let lines: string[] = [];
   let chars = 0;
@@ -32,7 +32,7 @@ export function createKindWriter(kind: RecordKind, sink: BlockSink, seal: Seal):
   };
   return {
     add: (record) => {
-      const line = toLine(record, seal);
+      const line = toLine(record, fingerprintOf);
       lines.push(line);
       chars += line.length;
       count += 1;
@@ -50,8 +50,8 @@ export function createKindWriter(kind: RecordKind, sink: BlockSink, seal: Seal):
   };
 }
 
-function toLine(record: OtherRecord, seal: Seal): string {
-  const { identity, fields } = redactRecord(record, seal);
+function toLine(record: OtherRecord, fingerprintOf: Fingerprinter): string {
+  const { identity, fields } = redactRecord(record, fingerprintOf);
   const shortIdentity =
     identity.length > fieldBytesMax / 4 ? `${identity.slice(0, fieldBytesMax / 4)}…` : identity;
   const head = JSON.stringify([shortIdentity, record.type, record.typeName, record.offset, record.bytes]);

@@ -1,5 +1,5 @@
 import type { KvRecord, OtherRecord, RecordKind, RecordVisitor } from "../records/visitor.ts";
-import type { Seal } from "../redaction/redacted-value.ts";
+import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import { createBlockSink } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import type { ContentsFacts } from "./contract.ts";
@@ -15,7 +15,7 @@ export type ContentsIndexWriterOptions = {
   /** Gets the index piece by piece, in order. The callee owns each piece. */
   readonly onBytes: (chunk: Uint8Array) => void;
   /** Calculates the keyed fingerprint that replaces a secret. */
-  readonly seal: Seal;
+  readonly fingerprintOf: Fingerprinter;
   /** How much memory unsorted keys can use before they are written. For tests. */
   readonly lateBytesFull?: number;
   /** Lists long keys in full, as earlier versions did. For tests. */
@@ -63,7 +63,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   const other = (record: OtherRecord) => {
     let kind = kinds.get(record.kind);
     if (kind === undefined) {
-      kind = createKindWriter(record.kind, sink, options.seal);
+      kind = createKindWriter(record.kind, sink, options.fingerprintOf);
       kinds.set(record.kind, kind);
     }
     kind.add(record);

@@ -5,7 +5,7 @@ import { type FieldValue, type RecordFields, type RecordKind, recordKinds } from
 import { redactFields, redactRecord, secretFieldsOf } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
 
-const seal = (bytes: Uint8Array) => createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
+const fingerprintOf = (bytes: Uint8Array) => createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
 const pem = "-----BEGIN EC PRIVATE KEY-----\nMHc\n-----END EC PRIVATE KEY-----\n";
 const jwks = (key: object) => Buffer.from(JSON.stringify({ keys: [key] })).toString("base64");
 
@@ -134,17 +134,17 @@ describe("the fields that are secrets", () => {
 
   it("leave their length and a fingerprint, and nothing else changes", () => {
     for (const [kind, fields, wanted] of cases) {
-      const redacted = redactFields(kind, fields, seal);
+      const redacted = redactFields(kind, fields, fingerprintOf);
       for (const path of wanted) expect(isRedactedValue(valueAt(redacted, path))).toBe(true);
       if (wanted.length === 0) expect(redacted).toEqual(Object.assign(Object.create(null), fields));
     }
-    const token = redactFields("acl-token", { SecretID: "sécret" }, seal).SecretID;
-    expect(token).toEqual({ redacted: true, bytes: 7, fingerprint: seal(Buffer.from("sécret")) });
+    const token = redactFields("acl-token", { SecretID: "sécret" }, fingerprintOf).SecretID;
+    expect(token).toEqual({ redacted: true, bytes: 7, fingerprint: fingerprintOf(Buffer.from("sécret")) });
   });
 
   it("have the same fingerprint for the same secret anywhere, with its parts in any order", () => {
-    const one = redactFields("unknown", { a: { x: 1, y: "b" } }, seal).a;
-    const two = redactFields("unknown", { b: { y: "b", x: 1 } }, seal).b;
+    const one = redactFields("unknown", { a: { x: 1, y: "b" } }, fingerprintOf).a;
+    const two = redactFields("unknown", { b: { y: "b", x: 1 } }, fingerprintOf).b;
     expect(one).toEqual(two);
   });
 
@@ -174,7 +174,7 @@ describe("the fields that are secrets", () => {
     })).value;
     fc.assert(
       fc.property(fc.constantFrom(...recordKinds), value, (kind, nested) => {
-        const redacted = redactFields(kind, { SecretID: nested, PrivateKey: nested, Token: nested }, seal);
+        const redacted = redactFields(kind, { SecretID: nested, PrivateKey: nested, Token: nested }, fingerprintOf);
         expect(JSON.stringify(redacted)).not.toContain(needle);
       }),
     );
@@ -183,17 +183,17 @@ describe("the fields that are secrets", () => {
   it("are never part of identities", () => {
     const legacy = redactRecord(
       { kind: "acl-legacy", identity: "the token", fields: { ID: "the token" } },
-      seal,
+      fingerprintOf,
     );
-    expect(legacy.identity).toBe(`sealed ${seal(Buffer.from("the token"))}`);
+    expect(legacy.identity).toBe(`sealed ${fingerprintOf(Buffer.from("the token"))}`);
     const other = redactRecord(
       { kind: "unknown", identity: "x/hidden-name", fields: { Name: "hidden-name" } },
-      seal,
+      fingerprintOf,
     );
     expect(other.identity).not.toContain("hidden-name");
     const token = redactRecord(
       { kind: "acl-token", identity: "accessor", fields: { AccessorID: "accessor", SecretID: "a" } },
-      seal,
+      fingerprintOf,
     );
     expect(token.identity).toBe("accessor");
   });
@@ -201,7 +201,7 @@ describe("the fields that are secrets", () => {
   it("nested without end are closed, not followed", () => {
     let deep: FieldValue = "bottom";
     for (let i = 0; i < 5000; i += 1) deep = [deep];
-    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, seal))).toContain('"redacted":true');
+    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, fingerprintOf))).toContain('"redacted":true');
   });
 });
 

@@ -1,6 +1,6 @@
 // Browser-safe, but the seal's key must never reach a browser.
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type RedactedValue, redactValue, type Seal } from "./redacted-value.ts";
+import { type RedactedValue, redactValue, type Fingerprinter } from "./redacted-value.ts";
 import { replaceSecrets } from "./walk-secrets.ts";
 
 /** The path of a secret: field names, and numbers for positions in lists. */
@@ -17,8 +17,8 @@ export function secretFieldsOf(kind: RecordKind, fields: RecordFields): readonly
 }
 
 /** Copies the fields with a `RedactedValue` in place of each secret. */
-export function redactFields(kind: RecordKind, fields: RecordFields, seal: Seal): RecordFields {
-  return replaceSecrets(kind, fields, (value) => redactValue(value, seal));
+export function redactFields(kind: RecordKind, fields: RecordFields, fingerprintOf: Fingerprinter): RecordFields {
+  return replaceSecrets(kind, fields, (value) => redactValue(value, fingerprintOf));
 }
 
 /** Shorter secrets would be found in innocent identities by chance. */
@@ -31,21 +31,21 @@ const identitySecretCharsMin = 6;
  */
 export function redactRecord(
   record: { readonly kind: RecordKind; readonly identity: string; readonly fields: RecordFields },
-  seal: Seal,
+  fingerprintOf: Fingerprinter,
 ): { readonly identity: string; readonly fields: RecordFields } {
-  let identity = record.kind === "acl-legacy" ? legacyIdentity(record.fields, seal) : record.identity;
-  const sealSecret = (value: FieldValue): RedactedValue => {
-    const sealed = redactValue(value, seal);
-    if (isPartOf(value, identity)) identity = `sealed ${sealed.fingerprint}`;
-    return sealed;
+  let identity = record.kind === "acl-legacy" ? legacyIdentity(record.fields, fingerprintOf) : record.identity;
+  const redactSecret = (value: FieldValue): RedactedValue => {
+    const encrypted = redactValue(value, fingerprintOf);
+    if (isPartOf(value, identity)) identity = `sealed ${encrypted.fingerprint}`;
+    return encrypted;
   };
-  const fields = replaceSecrets(record.kind, record.fields, sealSecret);
+  const fields = replaceSecrets(record.kind, record.fields, redactSecret);
   return { identity, fields };
 }
 
-function legacyIdentity(fields: RecordFields, seal: Seal): string {
-  const sealed = `sealed ${redactValue(fields.ID ?? "", seal).fingerprint}`;
-  return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${sealed}` : sealed;
+function legacyIdentity(fields: RecordFields, fingerprintOf: Fingerprinter): string {
+  const encrypted = `sealed ${redactValue(fields.ID ?? "", fingerprintOf).fingerprint}`;
+  return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${encrypted}` : encrypted;
 }
 
 function isPartOf(value: FieldValue, identity: string): boolean {

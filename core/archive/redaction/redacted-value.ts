@@ -5,7 +5,7 @@ import type { FieldValue } from "../records/visitor.ts";
  * Calculates the keyed fingerprint of a secret: 8 to 12 hex digits of an HMAC-SHA-256 with a key that stays on the
  * server. Equal secrets have equal fingerprints, and guesses can't be tested without the key.
  */
-export type Seal = (bytes: Uint8Array) => string;
+export type Fingerprinter = (bytes: Uint8Array) => string;
 
 /** A type and not an interface, so that it can be a `FieldValue`. */
 export type RedactedValue = {
@@ -25,9 +25,9 @@ export function secretBytes(value: FieldValue): Uint8Array {
   return new TextEncoder().encode(typeof value === "string" ? value : orderedJson(value, 0));
 }
 
-export function redactValue(value: FieldValue, seal: Seal): RedactedValue {
+export function redactValue(value: FieldValue, fingerprintOf: Fingerprinter): RedactedValue {
   const bytes = secretBytes(value);
-  return { redacted: true, bytes: bytes.length, fingerprint: seal(bytes) };
+  return { redacted: true, bytes: bytes.length, fingerprint: fingerprintOf(bytes) };
 }
 
 /** Go writes maps in random order, so the names are sorted. */

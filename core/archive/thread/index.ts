@@ -1,5 +1,5 @@
 export { createDifferenceLines, type DifferenceLine, type LineSide } from "./difference-line.ts";
-export { createSeal } from "./fingerprint.ts";
+export { createFingerprinter } from "./fingerprint.ts";
 export { type ArchiveThread, openArchiveThread } from "./host.ts";
 export type { DifferenceSection } from "./messages.ts";
 export { readInThread } from "./read-in-thread.ts";

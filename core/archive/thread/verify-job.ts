@@ -8,7 +8,7 @@ import type { Inspection } from "../inspect/contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
 import type { RecordVisitor } from "../records/visitor.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
-import { createSeal } from "./fingerprint.ts";
+import { createFingerprinter } from "./fingerprint.ts";
 import type { Job } from "./job.ts";
 import type { VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
@@ -50,7 +50,7 @@ type Indexing = {
 function createIndexing(fingerprintKey: string, output: ThreadOutput): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
-  const writer = createContentsIndexWriter({ onBytes: output.put, seal: createSeal(fingerprintKey) });
+  const writer = createContentsIndexWriter({ onBytes: output.put, fingerprintOf: createFingerprinter(fingerprintKey) });
   let fault: string | null = null;
   const unlessFailed = (act: () => void): void => {
     if (fault !== null) return;

@@ -69,7 +69,7 @@ export function createKeptMethods(deps: {
       const methods = await Promise.all(names.map(({ name }) => readAuthMethod(client, where, name)));
       await store.update(row.id, {
         authMethodsJson: JSON.stringify(names),
-        sealedAuthMethods: box.seal(JSON.stringify(methods), contextOf(row.id)),
+        sealedAuthMethods: box.encrypt(JSON.stringify(methods), contextOf(row.id)),
       });
       return names.map(({ name }) => name);
     },
@@ -91,11 +91,11 @@ export function createKeptMethods(deps: {
      */
     async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
       const set = await setOf(row);
-      const sealed = set && (await store.sealedAuthMethods(set.id));
-      if (set === null || sealed === null) throw conflict("No auth methods were saved with this restore.");
+      const encrypted = set && (await store.sealedAuthMethods(set.id));
+      if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
       const problem = await whyNot(row);
       if (problem !== null) throw conflict(problem);
-      const methods = authMethod.array().parse(JSON.parse(box.open(sealed, contextOf(set.id))));
+      const methods = authMethod.array().parse(JSON.parse(box.decrypt(encrypted, contextOf(set.id))));
       const client = await clusters.client(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const there = new Set((await listAuthMethods(client, where)).map(({ name }) => name));

@@ -1,6 +1,6 @@
 import { countRecords } from "#core/archive/changes/index.ts";
 import { newestOf } from "#core/archive/loadable/index.ts";
-import { createSeal } from "#core/archive/thread/index.ts";
+import { createFingerprinter } from "#core/archive/thread/index.ts";
 import type { DatacenterHealth } from "#core/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
 import type { Comparison } from "#core/comparisons/contract.ts";
@@ -67,7 +67,7 @@ const versionOf = ({ consulVersion }: SnapshotDetail, { inspection }: SnapshotFa
 /** Runs all checks before a restore, without changing anything. */
 export function createPreflightChecks(deps: PreflightDeps) {
   const { snapshots, contents, comparisons, clusters, health, clock } = deps;
-  const fingerprintOf = (secret: string) => createSeal(deps.fingerprintKey)(Buffer.from(secret));
+  const fingerprintOf = (secret: string) => createFingerprinter(deps.fingerprintKey)(Buffer.from(secret));
 
   async function factsOf(snapshotId: string): Promise<SnapshotFacts> {
     return readSnapshotFacts(await contents.indexOf(await snapshots.stored(snapshotId)), clock.nowMs());

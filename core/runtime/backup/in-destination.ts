@@ -14,7 +14,7 @@ import { unwantedObjects, type Wanted } from "./unwanted.ts";
 import { isComplete, isFull, type WritingDeps, type Written, writePart } from "./write-series.ts";
 
 export type InDestinationDeps = WritingDeps & {
-  drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isSealed">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isEncrypted">;
   ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
   log: Logger;
@@ -36,7 +36,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
 
   async function wantedIn({ destination, owner }: Visit) {
-    const isSealed = drivers.isSealed(destination);
+    const isSealed = drivers.isEncrypted(destination);
     const getsValues = isSealed && getsDatabase(destination) && destination.databaseChoice !== "inherited";
     const kit = drivers.kitOf(destination);
     const local = await heldFiles();

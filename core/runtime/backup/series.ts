@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { z } from "zod";
 import { backupPrefix } from "#core/deletion/index.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import { type Listed, sealedSuffix } from "#core/storage/index.ts";
+import { type Listed, encryptedSuffix } from "#core/storage/index.ts";
 
 // Backups of Snapkeep's own database in a destination:
 // snapkeep-database/<time>-<random>-<installation>-<instance>/000000.tar.gz    the whole database
@@ -48,11 +48,11 @@ export const shortInstallation = (id: string): string => id.slice(0, 8);
 
 export const newSeries = (at: Date, owner: Owner): string =>
   `${at.toISOString().slice(0, 19).replaceAll(":", "-")}Z-${randomBytes(4).toString("hex")}-${ownerName(owner)}`;
-const sealedIf = (isSealed: boolean): string => (isSealed ? sealedSuffix : "");
-export const partName = (series: string, part: number, isSealed: boolean): string =>
-  `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${sealedIf(isSealed)}`;
-export const heldObject = ({ name, sha256, kit }: HeldFile, isSealed: boolean): string =>
-  `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${sealedIf(isSealed)}`;
+const suffixIf = (isEncrypted: boolean): string => (isEncrypted ? encryptedSuffix : "");
+export const partName = (series: string, part: number, isEncrypted: boolean): string =>
+  `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${suffixIf(isEncrypted)}`;
+export const heldObject = ({ name, sha256, kit }: HeldFile, isEncrypted: boolean): string =>
+  `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${suffixIf(isEncrypted)}`;
 
 /**
  * Covers the position of a part, too, so that it isn't valid in another series.
@@ -87,10 +87,10 @@ export type Series = {
 export function seriesIn(listed: readonly Listed[]): Series[] {
   const found = new Map<string, Series>();
   for (const one of listed) {
-    const [, id, number, sealed] = partPattern.exec(one.name) ?? [];
+    const [, id, number, encrypted] = partPattern.exec(one.name) ?? [];
     if (id === undefined) continue;
-    const key = `${id}${sealed ?? ""}`;
-    const series = found.get(key) ?? emptySeries(id, sealed !== undefined);
+    const key = `${id}${encrypted ?? ""}`;
+    const series = found.get(key) ?? emptySeries(id, encrypted !== undefined);
     series.parts.push({ ...one, part: Number(number) });
     found.set(key, series);
   }

@@ -12,7 +12,7 @@ export const backupKeyOf = (id: string): string => `backup:${id}`;
 export function createBackupStates(deps: {
   db: Database;
   env: Env;
-  drivers: Pick<ReturnType<typeof createDrivers>, "isSealed">;
+  drivers: Pick<ReturnType<typeof createDrivers>, "isEncrypted">;
 }) {
   const { prisma } = deps.db;
   const hasSecret = deps.env.SNAPKEEP_SECRET !== undefined;
@@ -21,7 +21,7 @@ export function createBackupStates(deps: {
 
   async function stateOf(destination: DestinationRecord): Promise<BackupState> {
     const { id } = destination;
-    const needs = needsOf(deps.drivers.isSealed(destination), hasSecret);
+    const needs = needsOf(deps.drivers.isEncrypted(destination), hasSecret);
     return { lastAt: await lastAt(id), fault: faults.get(id) ?? null, needs };
   }
   async function databaseUseOf(destination: DestinationRecord): Promise<DatabaseUse> {
@@ -54,7 +54,7 @@ export function createBackupStates(deps: {
   };
 }
 
-function needsOf(isSealed: boolean, hasSecret: boolean): BackupState["needs"] {
-  if (isSealed) return hasSecret ? "kit and secret" : "kit";
+function needsOf(isEncrypted: boolean, hasSecret: boolean): BackupState["needs"] {
+  if (isEncrypted) return hasSecret ? "kit and secret" : "kit";
   return hasSecret ? "secret" : "key";
 }

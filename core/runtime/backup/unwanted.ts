@@ -1,6 +1,6 @@
 import { backupPrefix } from "#core/deletion/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Listed, sealedSuffix } from "#core/storage/index.ts";
+import { type Listed, encryptedSuffix } from "#core/storage/index.ts";
 import { hasValues, isAuditName, isSentName } from "./held-files.ts";
 import { filesPrefix, type HeldFile, outdatedSeries, type Series, seriesIn } from "./series.ts";
 
@@ -25,8 +25,8 @@ export type Wanted = {
 export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): string[] {
   const { gets, current, isOwn } = wanted;
   // Unencrypted backups go only after an encrypted one has replaced them.
-  const isBanned = (isSealed: boolean): boolean =>
-    gets === "nothing" || (gets === "encrypted" && !isSealed && current !== null);
+  const isBanned = (isEncrypted: boolean): boolean =>
+    gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
   const all = seriesIn(listed);
   const own = all.filter(isOwn);
   const outdated = outdatedSeries(own);
@@ -42,7 +42,7 @@ export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): stri
     .map(({ name }) => name);
 }
 
-type Around = { isBanned: (isSealed: boolean) => boolean; staying: readonly Series[]; isShared: boolean };
+type Around = { isBanned: (isEncrypted: boolean) => boolean; staying: readonly Series[]; isShared: boolean };
 const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 
 /** The series of all owners share one folder of files. */
@@ -53,9 +53,9 @@ function isUnwantedFile(object: Listed, wanted: Wanted, { isBanned, staying, isS
   // The list of a partial restore's items stays on this host after its values have expired.
   const related = wanted.local.filter((file) => withoutExtension(file.name) === withoutExtension(name));
   if (isShared && related.length === 0) return false;
-  const isSealed = object.name.includes(sealedSuffix);
-  if (hasValues(name) && !(isSealed && wanted.getsValues)) return true;
-  const isReplaced = isBanned(isSealed) && !staying.some((series) => series.isSealed === isSealed);
+  const isEncrypted = object.name.includes(encryptedSuffix);
+  if (hasValues(name) && !(isEncrypted && wanted.getsValues)) return true;
+  const isReplaced = isBanned(isEncrypted) && !staying.some((series) => series.isSealed === isEncrypted);
   // The audit log is kept for good, so its last copy stays.
   if (isAuditName(name)) return isReplaced && related.some(({ sha256 }) => sha256.startsWith(sum));
   return (

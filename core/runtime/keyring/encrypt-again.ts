@@ -17,8 +17,8 @@ export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
     const rows = await tx.$queryRawUnsafe<{ id: string; sealed: string }[]>(
       `SELECT "id", "${column}" AS "sealed" FROM "${table}" WHERE "${column}" IS NOT NULL`,
     );
-    for (const { id, sealed } of rows) {
-      const plain = openIfFits(from, sealed, contextOf(id));
+    for (const { id, sealed: encrypted } of rows) {
+      const plain = openIfFits(from, encrypted, contextOf(id));
       if (plain === null) {
         counts.lost += 1;
         continue;
@@ -26,7 +26,7 @@ export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
       const isKeys = contextOf === encryptedColumns.Destination.sealedKeys;
       const next = isKeys ? JSON.stringify(await withNewIdentity(readKeys(plain))) : plain;
       const update = `UPDATE "${table}" SET "${column}" = ? WHERE "id" = ?`;
-      await tx.$executeRawUnsafe(update, to.seal(next, contextOf(id)), id);
+      await tx.$executeRawUnsafe(update, to.encrypt(next, contextOf(id)), id);
       counts.secrets += 1;
     }
   }

@@ -36,10 +36,10 @@ export function createKeyring(
     generations,
     boxes: [newest, ...earlier],
     sign: createSecretBox(instanceKey).sign,
-    seal: newest.seal,
-    open(sealed, its) {
-      const fitting = earlier.find((box) => openIfFits(box, sealed, its) !== null);
-      return (fitting ?? newest).open(sealed, its);
+    encrypt: newest.encrypt,
+    decrypt(encrypted, its) {
+      const fitting = earlier.find((box) => openIfFits(box, encrypted, its) !== null);
+      return (fitting ?? newest).decrypt(encrypted, its);
     },
   };
 }
@@ -66,7 +66,7 @@ export async function replaceKeyring(
   const generations: Generations = { newest: next.secret, earlier: [...earlier, ended] };
   const box = createSecretBox(next.instanceKey);
   await db.prisma.setting.deleteMany({ where: { key: settingOf(before) } });
-  await writeSetting(db.prisma, settingOf(box), box.seal(JSON.stringify(generations), context));
+  await writeSetting(db.prisma, settingOf(box), box.encrypt(JSON.stringify(generations), context));
   await writeKeyMark(db, markOf(box));
 }
 

@@ -82,7 +82,7 @@ async function identitiesOfDisk(): Promise<string[]> {
   const { id, sealedKeys } = await db.prisma.destination
     .findFirstOrThrow({ where: { name: "disk" } })
     .finally(db.close);
-  return readKeys(box.open(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id))).used.map(
+  return readKeys(box.decrypt(sealedKeys ?? "", encryptedColumns.Destination.sealedKeys(id))).used.map(
     (one) => one.identity,
   );
 }
@@ -103,7 +103,7 @@ it("the old key opens nothing new, and everything still works with the new one",
   const [oldKey, oldIdentities] = [room.keyInFile(), await identitiesOfDisk()];
   const browser = await room.signIn({}, { recoveryCode: room.recoveryCodes[0] ?? "" });
   const opened = await room.open();
-  const inPlanFile = opened.box.seal("a record", "recovery:r:record");
+  const inPlanFile = opened.box.encrypt("a record", "recovery:r:record");
   const { sealedToken } = await opened.db.prisma.cluster.findFirstOrThrow({ where: { name: "prod" } });
   await opened.db.close();
   const standby = createInstanceSignature(readEnv(room.variables({})))();
@@ -136,7 +136,7 @@ it("the old key opens nothing new, and everything still works with the new one",
   await expect(room.start({ SNAPKEEP_SECRET: oldKey })).rejects.toThrow("was encrypted with another key");
   const { db, box, access } = await room.open();
   expect(await access.authenticate(browser)).toBeNull();
-  expect(box.open(inPlanFile, "recovery:r:record")).toBe("a record");
+  expect(box.decrypt(inPlanFile, "recovery:r:record")).toBe("a record");
   await db.close();
   await room.signIn({}, { code: room.nextCode() });
   await room.signIn({}, { recoveryCode: room.recoveryCodes[1] ?? "" });

@@ -1,0 +1,11 @@
+import { randomBytes } from "node:crypto";
+import type { Fingerprinter } from "#core/archive/redaction/index.ts";
+import { createFingerprinter } from "#core/archive/thread/index.ts";
+
+/**
+ * Creates fingerprints for this run. Equal secrets have equal fingerprints in both archives of a comparison. The key is
+ * random and not stored, so guesses can't be tested.
+ */
+export function createRunFingerprinter(): Fingerprinter {
+  return createFingerprinter(randomBytes(32).toString("hex"));
+}
