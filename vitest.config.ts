@@ -11,7 +11,7 @@ const onBoth = [
   "core/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/changes/{changes,growth,removals}",
   "core/clusters/seen",
-  "core/copies/{away,copies,coverage,reconcile,rules,second-instance}",
+  "core/copies/{remote-only,copies,coverage,reconcile,rules,second-instance}",
   "core/datacenters/{fleet,page,year}",
   "core/evidence/year",
   "core/retention/{holds,retention}",
@@ -25,7 +25,7 @@ const onBoth = [
 const needBuild = [
   "core/cli/admin/commands",
   "core/cli/server/server",
-  "server/{actions,api,doors,matrix-doors,service-unit,start,take-over}",
+  "server/{actions,api,entry-points,permissions,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */
 const onlyOnPostgresql = "core/db/postgresql/*guards.integration.test.ts";

@@ -6,11 +6,11 @@ import { chooseDatacenter, stored, take } from "./support/acts.ts";
 import { test as base, expect, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-type Room = { baseUrl: string; state: Awaited<ReturnType<typeof signUp>> };
+type Fixture = { baseUrl: string; state: Awaited<ReturnType<typeof signUp>> };
 
 /** A Snapkeep with a consul program, which drills need. */
-const test = base.extend<{ page: Page }, { room: Room }>({
-  room: [
+const test = base.extend<{ page: Page }, { fixture: Fixture }>({
+  fixture: [
     async ({ world }, use) => {
       const snapkeep = await startSnapkeep({
         CONSUL_HTTP_ADDR: world.dc1.httpAddress,
@@ -22,8 +22,8 @@ const test = base.extend<{ page: Page }, { room: Room }>({
     },
     { scope: "worker", timeout: 180_000 },
   ],
-  page: async ({ browser, room }, use) => {
-    const context = await browser.newContext({ baseURL: room.baseUrl, storageState: room.state });
+  page: async ({ browser, fixture }, use) => {
+    const context = await browser.newContext({ baseURL: fixture.baseUrl, storageState: fixture.state });
     const page = await context.newPage();
     const errors = watchConsole(page);
     await use(page);

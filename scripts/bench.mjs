@@ -42,7 +42,7 @@ import { bundle, bundleInto } from "./lib/bundle.mjs";
 import { findPostgresql } from "./lib/postgresql-binary.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
-import { TestRoom } from "./lib/test-room.mjs";
+import { TestSandbox } from "./lib/test-sandbox.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
 
 const names = [
@@ -153,9 +153,9 @@ async function checkMachine(size) {
 }
 
 /** Opens a stage, runs `work` on it, and removes it. */
-async function onStage(room, options, title, work) {
-  const environment = { ...room.environment(), NODE_ENV: undefined };
-  const stage = await withStep(title, () => openStage({ ...options, folder: room.folder, environment }));
+async function onStage(sandbox, options, title, work) {
+  const environment = { ...sandbox.environment(), NODE_ENV: undefined };
+  const stage = await withStep(title, () => openStage({ ...options, folder: sandbox.folder, environment }));
   try {
     return await work(stage);
   } finally {
@@ -163,8 +163,8 @@ async function onStage(room, options, title, work) {
   }
 }
 
-async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
-  const program = (name) => path.join(room.folder, `${name}.mjs`);
+async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) {
+  const program = (name) => path.join(sandbox.folder, `${name}.mjs`);
   const [verifier, engine, manyKeys] = ["verify", "engine", "many-keys"].map(program);
   const programs = {
     verify: "scripts/bench/verify.ts",
@@ -172,7 +172,7 @@ async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
     "many-keys": "scripts/bench/many-keys.ts",
   };
   // The folder has no packages next to it.
-  await bundleInto(room.folder, programs);
+  await bundleInto(sandbox.folder, programs);
   const figures = [];
   /** @type {{ small: any, large: any }} */
   const memory = { small: null, large: null };
@@ -192,7 +192,7 @@ async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
 
   if (wanted("memory")) {
     const options = { name: "small", kind: "noise", keys: size.small };
-    await onStage(room, options, "A Consul with the small state", async (stage) => {
+    await onStage(sandbox, options, "A Consul with the small state", async (stage) => {
       memory.small = await withStep("Memory, small archive", (step) =>
         measureMemory({ stage, verifier }, step),
       );
@@ -200,63 +200,63 @@ async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
   }
   if (wanted("crowd")) {
     const options = { name: "crowd", kind: "noise", keys: size.small };
-    await onStage(room, options, "A Consul for the crowd", (stage) =>
+    await onStage(sandbox, options, "A Consul for the crowd", (stage) =>
       add("Many at once", (step) => measureCrowd({ stage }, step)),
     );
   }
   if (wanted("pages")) {
     const options = { name: "pages", kind: "text", keys: size.small };
-    await onStage(room, options, "A Consul for the pages", async (stage) => {
+    await onStage(sandbox, options, "A Consul for the pages", async (stage) => {
       const { row } = await stage.take();
       await add("Opening pages", () => measurePages({ stage, id: row.id, runs }));
     });
   }
   if (wanted("audit")) {
-    const options = { entries: size.auditEntries, folder: room.folder, environment: room.environment() };
+    const options = { entries: size.auditEntries, folder: sandbox.folder, environment: sandbox.environment() };
     await add("The audit log", (step) => measureAudit(options, step));
   }
   if (wanted("history")) {
     const postgresql = { POSTGRESQL_BIN: (await findPostgresql({ say })) ?? "" };
-    const environment = { ...room.environment(), ...postgresql };
-    const options = { snapshots: size.snapshots, folder: room.folder, environment };
+    const environment = { ...sandbox.environment(), ...postgresql };
+    const options = { snapshots: size.snapshots, folder: sandbox.folder, environment };
     await add("A long history", () => measureHistory(options));
   }
   if (wanted("fleet")) {
-    const environment = { ...room.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
-    const options = { ...fleet, programs: await findPostgresql({ say }), folder: room.folder, environment };
+    const environment = { ...sandbox.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
+    const options = { ...fleet, programs: await findPostgresql({ say }), folder: sandbox.folder, environment };
     await add("A year of a fleet", (step) => measureFleet(options, step));
   }
   if (wanted("take-over")) {
     const programs = await findPostgresql({ say });
     if (programs === null) throw new Trouble("PostgreSQL isn't installed.");
-    const options = { runs, folder: room.folder, environment: room.environment(), programs };
+    const options = { runs, folder: sandbox.folder, environment: sandbox.environment(), programs };
     await add("Taking over", () => measureTakeOver(options));
   }
   if (wanted("schedules")) {
-    const options = { ...size, environment: room.environment() };
+    const options = { ...size, environment: sandbox.environment() };
     await add("A thousand schedules", () => measureSchedules(options));
   }
   if (wanted("years")) await add("Made-up years", measureYears);
   if (wanted("live"))
     await add("The live check", () =>
-      measureLive({ runs, sizes: size.liveKeys, environment: room.environment() }),
+      measureLive({ runs, sizes: size.liveKeys, environment: sandbox.environment() }),
     );
   if (wanted("copies")) {
-    const options = { runs, megabytes: size.copied, environment: room.environment() };
+    const options = { runs, megabytes: size.copied, environment: sandbox.environment() };
     await add("Copies in a bucket", () => measureCopies(options));
   }
   if (wanted("keys")) {
-    const file = path.join(room.folder, "many-keys.snap");
+    const file = path.join(sandbox.folder, "many-keys.snap");
     await add("A million keys", (step) => measureKeys({ runs, engine, manyKeys, file }, step));
     const options = { name: "keys", kind: "noise", keys: size.small };
-    await onStage(room, options, "A Consul beside them", (stage) =>
+    await onStage(sandbox, options, "A Consul beside them", (stage) =>
       add("Taking them in", () => measureManyKeys({ stage, file })),
     );
   }
   if (wanted("take", "save", "verify", "upload", "restore", "preflight", "inspect", "compare", "answers")) {
     const options = { name: "figures", kind: "text", keys: size.figures };
-    await onStage(room, options, "A Consul with the state for the figures", async (stage) => {
-      const kit = { stage, runs, wanted, verifier, consulBinary, folder: room.folder };
+    await onStage(sandbox, options, "A Consul with the state for the figures", async (stage) => {
+      const kit = { stage, runs, wanted, verifier, consulBinary, folder: sandbox.folder };
       if (wanted("take")) await add("Taking", (step) => measureTake(kit, step));
       if (wanted("save")) await add("Saving through Snapkeep", (step) => measureSave(kit, step));
       const { row } = await stage.take();
@@ -284,12 +284,12 @@ async function measureAll({ runs, size, fleet, wanted }, room, consulBinary) {
     });
   }
   if (wanted("recover")) {
-    const environment = room.environment();
+    const environment = sandbox.environment();
     await add("Partial restore", () => measurePartialRestore({ runs, keys: size.recovered, environment }));
   }
   if (wanted("memory", "download")) {
     const options = { name: "large", kind: "noise", keys: size.large };
-    await onStage(room, options, "A Consul with the large state", async (stage) => {
+    await onStage(sandbox, options, "A Consul with the large state", async (stage) => {
       if (wanted("memory"))
         memory.large = await withStep("Memory, large archive", (step) =>
           measureMemory({ stage, verifier }, step),
@@ -335,18 +335,18 @@ await runMain(async () => {
   say(
     `${cores} cores, load ${os.loadavg()[0].toFixed(1)}, Node ${process.versions.node}, Consul ${consul.version}`,
   );
-  const room = new TestRoom();
+  const sandbox = new TestSandbox();
   endOnSignals(async () => {
     await stopAll({ graceMs: 3_000 });
-    await room.close(500);
+    await sandbox.close(500);
   });
   try {
-    const result = await measureAll(options, room, consul.path);
+    const result = await measureAll(options, sandbox, consul.path);
     printResult(result);
     if (result.failures.length > 0) process.exitCode = 1;
   } finally {
     await stopAll();
-    await room.close();
+    await sandbox.close();
   }
   say(`\nLoad at the end: ${os.loadavg()[0].toFixed(1)}`);
 });

@@ -8,7 +8,7 @@ import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
 import { checkSecrets } from "./lib/secrets-check.mjs";
 import { addResults, failedOnce, passedOnce, totalLine } from "./lib/test-reports.mjs";
-import { TestRoom } from "./lib/test-room.mjs";
+import { TestSandbox } from "./lib/test-sandbox.mjs";
 import { slowest } from "./lib/test-times.mjs";
 import { firstLines } from "./lib/text.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
@@ -62,8 +62,8 @@ function runAll(chosen, context) {
   });
 }
 
-async function closeRoom(room) {
-  const killed = await room.close();
+async function closeSandbox(sandbox) {
+  const killed = await sandbox.close();
   if (killed.length === 0) return passedOnce();
   const list = killed.map(({ pid, command }) => `${pid} ${command.slice(0, 160)}`).join("\n");
   return failedOnce("nothing left running", `These processes outlived their test and were killed:\n${list}`);
@@ -103,17 +103,17 @@ async function main() {
   await ensureGenerated();
   const { checks } = await import("./lib/checks.mjs");
   const { chosen, filters } = chooseChecks(args, checks);
-  const room = new TestRoom();
+  const sandbox = new TestSandbox();
   endOnSignals(async () => {
     await stopAll({ graceMs: 3_000 });
-    await room.close(500);
+    await sandbox.close(500);
   });
-  const outcomes = await runAll(chosen, { environment: room.environment(), filters });
+  const outcomes = await runAll(chosen, { environment: sandbox.environment(), filters });
   if (chosen.length === checks.length) {
     const name = "no secret in logs and pages";
-    outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, room.evidence) }, {}));
+    outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, sandbox.evidence) }, {}));
   }
-  outcomes.push({ name: "nothing left running", durationMs: 0, result: await closeRoom(room) });
+  outcomes.push({ name: "nothing left running", durationMs: 0, result: await closeSandbox(sandbox) });
   const total = addResults(outcomes.map((outcome) => outcome.result));
   printSummary(outcomes, total, startedAt);
   console.log(totalLine(total));

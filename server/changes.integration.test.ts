@@ -1,25 +1,25 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { changesPath } from "./changes.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 
 beforeAll(async () => {
   consul = await startConsulServer();
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await consul?.stop();
 });
 
-const open = (headers: Record<string, string>) => fetch(`${door.origin}${changesPath}`, { headers });
+const open = (headers: Record<string, string>) => fetch(`${server.origin}${changesPath}`, { headers });
 
 /** Reads until the text so far fits. @returns that text, or null when the stream ended before. */
 async function readUntil({ body }: Response, wanted: (text: string) => boolean): Promise<string | null> {
@@ -34,7 +34,7 @@ async function readUntil({ body }: Response, wanted: (text: string) => boolean):
 }
 
 it("reports the topics changed by a snapshot to every signed-in user, but no contents", async () => {
-  const answer = await open({ cookie: door.cookie });
+  const answer = await open({ cookie: server.cookie });
   expect(answer.headers.get("content-type")).toBe("text/event-stream");
   expect(answer.headers.get("x-accel-buffering")).toBe("no");
   const told = readUntil(answer, (text) => text.includes("snapshots") && text.includes("audit"));
@@ -45,14 +45,14 @@ it("reports the topics changed by a snapshot to every signed-in user, but no con
 
 it("is refused without a session, and ends with it", async () => {
   expect((await open({})).status).toBe(401);
-  const answer = await open({ cookie: door.cookie });
+  const answer = await open({ cookie: server.cookie });
   const rest = readUntil(answer, () => false);
-  await snapkeep.runtime.sessions.signOut(new Headers({ cookie: door.cookie }), {
+  await snapkeep.runtime.sessions.signOut(new Headers({ cookie: server.cookie }), {
     requestId: "req-1",
     address: "127.0.0.1",
     userAgent: null,
     door: "action",
   });
   expect(await rest).toBeNull();
-  expect((await open({ cookie: door.cookie })).status).toBe(401);
+  expect((await open({ cookie: server.cookie })).status).toBe(401);
 });

@@ -7,7 +7,7 @@ import { bytesText } from "#core/kernel/words.ts";
 import type { SnapshotDetail } from "#core/snapshots/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { exchangeRaw } from "#testing/raw-exchange.ts";
 import { type UserCaller, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
@@ -15,7 +15,7 @@ import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let offsetMs = 0;
 /** Larger than the socket buffers, so that a closed connection leaves unsent data. */
 let big: SnapshotDetail;
@@ -28,7 +28,7 @@ beforeAll(async () => {
     consulAddress: consul.server.httpAddress,
     clock: { ...systemClock, nowMs: () => Date.now() + offsetMs },
   });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
   small = await snapkeep.take();
   bytes = readFileSync(snapkeep.archivePath(small.id));
   const values = Array.from({ length: 60 }, (_, index) => index);
@@ -39,12 +39,12 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await consul?.stop();
 });
 
-const ticketFor = async (id: string, user: UserCaller = door.user) =>
+const ticketFor = async (id: string, user: UserCaller = server.user) =>
   (await snapkeep.execute("snapshots.download", { id }, user)).url;
 
 interface Ask {
@@ -53,8 +53,8 @@ interface Ask {
   cookie?: string | null;
 }
 
-function get(url: string, { method = "GET", headers = {}, cookie = door.cookie }: Ask = {}) {
-  return exchangeRaw(`${door.origin}${url}`, {
+function get(url: string, { method = "GET", headers = {}, cookie = server.cookie }: Ask = {}) {
+  return exchangeRaw(`${server.origin}${url}`, {
     method,
     headers: { ...(cookie === null ? {} : { Cookie: cookie }), ...headers },
   });
@@ -182,7 +182,7 @@ describe("a ticket", () => {
   });
 
   it("works only for the user it was created for", async () => {
-    const url = await ticketFor(small.id, { ...door.user, userId: "u-someone-else" });
+    const url = await ticketFor(small.id, { ...server.user, userId: "u-someone-else" });
     expect((await get(url)).status).toBe(403);
   });
 
@@ -195,7 +195,7 @@ describe("a ticket", () => {
 
   it("for a download opens no upload", async () => {
     const url = (await ticketFor(small.id)).replace("/downloads/", "/uploads/");
-    const answer = await get(url, { method: "PUT", headers: { Origin: door.origin } });
+    const answer = await get(url, { method: "PUT", headers: { Origin: server.origin } });
     expect(answer.status).toBe(403);
   });
 
@@ -219,8 +219,8 @@ describe("a browser that goes away in the middle of a download", () => {
   async function readAndLeave(url: string): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       const outgoing: ClientRequest = request(
-        `${door.origin}${url}`,
-        { headers: { Cookie: door.cookie }, agent: false },
+        `${server.origin}${url}`,
+        { headers: { Cookie: server.cookie }, agent: false },
         (answer) => {
           answer.once("data", () => outgoing.destroy());
           answer.on("error", () => undefined);

@@ -8,7 +8,7 @@ import {
 import compression from "compression";
 import { AppError, errorTable, toAppError } from "#core/kernel/errors.ts";
 import type { Runtime } from "#core/runtime/index.ts";
-import { answerConsulClient, isForConsul } from "./consul-door.ts";
+import { answerConsulClient, isForConsul } from "./consul-api.ts";
 import { answerHealth } from "./health.ts";
 import { countAnswer, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";

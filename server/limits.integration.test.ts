@@ -2,27 +2,27 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Load, limits } from "#core/kernel/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { changesPath } from "./changes.ts";
 
 const endpoints = await listEndpoints();
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let token: string;
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
   const made = await snapkeep.execute(
     "tokens.create",
     { name: "ci", grants: [{ role: "administrator" }] },
-    door.user,
+    server.user,
   );
   token = noteSecret(made.text);
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
 });
 
@@ -45,12 +45,12 @@ const connections: Connection[] = [
 it.each(connections)(
   "%s %s is answered with 429 when its user has enough of them",
   async (method, path, load, by) => {
-    const userId = door.user.kind === "person" ? door.user.userId : "";
+    const userId = server.user.kind === "person" ? server.user.userId : "";
     const { each, words } = limits[load];
     const shares = Array.from({ length: each }, () => snapkeep.runtime.limits.take(load, userId));
     const headers: Record<string, string> =
-      by === "cookie" ? { cookie: door.cookie, origin: door.origin } : { authorization: `Bearer ${token}` };
-    const answer = await fetch(`${door.origin}${path}`, {
+      by === "cookie" ? { cookie: server.cookie, origin: server.origin } : { authorization: `Bearer ${token}` };
+    const answer = await fetch(`${server.origin}${path}`, {
       method,
       headers,
       ...(method === "GET" ? {} : { body: "x" }),
@@ -67,7 +67,7 @@ it.each(connections)(
 
 it("three hundred event streams of one user are ten, and a closed one makes room", async () => {
   const open = (signal: AbortSignal) =>
-    fetch(`${door.origin}${changesPath}`, { headers: { cookie: door.cookie }, signal });
+    fetch(`${server.origin}${changesPath}`, { headers: { cookie: server.cookie }, signal });
   const stop = new AbortController();
   const statuses = (await Promise.all(Array.from({ length: 300 }, () => open(stop.signal)))).map(
     ({ status }) => status,

@@ -3,33 +3,33 @@ import { request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { openHttpDoor } from "#testing/http-door.ts";
+import { openTestServer } from "#testing/test-server.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { createMetricsServer } from "./metrics.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let door: Awaited<ReturnType<typeof openHttpDoor>>;
+let server: Awaited<ReturnType<typeof openTestServer>>;
 let token: string;
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
   await snapkeep.take();
   await snapkeep.execute("schedules.save", { clusterId, cron: "0 */6 * * *" });
   token = (
-    await snapkeep.execute("tokens.create", { name: "prometheus", grants: [{ role: "viewer" }] }, door.user)
+    await snapkeep.execute("tokens.create", { name: "prometheus", grants: [{ role: "viewer" }] }, server.user)
   ).text;
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await consul?.stop();
 });
 
 const ask = async (headers: Record<string, string> = {}) => {
-  const answer = await fetch(`${door.origin}/metrics`, { headers });
+  const answer = await fetch(`${server.origin}/metrics`, { headers });
   return { status: answer.status, type: answer.headers.get("content-type"), text: await answer.text() };
 };
 const read = async (): Promise<string> => (await ask({ authorization: `Bearer ${token}` })).text;

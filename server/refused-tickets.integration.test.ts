@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { writeArchive } from "#testing/archive-writer.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { recordSamples } from "#testing/record-samples.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -14,7 +14,7 @@ import { waitFor } from "#testing/wait-for.ts";
 // Errors after a ticket was created, or with an invalid ticket, are recorded in the audit log and the output.
 
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let offsetMs = 0;
 let comparisonId: string;
 const clock = {
@@ -24,7 +24,7 @@ const clock = {
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "", clock, env: { SNAPKEEP_TRUSTED_PROXIES: "1" } });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
   const { id: clusterId } = await snapkeep.execute("clusters.create", {
     name: "own",
     addresses: ["http://127.0.0.1:1"],
@@ -44,7 +44,7 @@ beforeAll(async () => {
   });
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
 });
 
@@ -54,8 +54,8 @@ const fresh = () => {
   addresses += 1;
   return `10.1.0.${addresses}`;
 };
-async function open(url: string, address: string, headers: Record<string, string> = { Cookie: door.cookie }) {
-  const answer = await fetch(`${door.origin}${url}`, {
+async function open(url: string, address: string, headers: Record<string, string> = { Cookie: server.cookie }) {
+  const answer = await fetch(`${server.origin}${url}`, {
     headers: { ...headers, "X-Forwarded-For": address },
   });
   return { status: answer.status, id: answer.headers.get("x-request-id") ?? "", text: await answer.text() };
@@ -72,12 +72,12 @@ const kinds = [
   [
     "audit export",
     "audit.export",
-    (by = door.user) => snapkeep.execute("audit.export", { format: "jsonl" }, by),
+    (by = server.user) => snapkeep.execute("audit.export", { format: "jsonl" }, by),
   ],
   [
     "comparison export",
     "snapshot.exportDifferences",
-    (by = door.user) => snapkeep.execute("comparisons.export", { id: comparisonId }, by),
+    (by = server.user) => snapkeep.execute("comparisons.export", { id: comparisonId }, by),
   ],
 ] as const;
 
@@ -107,7 +107,7 @@ describe.each(kinds)("the ticket of an %s", (_kind, action, ask) => {
 
   it("is rejected for another user, and still works for the right one", async () => {
     const address = fresh();
-    const { url } = await ask({ ...door.user, userId: "u-somebody-else" });
+    const { url } = await ask({ ...server.user, userId: "u-somebody-else" });
     expect(await open(url, address)).toMatchObject({ status: 403 });
     expect(await rowsOf(address)).toMatchObject([
       { action, outcome: "denied", detail: "This link belongs to another user." },
@@ -137,7 +137,7 @@ describe("an export", () => {
           name: "reader",
           grants: [{ role: "administrator" }],
         },
-        door.user,
+        server.user,
       );
       const caller = await snapkeep.runtime.callerOf(
         new Headers({ authorization: `Bearer ${noteSecret(text)}` }),
@@ -162,7 +162,7 @@ describe("an export", () => {
   );
 
   it('of the log is "ok" only after the last byte', async () => {
-    const { url } = await snapkeep.execute("audit.export", { format: "csv" }, door.user);
+    const { url } = await snapkeep.execute("audit.export", { format: "csv" }, server.user);
     const outcomes = async () =>
       (await snapkeep.auditRows()).filter((row) => row.action === "audit.export").map((row) => row.outcome);
     const before = await outcomes();
@@ -175,7 +175,7 @@ describe("an export", () => {
   it("of the log that breaks off is failed in it", async () => {
     fillLog(path.join(snapkeep.dataFolder, "snapkeep.db"));
     const address = fresh();
-    const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, door.user);
+    const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, server.user);
     await readAndLeave(url, address);
     const row = await waitFor("the outcome", async () => (await rowsOf(address)).at(-1) ?? null);
     expect(row).toMatchObject({ action: "audit.export", outcome: "failed" });
@@ -200,8 +200,8 @@ function fillLog(file: string): void {
 
 function readAndLeave(url: string, address: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const headers = { Cookie: door.cookie, "X-Forwarded-For": address };
-    const asked = get(`${door.origin}${url}`, { headers, agent: false }, (answer) => {
+    const headers = { Cookie: server.cookie, "X-Forwarded-For": address };
+    const asked = get(`${server.origin}${url}`, { headers, agent: false }, (answer) => {
       answer.once("data", () => {
         answer.destroy();
         resolve();
@@ -216,14 +216,14 @@ describe("an API token that is no good any more", () => {
     open("/api/v1/audit/export?format=csv", address, { Authorization: `Bearer ${text}` });
   const made = async (lifeDays: number | null) => {
     const input = { name: "ci", grants: [{ role: "viewer" as const }], lifeDays };
-    const { text, token } = await snapkeep.execute("tokens.create", input, door.user);
+    const { text, token } = await snapkeep.execute("tokens.create", input, server.user);
     return { text: noteSecret(text), id: token.id };
   };
 
   it("leaves a row with its name when it is used, one a day however often", async () => {
     const address = fresh();
     const { text, id } = await made(null);
-    await snapkeep.execute("tokens.revoke", { id }, door.user);
+    await snapkeep.execute("tokens.revoke", { id }, server.user);
     const first = await use(text, address);
     expect(first.status).toBe(401);
     for (let i = 0; i < 5; i += 1) await use(text, address);

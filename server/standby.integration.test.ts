@@ -9,7 +9,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { tunnelMarks } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { exchangeRaw } from "#testing/raw-exchange.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
@@ -28,7 +28,7 @@ const proxies = { trustedHops: 1, proxyAddresses: ["127.0.0.64/26", "::1"] };
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let http: TestServer;
 let activeServer: Server;
 let active: string;
 /** A page that shows the address of its client. */
@@ -43,7 +43,7 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress });
   const { runtime } = snapkeep;
-  door = await openHttpDoor(runtime);
+  http = await openTestServer(runtime);
   const withOthers = { ...runtime, web: { ...runtime.web, ...proxies, signForwarded: sign } };
   activeServer = serverWith(createListener(withOthers, pages, { dev: false }));
   acceptTunnels(activeServer, () => sign);
@@ -52,7 +52,7 @@ beforeAll(async () => {
 afterAll(async () => {
   activeServer?.closeAllConnections();
   activeServer?.close();
-  await door?.close();
+  await http?.close();
   await snapkeep?.remove();
   await consul?.stop();
 });
@@ -74,11 +74,11 @@ afterEach(() => {
   server.close();
 });
 
-const headers = () => ({ Cookie: door.cookie, Origin: origin });
+const headers = () => ({ Cookie: http.cookie, Origin: origin });
 
 async function upload(body: Buffer) {
   const input = { fileName: "backup.snap", bytes: body.length };
-  const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, door.user);
+  const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", input, http.user);
   return { url: `${origin}${url}`, snapshotId };
 }
 
@@ -92,7 +92,7 @@ it("hands on uploads, downloads and open streams as they are", async () => {
   expect((await exchangeRaw(url, { method: "PUT", headers: sent, body })).status).toBe(201);
   expect(new TextDecoder().decode((await told)?.value)).not.toBe("");
   expect(readFileSync(snapkeep.archivePath(snapshotId)).equals(body)).toBe(true);
-  const download = await snapkeep.execute("snapshots.download", { id: snapshotId }, door.user);
+  const download = await snapkeep.execute("snapshots.download", { id: snapshotId }, http.user);
   const answer = await fetch(`${origin}${download.url}`, { headers: headers() });
   expect(Number(answer.headers.get("content-length"))).toBe(body.length);
   expect(Buffer.from(await answer.arrayBuffer()).equals(body)).toBe(true);

@@ -9,7 +9,7 @@ import { archiveCases } from "#testing/broken-archives.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { createHold, type Hold } from "#testing/hold.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { exchangeRaw } from "#testing/raw-exchange.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
@@ -17,7 +17,7 @@ import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let hold: Hold;
 let fromConsul: Buffer;
 
@@ -30,12 +30,12 @@ beforeAll(async () => {
     consulAddress: consul.server.httpAddress,
     aroundStore: hold.around,
   });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
 });
 
 afterAll(async () => {
   hold?.release();
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await consul?.stop();
 });
@@ -44,13 +44,13 @@ beforeEach(() => hold.release());
 
 /** The steps before the data is sent: the permission check, the audit entry and the ticket. */
 const begin = (input: Partial<BeginUploadInput> & { bytes: number }) =>
-  snapkeep.execute("snapshots.beginUpload", { fileName: "backup.snap", ...input }, door.user);
+  snapkeep.execute("snapshots.beginUpload", { fileName: "backup.snap", ...input }, server.user);
 
-const headers = () => ({ Cookie: door.cookie, Origin: door.origin });
+const headers = () => ({ Cookie: server.cookie, Origin: server.origin });
 
 async function upload(body: Buffer, input: Partial<BeginUploadInput> = {}) {
   const ticket = await begin({ bytes: Math.max(1, body.length), ...input });
-  const answer = await exchangeRaw(`${door.origin}${ticket.url}`, {
+  const answer = await exchangeRaw(`${server.origin}${ticket.url}`, {
     method: "PUT",
     headers: { ...headers(), "Content-Length": String(body.length) },
     body,
@@ -192,7 +192,7 @@ describe("an archive that doesn't verify", () => {
 describe("a body that isn't as long as was said", () => {
   async function send(body: Buffer, contentLength: number | null, announced: number) {
     const { url, snapshotId } = await begin({ bytes: announced });
-    const answer = await exchangeRaw(`${door.origin}${url}`, {
+    const answer = await exchangeRaw(`${server.origin}${url}`, {
       method: "PUT",
       headers: {
         ...headers(),
@@ -238,10 +238,10 @@ describe("an upload without permission", () => {
   it("without a session is answered 401, and the ticket stays good", async () => {
     const { url } = await begin({ bytes: fromConsul.length });
     const put = (sent: Record<string, string>) =>
-      exchangeRaw(`${door.origin}${url}`, { method: "PUT", headers: sent, body: fromConsul });
-    expect((await put({ Origin: door.origin })).status).toBe(401);
-    expect((await put({ Cookie: door.cookie })).status).toBe(403);
-    expect((await put({ Cookie: door.cookie, Origin: "https://evil.example" })).status).toBe(403);
+      exchangeRaw(`${server.origin}${url}`, { method: "PUT", headers: sent, body: fromConsul });
+    expect((await put({ Origin: server.origin })).status).toBe(401);
+    expect((await put({ Cookie: server.cookie })).status).toBe(403);
+    expect((await put({ Cookie: server.cookie, Origin: "https://evil.example" })).status).toBe(403);
     expect((await put(headers())).status).toBe(201);
     expect((await put(headers())).status).toBe(403);
   });
@@ -250,7 +250,7 @@ describe("an upload without permission", () => {
 /** An upload whose data the test sends itself. */
 async function openUpload(bytes: number) {
   const { url, snapshotId } = await begin({ bytes });
-  const outgoing = request(`${door.origin}${url}`, {
+  const outgoing = request(`${server.origin}${url}`, {
     method: "PUT",
     headers: { ...headers(), "Content-Length": String(bytes) },
     agent: false,
@@ -289,7 +289,7 @@ describe("an upload that doesn't come to its end", () => {
     const { id, outgoing, status, waitForBytes } = await openUpload(fromConsul.length);
     outgoing.write(halfBytes());
     await waitForBytes(halfBytes().length);
-    await snapkeep.execute("snapshots.cancel", { id }, door.user);
+    await snapkeep.execute("snapshots.cancel", { id }, server.user);
     await expectNothingLeft(id, /^Cancelled by grace\. Nothing was stored\.$/);
     outgoing.destroy();
     await status;
@@ -297,12 +297,12 @@ describe("an upload that doesn't come to its end", () => {
 
   it("because the sender sends nothing for too long leaves nothing", async () => {
     // Others keep the usual timeout, so that a busy machine doesn't exceed it.
-    const patient = { snapkeep, door };
+    const patient = { snapkeep, door: server };
     snapkeep = await startRuntime({
       consulAddress: consul.server.httpAddress,
       env: { SNAPKEEP_IDLE_TIMEOUT_MS: "1000" },
     });
-    door = await openHttpDoor(snapkeep.runtime);
+    server = await openTestServer(snapkeep.runtime);
     try {
       const { id, outgoing, status } = await openUpload(fromConsul.length);
       outgoing.write(halfBytes());
@@ -310,9 +310,9 @@ describe("an upload that doesn't come to its end", () => {
       outgoing.destroy();
       await status;
     } finally {
-      await door.close();
+      await server.close();
       await snapkeep.remove();
-      ({ snapkeep, door } = patient);
+      ({ snapkeep, door: server } = patient);
     }
   });
 
@@ -320,7 +320,7 @@ describe("an upload that doesn't come to its end", () => {
     const bytes = 8_000_000;
     const { url, snapshotId } = await begin({ bytes });
     hold.fail(new AppError({ code: "storage_failed", userMessage: "The disk is on fire." }));
-    const answer = await exchangeRaw(`${door.origin}${url}`, {
+    const answer = await exchangeRaw(`${server.origin}${url}`, {
       method: "PUT",
       headers: { ...headers(), "Content-Length": String(bytes) },
       body: seedBytes("noise", bytes),
@@ -338,7 +338,7 @@ describe("an upload that doesn't come to its end", () => {
     expect(snapkeep.archiveFiles().filter((name) => name.startsWith(id))).toEqual([]);
     outgoing.destroy();
     await status;
-    await door.close();
+    await server.close();
     const { dataFolder } = snapkeep;
     snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress, dataFolder });
     await expectNothingLeft(id, /^Snapkeep stopped before the snapshot was complete\. Nothing was stored\.$/);

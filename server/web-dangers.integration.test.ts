@@ -1,27 +1,27 @@
 import { request } from "node:http";
 import { afterEach, describe, expect, it } from "vitest";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime | undefined;
-let door: HttpDoor | undefined;
+let server: TestServer | undefined;
 
 afterEach(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
 });
 
 async function open(env: Record<string, string> = {}) {
   snapkeep = await startRuntime({ consulAddress: "", env });
-  door = await openHttpDoor(snapkeep.runtime);
-  return { snapkeep, door };
+  server = await openTestServer(snapkeep.runtime);
+  return { snapkeep, door: server };
 }
 
 type Answer = { status: number; headers: Record<string, unknown>; text: string };
 
 /** Can also send headers that `fetch` doesn't allow, such as Host. */
 function ask(method: string, path: string, headers: Record<string, string> = {}): Promise<Answer> {
-  const { port } = new URL(door?.origin ?? "");
+  const { port } = new URL(server?.origin ?? "");
   return new Promise((resolve, reject) => {
     const req = request({ host: "127.0.0.1", port, method, path, headers }, (res) => {
       let text = "";
@@ -36,12 +36,12 @@ function ask(method: string, path: string, headers: Record<string, string> = {})
 
 describe("behind a base URL with https", () => {
   it("browsers have to use https from then on, and only pages of the same origin may change anything", async () => {
-    const { door } = await open({ SNAPKEEP_BASE_URL: "https://snapkeep.example" });
+    const { door: server } = await open({ SNAPKEEP_BASE_URL: "https://snapkeep.example" });
     const page = await ask("GET", "/");
     expect(page.headers["strict-transport-security"]).toBe("max-age=31536000; includeSubDomains");
     const change = (origin: string | null, more: Record<string, string> = {}) =>
       ask("PUT", "/stream/uploads/t-1.x", {
-        Cookie: door.cookie,
+        Cookie: server.cookie,
         ...(origin === null ? {} : { Origin: origin }),
         ...more,
       });
@@ -52,7 +52,7 @@ describe("behind a base URL with https", () => {
       ["https://snapkeep.example.evil.example"],
       ["https://evil.example", { Host: "evil.example" }],
       ["https://evil.example", { "X-Forwarded-Host": "evil.example" }],
-      [door.origin],
+      [server.origin],
     ];
     for (const [origin, more] of wrong)
       expect((await change(origin, more)).text, String(origin)).toContain("came from a different origin");
@@ -73,10 +73,10 @@ it("an idle connection stays longer than the 600 s of Google's load balancers", 
 
 describe("without one", () => {
   it("https isn't required, and the page's own host counts, regardless of proxy headers", async () => {
-    const { door } = await open();
+    const { door: server } = await open();
     expect((await ask("GET", "/")).headers["strict-transport-security"]).toBeUndefined();
     const forged = await ask("PUT", "/stream/uploads/t-1.x", {
-      Cookie: door.cookie,
+      Cookie: server.cookie,
       Origin: "https://evil.example",
       "X-Forwarded-Host": "evil.example",
     });
@@ -86,15 +86,15 @@ describe("without one", () => {
 
 /** The logged address of the last request. */
 async function loggedAddress(headers: Record<string, string>): Promise<string | undefined> {
-  const { cookie = "" } = door ?? {};
+  const { cookie = "" } = server ?? {};
   const made = await snapkeep?.execute(
     "snapshots.beginUpload",
     { fileName: "a.snap", bytes: 3 },
-    door?.user,
+    server?.user,
   );
   await ask("PUT", made?.url ?? "", {
     Cookie: cookie,
-    Origin: door?.origin ?? "",
+    Origin: server?.origin ?? "",
     "Content-Length": "0",
     ...headers,
   });
@@ -212,8 +212,8 @@ describe("the Origin", () => {
   });
 
   it("is checked for a request with a cookie, even if a proxy adds a Bearer token to every request", async () => {
-    const { door } = await open();
-    const added = { Authorization: "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x", Cookie: door.cookie };
+    const { door: server } = await open();
+    const added = { Authorization: "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x", Cookie: server.cookie };
     expect((await signIn(added, "/api/v1/snapshots/upload")).status).toBe(403);
   });
 });

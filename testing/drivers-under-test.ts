@@ -13,7 +13,7 @@ import { hasS3, startS3Server } from "./s3-server.ts";
  * A destination of one kind, with a real server if the kind has one, and variants without encryption or with a missing
  * folder or bucket.
  */
-export type DriverRoom = {
+export type DriverFixture = {
   open(signal?: AbortSignal): Promise<RemovableDriver>;
   /** The same without encryption. */
   openBare(): Promise<RemovableDriver>;
@@ -31,7 +31,7 @@ export type DriverUnderTest = {
   suffix: string;
   /** How many objects a list must support. */
   objects: number;
-  start(): Promise<DriverRoom>;
+  start(): Promise<DriverFixture>;
 };
 /** One more than a server returns per page. */
 export const manyObjects = 1_001;
@@ -42,7 +42,7 @@ const openerOf =
   (signal = new AbortController().signal): Promise<RemovableDriver> =>
     openDriver(driverConfig.parse(config), { targets, signal });
 
-async function startFolder(): Promise<DriverRoom> {
+async function startFolder(): Promise<DriverFixture> {
   const folder = makeTempFolder("snapkeep-place-");
   const config = { kind: "folder" as const, path: path.join(folder, "there") };
   mkdirSync(config.path);
@@ -55,7 +55,7 @@ async function startFolder(): Promise<DriverRoom> {
   };
 }
 
-async function startBucket(isLocked: boolean): Promise<DriverRoom> {
+async function startBucket(isLocked: boolean): Promise<DriverFixture> {
   const s3 = await startS3Server();
   await s3.createBucket("copies", { isLocked });
   const proxy = await startFaultProxy({ target: s3.endpoint });
@@ -86,7 +86,7 @@ async function startBucket(isLocked: boolean): Promise<DriverRoom> {
   };
 }
 
-async function startContainer(): Promise<DriverRoom> {
+async function startContainer(): Promise<DriverFixture> {
   const azure = await startAzureServer();
   await azure.createContainer("copies");
   const proxy = await startFaultProxy({ target: new URL(azure.endpoint).origin });
@@ -105,13 +105,13 @@ async function startContainer(): Promise<DriverRoom> {
 }
 
 /** Adds encryption to any destination. */
-async function encrypted(room: DriverRoom): Promise<DriverRoom> {
+async function encrypted(fixture: DriverFixture): Promise<DriverFixture> {
   const identity = await generateX25519Identity();
   const keys = { identities: [identity], recipients: [await identityToRecipient(identity)] };
   return {
-    ...room,
-    open: async (signal) => createEncryptingDriver(await room.open(signal), keys),
-    openMissing: async () => createEncryptingDriver(await room.openMissing(), keys),
+    ...fixture,
+    open: async (signal) => createEncryptingDriver(await fixture.open(signal), keys),
+    openMissing: async () => createEncryptingDriver(await fixture.openMissing(), keys),
   };
 }
 

@@ -7,7 +7,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { becomeActive, buildRuntime } from "#core/runtime/index.ts";
 import { migrationsFolder } from "./fresh-records.ts";
 import { createHold } from "./hold.ts";
-import { openHttpDoor } from "./http-door.ts";
+import { openTestServer } from "./test-server.ts";
 import type { FromServer, ToServer } from "./killable-messages.ts";
 import { testRequest } from "./runtime.ts";
 
@@ -31,7 +31,7 @@ async function main(): Promise<void> {
     aroundStore: hold.around,
     lease: lease ?? undefined,
   });
-  const door = await openHttpDoor(runtime);
+  const server = await openTestServer(runtime);
 
   async function obey(order: ToServer): Promise<unknown> {
     switch (order.kind) {
@@ -43,7 +43,7 @@ async function main(): Promise<void> {
       case "sweep":
         return runtime.sweep();
       case "stop":
-        await door.close();
+        await server.close();
         await runtime.stop();
         return lease?.release();
       default:
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
       },
     );
   });
-  tell({ kind: "ready", origin: door.origin, cookie: door.cookie, user: door.user });
+  tell({ kind: "ready", origin: server.origin, cookie: server.cookie, user: server.user });
 }
 
 process.on("disconnect", () => process.exit(0));

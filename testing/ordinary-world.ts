@@ -18,12 +18,12 @@ import { restoreFromDestination } from "#core/runtime/backup/from-destination.ts
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "./consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "./consul-http.ts";
 import { joinWan } from "./consul-wan.ts";
-import { copyDataFolder, rebootHost } from "./copy-room.ts";
+import { copyDataFolder, rebootHost } from "./copy-fixture.ts";
 import { datedArchive } from "./dated-archive.ts";
 import { createHold } from "./hold.ts";
 import { startKillableServer } from "./killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
-import { writeKeys } from "./partial-restore-room.ts";
+import { writeKeys } from "./partial-restore-fixture.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "./runtime.ts";
 import { copyTestDatabase } from "./test-records.ts";
 
@@ -57,7 +57,7 @@ async function decrypt(bytes: Buffer, keys: readonly string[]): Promise<Uint8Arr
 
 /** A Snapkeep with unmountable disks, an older database that can be restored, and a controllable clock. */
 export async function startOrdinaryWorld(consul: SingleServer) {
-  const room = makeTempFolder("snapkeep-world-");
+  const fixture = makeTempFolder("snapkeep-world-");
   const dataFolder = newDataFolder();
   let wallMs = Date.now();
   let passedMs = 0;
@@ -67,9 +67,9 @@ export async function startOrdinaryWorld(consul: SingleServer) {
   const hold = createHold();
   const options = () => ({ consulAddress: "", dataFolder, env, aroundStore: hold.around });
   let snapkeep: TestRuntime = await startRuntime({ ...options(), clock });
-  const mountPoint = (disk: Disk): string => path.join(room, disk);
-  const aside = (disk: Disk): string => path.join(room, `${disk}.aside`);
-  const oldDatabase = path.join(room, "old-database");
+  const mountPoint = (disk: Disk): string => path.join(fixture, disk);
+  const aside = (disk: Disk): string => path.join(fixture, `${disk}.aside`);
+  const oldDatabase = path.join(fixture, "old-database");
   for (const disk of disks) mkdirSync(mountPoint(disk));
   let oldEnv = env;
   /** The recovery kits of each destination, latest last. */
@@ -216,7 +216,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
      * @param isAlone the first instance is off meanwhile, as in a rehearsal.
      */
     async tryWithCopy(hours: number, { isAlone = false } = {}): Promise<void> {
-      const copy = path.join(room, "test-instance");
+      const copy = path.join(fixture, "test-instance");
       if (isAlone) await snapkeep.stop();
       copyDataFolder(dataFolder, copy);
       const other = await startRuntime({ ...options(), dataFolder: copy, clock });
@@ -253,7 +253,7 @@ export async function startOrdinaryWorld(consul: SingleServer) {
     async end(): Promise<void> {
       await snapkeep.remove();
       if (second !== null) await world.loseDatacenter();
-      removeTempFolder(room);
+      removeTempFolder(fixture);
     },
   };
   return world;

@@ -19,11 +19,11 @@ const untouched: Record<string, string> = {
 
 /** Replaces a page that failed. The navigation stays. */
 export default function ConsolePageError(props: { error: Error; reset: () => void }) {
-  const room = usePathname().split("/")[1] ?? "";
+  const section = usePathname().split("/")[1] ?? "";
   return (
     <BrokenPage
       title="This page crashed"
-      untouched={untouched[room] ?? "This doesn't affect running snapshots and restores."}
+      untouched={untouched[section] ?? "This doesn't affect running snapshots and restores."}
       {...props}
     />
   );

@@ -27,7 +27,7 @@ export const cookiePrefixOf = (baseUrl: string): string =>
 const serverOnly = { input: false } as const;
 
 /** Functions that the library lacks. They have no path, so only the server can call them. */
-const doors = {
+const serverOnlyPlugin = {
   id: "snapkeep-doors",
   endpoints: {
     /** Starts a session for a user who signed in with a passkey. */
@@ -141,7 +141,7 @@ export function createAuth(deps: {
         maxUsernameLength: 40,
       }),
       twoFactor({ issuer: "Snapkeep", twoFactorCookieMaxAge: 300 }),
-      doors,
+      serverOnlyPlugin,
       genericOAuth({ config: deps.provider === null ? [] : [deps.provider] }),
     ],
   });

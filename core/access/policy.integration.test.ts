@@ -1,7 +1,7 @@
 import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/access-room.ts";
+import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/access-fixture.ts";
 import { createOidcBrowser } from "#testing/oidc-browser.ts";
 import { type OidcUser, type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
 import {

@@ -7,7 +7,7 @@ import {
   password,
   type TestAccess,
   verdict,
-} from "#testing/access-room.ts";
+} from "#testing/access-fixture.ts";
 import { createOidcBrowser } from "#testing/oidc-browser.ts";
 import { type OidcProvider, oidcClient, oidcUsers, startOidcProvider } from "#testing/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
@@ -17,7 +17,7 @@ import type { AccessDeps, AccessService } from "./service.ts";
 const baseUrl = "http://127.0.0.1:8680";
 const backTo = `${baseUrl}${callbackPath}`;
 let okta: OidcProvider;
-let room: TestAccess;
+let fixture: TestAccess;
 
 const settings = (more: Partial<OidcSettings> = {}): OidcSettings => ({
   issuer: okta.issuer,
@@ -46,11 +46,11 @@ beforeAll(async () => {
 afterAll(() => okta?.remove());
 beforeEach(async () => {
   Object.assign(okta.people, oidcUsers());
-  room = await openAccess({ baseUrl, oidc: settings(), findCluster });
+  fixture = await openAccess({ baseUrl, oidc: settings(), findCluster });
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
-async function away(access: AccessService = room.access, next = "/snapshots?state=failed") {
+async function away(access: AccessService = fixture.access, next = "/snapshots?state=failed") {
   const begun = await access.provider?.begin(next, new Headers());
   if (begun === undefined) throw new Error("There is no provider.");
   return { url: begun.url, browser: browserAfter(begun) };
@@ -63,7 +63,7 @@ async function roundTrip(login: string, access?: AccessService) {
   return { browser, query: back.search.slice(1) };
 }
 
-async function finish(query: string, browser: Headers, access: AccessService = room.access) {
+async function finish(query: string, browser: Headers, access: AccessService = fixture.access) {
   const outcome = await access.provider?.finish(query, browser, address);
   if (outcome === undefined) throw new Error("There is no provider.");
   return outcome;
@@ -80,7 +80,7 @@ async function signedIn(login: string) {
   return outcome;
 }
 const nobodyCameIn = async () => {
-  expect(await room.db.prisma.session.count()).toBe(0);
+  expect(await fixture.db.prisma.session.count()).toBe(0);
 };
 
 describe("signing in with the identity provider", () => {
@@ -108,19 +108,19 @@ describe("signing in with the identity provider", () => {
       signedInWith: "Okta",
     });
     expect(next).toBe("/snapshots?state=failed");
-    expect(await room.access.authenticate(browserAfter({ setCookies }))).toEqual(caller);
-    const [user] = await room.access.users.list(null);
+    expect(await fixture.access.authenticate(browserAfter({ setCookies }))).toEqual(caller);
+    const [user] = await fixture.access.users.list(null);
     expect(user).toMatchObject({
       grantsFrom: "group sre-leads",
       ways: { password: false, provider: "Okta" },
       lastSignInAt: expect.stringMatching(/Z$/),
     });
-    expect((await room.db.prisma.session.findFirst())?.ipAddress).toBe(address);
+    expect((await fixture.db.prisma.session.findFirst())?.ipAddress).toBe(address);
   });
 
   it("keeps no token of the provider, in no column", async () => {
     await signedIn("grace");
-    const [account] = await room.db.prisma.account.findMany();
+    const [account] = await fixture.db.prisma.account.findMany();
     expect(account).toMatchObject({ accessToken: null, refreshToken: null, idToken: null, password: null });
     expect(account?.accountId).toBe(`${okta.issuer} sub-of-grace`);
   });
@@ -136,9 +136,9 @@ describe("signing in with the identity provider", () => {
       { role: "restorer", clusterId: "c-prod", datacenter: "dc1" },
     ]);
     // The earlier session has the same roles as the new one.
-    const earlier = await room.access.authenticate(browserAfter(first));
+    const earlier = await fixture.access.authenticate(browserAfter(first));
     expect(earlier?.grants).toEqual(second.caller.grants);
-    expect(await room.db.prisma.user.count()).toBe(1);
+    expect(await fixture.db.prisma.user.count()).toBe(1);
   });
 
   it("records every change of the roles, and gives none that can't be recorded", async () => {
@@ -148,7 +148,7 @@ describe("signing in with the identity provider", () => {
       if (fault !== null) throw fault;
       noted.push({ name, from, before: before.grants, after: after.grants });
     };
-    const access = room.build({ noteGroupRoles });
+    const access = fixture.build({ noteGroupRoles });
     const name = "linus@acme.example";
     const operator = [everywhere("operator")];
     await signIn("linus", access);
@@ -163,11 +163,11 @@ describe("signing in with the identity provider", () => {
     Object.assign(okta.people.linus ?? {}, { groups: ["sre-leads"] });
     fault = new Error("The log can't be written.");
     expect(await signIn("linus", access)).toHaveProperty("problem");
-    expect(await room.access.users.list(null)).toMatchObject([{ name, grants: [] }]);
+    expect(await fixture.access.users.list(null)).toMatchObject([{ name, grants: [] }]);
   });
 
   it("follows a new e-mail address by the subject, and is never joined to a local account of that name", async () => {
-    const ada = await room.addUser("grace", "viewer");
+    const ada = await fixture.addUser("grace", "viewer");
     const first = await signedIn("grace");
     expect(first.caller.userId).not.toBe(ada);
     expect(first.caller.name).toContain("@");
@@ -183,7 +183,7 @@ describe("signing in with the identity provider", () => {
 describe("users of the identity provider are rejected", () => {
   it("when no group of theirs has a role, without an account made for them", async () => {
     expect(await signIn("mallory")).toMatchObject({ problem: "groups", who: "mallory@acme.example" });
-    expect(await room.db.prisma.user.count()).toBe(0);
+    expect(await fixture.db.prisma.user.count()).toBe(0);
     await nobodyCameIn();
   });
 
@@ -196,7 +196,7 @@ describe("users of the identity provider are rejected", () => {
     await signedIn("linus");
     Object.assign(okta.people.linus ?? {}, { groups: [] });
     expect(await signIn("linus")).toMatchObject({ problem: "groups" });
-    const lenient = room.build({ oidc: settings({ defaultRole: "viewer" }) });
+    const lenient = fixture.build({ oidc: settings({ defaultRole: "viewer" }) });
     expect(await signIn("linus", lenient)).toMatchObject({ caller: { grants: [everywhere("viewer")] } });
   });
 
@@ -208,9 +208,9 @@ describe("users of the identity provider are rejected", () => {
     };
     Object.assign(okta.people.linus ?? {}, cut);
     expect(await signIn("linus")).toMatchObject({ problem: "many-groups" });
-    const lenient = room.build({ oidc: settings({ defaultRole: "viewer" }) });
+    const lenient = fixture.build({ oidc: settings({ defaultRole: "viewer" }) });
     await signIn("linus", lenient);
-    const [linus] = await room.db.prisma.user.findMany();
+    const [linus] = await fixture.db.prisma.user.findMany();
     expect(linus?.grantsFrom).toMatch(/^default role, since .* didn't send the groups: too many$/);
   });
 
@@ -222,13 +222,13 @@ describe("users of the identity provider are rejected", () => {
     async (problem, change) => {
       const { caller, setCookies } = await signedIn("linus");
       const other = await signedIn("grace");
-      expect(await room.access.grantsOfUser(caller.userId)).toEqual([everywhere("operator")]);
+      expect(await fixture.access.grantsOfUser(caller.userId)).toEqual([everywhere("operator")]);
       Object.assign(okta.people.linus ?? {}, change);
       expect(await signIn("linus")).toMatchObject({ problem });
-      expect(await room.access.authenticate(browserAfter({ setCookies }))).toBeNull();
-      expect(await room.access.grantsOfUser(caller.userId)).toEqual([]);
+      expect(await fixture.access.authenticate(browserAfter({ setCookies }))).toBeNull();
+      expect(await fixture.access.grantsOfUser(caller.userId)).toEqual([]);
       // Other users keep their roles, and this user gets them again with the next sign-in.
-      expect(await room.access.authenticate(browserAfter(other))).toEqual(other.caller);
+      expect(await fixture.access.authenticate(browserAfter(other))).toEqual(other.caller);
       Object.assign(okta.people, oidcUsers());
       expect((await signedIn("linus")).caller).toEqual({
         ...caller,
@@ -253,7 +253,7 @@ describe("users of the identity provider are rejected", () => {
   it("with an address of which a provider like Microsoft Entra says nothing, until an administrator vouches for it", async () => {
     const { grace } = okta.people;
     delete grace?.email_verified;
-    const trusting = room.build({ oidc: settings({ trustEmail: true }) });
+    const trusting = fixture.build({ oidc: settings({ trustEmail: true }) });
     expect(await signIn("grace")).toMatchObject({ problem: "domain" });
     expect(await signIn("grace", trusting)).toMatchObject({ caller: { role: "administrator" } });
     for (const change of [{ email: "grace@elsewhere.example" }, { email_verified: false }]) {
@@ -266,9 +266,9 @@ describe("users of the identity provider are rejected", () => {
 
   it("when they are disabled here", async () => {
     const { caller, setCookies } = await signedIn("grace");
-    await room.addUser("ada", "administrator");
-    await room.db.transaction((tx) => room.access.users.disable(caller.userId, tx));
-    expect(await room.access.authenticate(browserAfter({ setCookies }))).toBeNull();
+    await fixture.addUser("ada", "administrator");
+    await fixture.db.transaction((tx) => fixture.access.users.disable(caller.userId, tx));
+    expect(await fixture.access.authenticate(browserAfter({ setCookies }))).toBeNull();
     expect(await signIn("grace")).toMatchObject({ problem: "disabled" });
     await nobodyCameIn();
   });
@@ -290,7 +290,7 @@ describe("users of the identity provider are rejected", () => {
     const { browser, query } = await roundTrip("grace");
     expect(await finish(query, browser)).toHaveProperty("caller");
     expect(await finish(query, browser)).toMatchObject({ problem: "expired" });
-    expect(await room.db.prisma.session.count()).toBe(1);
+    expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
   it("with a code from another user's sign-in, because this browser has no verifier for it", async () => {
@@ -315,10 +315,10 @@ describe("while the identity provider is down", () => {
   afterEach(() => okta.start());
 
   it("local accounts can sign in, and the provider's button shows the problem", async () => {
-    await room.addUser("ada", "administrator");
+    await fixture.addUser("ada", "administrator");
     await okta.stop();
-    expect(room.access.offer).toMatchObject({ provider: "Okta", localSignIn: "all" });
-    expect(await verdict(room.signIn("ada"))).toBe("ok");
+    expect(fixture.access.offer).toMatchObject({ provider: "Okta", localSignIn: "all" });
+    expect(await verdict(fixture.signIn("ada"))).toBe("ok");
     expect(await verdict(away())).toBe("conflict: Okta is not responding. Local accounts still work.");
     await okta.start();
     expect(await signIn("grace")).toHaveProperty("caller");
@@ -334,14 +334,14 @@ describe("while the identity provider is down", () => {
   });
 
   it("with local sign-in for break-glass accounts alone, the others are sent to the provider", async () => {
-    const access = room.build({ localSignIn: "break-glass" });
-    await room.addUser("ada", "administrator");
-    await room.addUser("bob", "administrator");
+    const access = fixture.build({ localSignIn: "break-glass" });
+    await fixture.addUser("ada", "administrator");
+    await fixture.addUser("bob", "administrator");
     const local = (username: string) =>
       verdict(access.signIn({ username, password }, new Headers(), address));
     // No user is marked for emergencies yet, so the setting locks out nobody.
     expect(await local("bob")).toBe("ok");
-    await room.addUser("glass", "administrator", { breakGlass: true });
+    await fixture.addUser("glass", "administrator", { breakGlass: true });
     expect(await local("bob")).toBe(
       "forbidden: Only break-glass accounts can sign in with a password. Continue with Okta.",
     );
@@ -351,6 +351,6 @@ describe("while the identity provider is down", () => {
 
 it("another issuer's discovery document is not believed", async () => {
   const { port } = new URL(okta.issuer);
-  const access = room.build({ oidc: settings({ issuer: `http://localhost:${port}` }) });
+  const access = fixture.build({ oidc: settings({ issuer: `http://localhost:${port}` }) });
   expect(await verdict(away(access))).toBe("conflict: Okta is not responding. Local accounts still work.");
 });

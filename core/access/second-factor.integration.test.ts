@@ -8,7 +8,7 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-room.ts";
+} from "#testing/access-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { SignInAnswer } from "./sign-in.ts";
 
@@ -16,21 +16,21 @@ const wrong = "unauthenticated: This code is wrong or has already been used. Eac
 const tooLong = "unauthenticated: This sign-in has expired. Enter your password again.";
 const periodMs = 30_000;
 
-let room: TestAccess;
+let fixture: TestAccess;
 let userId: string;
 let app: TOTP;
 let recoveryCodes: string[];
 
 beforeEach(async () => {
-  room = await openAccess();
-  userId = await room.addUser("ada", "administrator");
-  const { secondFactor } = room.access.own;
-  const begun = await room.db.transaction((tx) => secondFactor.begin(userId, "ada", tx));
+  fixture = await openAccess();
+  userId = await fixture.addUser("ada", "administrator");
+  const { secondFactor } = fixture.access.own;
+  const begun = await fixture.db.transaction((tx) => secondFactor.begin(userId, "ada", tx));
   app = new TOTP({ secret: Secret.fromBase32(begun.secret), algorithm: "SHA1", digits: 6, period: 30 });
   await notAtAnEdge();
-  recoveryCodes = await room.db.transaction((tx) => secondFactor.confirm(userId, codeNow(-1), tx));
+  recoveryCodes = await fixture.db.transaction((tx) => secondFactor.confirm(userId, codeNow(-1), tx));
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 /** The sign-in library uses the real time, so the current code has to stay valid during the test. */
 const notAtAnEdge = () =>
@@ -40,40 +40,40 @@ const notAtAnEdge = () =>
 const codeNow = (steps = 0) => app.generate({ timestamp: Date.now() + steps * periodMs });
 
 async function firstStep(): Promise<Headers> {
-  const answer = await room.signIn("ada");
+  const answer = await fixture.signIn("ada");
   expect(answer).toMatchObject({ next: "code", caller: null });
   return browserAfter(answer);
 }
 const withCode = (browser: Headers, code: string, from = address) =>
-  room.access.secondFactor({ code }, browser, from);
+  fixture.access.secondFactor({ code }, browser, from);
 const withRecovery = (browser: Headers, recoveryCode: string) =>
-  room.access.secondFactor({ recoveryCode }, browser, address);
+  fixture.access.secondFactor({ recoveryCode }, browser, address);
 
 describe("an authenticator app", () => {
   it("is set up by a link that apps read, a picture of it, and one right code", async () => {
-    const bob = await room.addUser("bob");
-    const { secondFactor } = room.access.own;
-    const begun = await room.db.transaction((tx) => secondFactor.begin(bob, "bob", tx));
+    const bob = await fixture.addUser("bob");
+    const { secondFactor } = fixture.access.own;
+    const begun = await fixture.db.transaction((tx) => secondFactor.begin(bob, "bob", tx));
     const link = new URL(begun.uri);
     expect(link.protocol).toBe("otpauth:");
     expect(link.searchParams.get("secret")).toBe(begun.secret);
     expect(begun.secret).toMatch(/^[A-Z2-7]{32}$/);
     expect(begun.qr.path).toMatch(/^(?:M\d+ \d+h\d+v1H\d+z)+$/);
     const confirm = (code: string) =>
-      verdict(room.db.transaction((tx) => secondFactor.confirm(bob, code, tx)));
+      verdict(fixture.db.transaction((tx) => secondFactor.confirm(bob, code, tx)));
     expect(await confirm("000000")).toMatch(/^invalid_input: This code is wrong/);
     // The code isn't required before the setup is confirmed.
-    expect((await room.signIn("bob")).next).toBe("done");
+    expect((await fixture.signIn("bob")).next).toBe("done");
   });
 
   it("is requested after the password, which alone doesn't create a session", async () => {
     const browser = await firstStep();
-    expect(await room.db.prisma.session.count()).toBe(0);
-    expect(await room.access.authenticate(browser)).toBeNull();
-    expect((await room.access.pendingSecondFactor(browser))?.name).toBe("ada");
+    expect(await fixture.db.prisma.session.count()).toBe(0);
+    expect(await fixture.access.authenticate(browser)).toBeNull();
+    expect((await fixture.access.pendingSecondFactor(browser))?.name).toBe("ada");
     const { caller, cookies } = sessionOf(await withCode(browser, codeNow()));
     expect(caller).toMatchObject({ name: "ada", signedInWith: "password and code" });
-    expect(await room.access.authenticate(cookies)).toEqual(caller);
+    expect(await fixture.access.authenticate(cookies)).toEqual(caller);
   });
 
   it("shows codes that work once, also in another browser, and an older one never again", async () => {
@@ -89,7 +89,7 @@ describe("an authenticator app", () => {
     const browsers = [await firstStep(), await firstStep()];
     const verdicts = await Promise.all(browsers.map((browser) => verdict(withCode(browser, codeNow()))));
     expect(verdicts.sort()).toEqual(["ok", wrong]);
-    expect(await room.db.prisma.session.count()).toBe(1);
+    expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
   it("is not guessed: five wrong codes end it there, the right one included", async () => {
@@ -111,14 +111,14 @@ describe("an authenticator app", () => {
 
   it("is only asked for after the password, and in the same browser", async () => {
     expect(await verdict(withCode(new Headers(), codeNow()))).toBe(tooLong);
-    await room.addUser("bob");
-    const bob = sessionOf(await room.signIn("bob"));
+    await fixture.addUser("bob");
+    const bob = sessionOf(await fixture.signIn("bob"));
     expect(await verdict(withCode(bob.cookies, codeNow()))).toBe(tooLong);
   });
 
   it("isn't replaced by another user's session in the same browser", async () => {
-    await room.addUser("bob");
-    const bob = sessionOf(await room.signIn("bob"));
+    await fixture.addUser("bob");
+    const bob = sessionOf(await fixture.signIn("bob"));
     const pending = await firstStep();
     const both = new Headers({ cookie: `${bob.cookies.get("cookie")}; ${pending.get("cookie")}` });
     const { caller } = sessionOf(await withCode(both, codeNow()));
@@ -126,7 +126,7 @@ describe("an authenticator app", () => {
   });
 
   it("leaves neither its secret nor a recovery code to be read in the records", async () => {
-    const row = await room.db.prisma.twoFactor.findFirst();
+    const row = await fixture.db.prisma.twoFactor.findFirst();
     const stored = JSON.stringify(row);
     expect(stored).not.toContain(app.secret.base32);
     for (const code of recoveryCodes) expect(stored).not.toContain(code);
@@ -140,7 +140,7 @@ describe("a recovery code", () => {
     const typed = ` ${first.toUpperCase().replace("-", " ")} `;
     expect(sessionOf(await withRecovery(await firstStep(), typed)).caller.name).toBe("ada");
     expect(await verdict(withRecovery(await firstStep(), first))).toBe(wrong);
-    expect(await room.access.own.secondFactor.recoveryCodesLeft(userId)).toBe(9);
+    expect(await fixture.access.own.secondFactor.recoveryCodesLeft(userId)).toBe(9);
     expect((await withRecovery(await firstStep(), second)).next).toBe("done");
   });
 
@@ -149,12 +149,12 @@ describe("a recovery code", () => {
     const [code = ""] = recoveryCodes;
     const answers = await Promise.allSettled(browsers.map((browser) => withRecovery(browser, code)));
     expect(answers.filter((one) => one.status === "fulfilled")).toHaveLength(1);
-    expect(await room.db.prisma.session.count()).toBe(1);
+    expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
   it("is worthless after new ones were made", async () => {
-    const { secondFactor } = room.access.own;
-    const fresh = await room.db.transaction((tx) => secondFactor.newRecoveryCodes(userId, tx));
+    const { secondFactor } = fixture.access.own;
+    const fresh = await fixture.db.transaction((tx) => secondFactor.newRecoveryCodes(userId, tx));
     expect(await verdict(withRecovery(await firstStep(), recoveryCodes[0] ?? ""))).toBe(wrong);
     expect((await withRecovery(await firstStep(), fresh[0] ?? "")).next).toBe("done");
   });
@@ -163,17 +163,17 @@ describe("a recovery code", () => {
 describe("a one-time password", () => {
   const own = "my own pass phrase";
   const signIn = (given: string, newPassword?: string): Promise<SignInAnswer> =>
-    room.access.signIn({ username: "bob", password: given, newPassword }, new Headers(), address);
+    fixture.access.signIn({ username: "bob", password: given, newPassword }, new Headers(), address);
   let given: string;
   beforeEach(async () => {
-    given = await room.addNewcomer("bob");
+    given = await fixture.addNewcomer("bob");
   });
 
   it("begins no session before another one is chosen, and never works again", async () => {
     expect(await signIn(given)).toEqual({ next: "password", caller: null, setCookies: [] });
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await fixture.db.prisma.session.count()).toBe(0);
     expect(await verdict(signIn(given, given))).toMatch(/^invalid_input: This is your current password/);
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await fixture.db.prisma.session.count()).toBe(0);
     expect(sessionOf(await signIn(given, own)).caller.name).toBe("bob");
     expect(await verdict(signIn(given))).toMatch(/^unauthenticated/);
     expect((await signIn(own)).next).toBe("done");
@@ -183,29 +183,29 @@ describe("a one-time password", () => {
     const all = await Promise.allSettled([signIn(given, own), signIn(given, `${own} too`), signIn(given)]);
     const sessions = all.filter((one) => one.status === "fulfilled" && one.value.next === "done");
     expect(sessions).toHaveLength(1);
-    expect(await room.db.prisma.session.count()).toBe(1);
+    expect(await fixture.db.prisma.session.count()).toBe(1);
   });
 
   it("is valid for seven days", async () => {
-    room.pass(7 * 24 * 3_600_000);
+    fixture.pass(7 * 24 * 3_600_000);
     expect(await verdict(signIn(given, own))).toBe(
       "forbidden: This one-time password has expired after 7 days. Ask an administrator for a new one.",
     );
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
   it("can only be changed with the code of the authenticator app, too", async () => {
-    const again = await room.resetPassword("ada");
+    const again = await fixture.resetPassword("ada");
     const step = (newPassword?: string) =>
-      room.access.signIn({ username: "ada", password: again, newPassword }, new Headers(), address);
+      fixture.access.signIn({ username: "ada", password: again, newPassword }, new Headers(), address);
     expect((await step()).next).toBe("password");
     const answer = await step(own);
     expect(answer.next).toBe("code");
-    expect(await verdict(room.signIn("ada", own))).toMatch(/^unauthenticated/);
+    expect(await verdict(fixture.signIn("ada", own))).toMatch(/^unauthenticated/);
     const browser = browserAfter(answer);
     const input = { code: codeNow(), newPassword: own };
-    expect((await room.access.secondFactor(input, browser, address)).next).toBe("done");
-    expect((await room.signIn("ada", own)).next).toBe("code");
+    expect((await fixture.access.secondFactor(input, browser, address)).next).toBe("done");
+    expect((await fixture.signIn("ada", own)).next).toBe("code");
     expect(password).not.toBe(own);
   });
 });

@@ -11,22 +11,22 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-room.ts";
+} from "#testing/access-fixture.ts";
 
-let room: TestAccess;
+let fixture: TestAccess;
 beforeEach(async () => {
-  room = await openAccess();
+  fixture = await openAccess();
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 async function setupToken(): Promise<string> {
-  const token = await room.access.prepareSetup();
+  const token = await fixture.access.prepareSetup();
   if (token === null) throw new Error("Somebody can sign in already.");
   return token;
 }
 
 const setUp = (token: string, username = "ada", from = address) =>
-  room.access.createFirstAdmin({ setupToken: token, username, password }, new Headers(), from);
+  fixture.access.createFirstAdmin({ setupToken: token, username, password }, new Headers(), from);
 
 const wrongWords = "unauthenticated: Wrong username or password.";
 const wrongToken = "unauthenticated: Wrong setup token. Find it in Snapkeep's output from the last start.";
@@ -34,12 +34,12 @@ const setUpAlready = "unauthenticated: Snapkeep is already set up. Sign in.";
 
 describe("before the first administrator", () => {
   it("nobody can sign in, because there is no account, not even a default one", async () => {
-    expect(await room.access.setupNeeded()).toBe(true);
-    expect(await room.db.prisma.user.count()).toBe(0);
-    expect(await room.db.prisma.account.count()).toBe(0);
+    expect(await fixture.access.setupNeeded()).toBe(true);
+    expect(await fixture.db.prisma.user.count()).toBe(0);
+    expect(await fixture.db.prisma.account.count()).toBe(0);
     for (const name of ["admin", "root", "snapkeep"]) {
       for (const given of ["admin", "snapkeep", password]) {
-        expect(await verdict(room.signIn(name, given, `${name}-${given}`))).toBe(wrongWords);
+        expect(await verdict(fixture.signIn(name, given, `${name}-${given}`))).toBe(wrongWords);
       }
     }
   });
@@ -49,10 +49,10 @@ describe("before the first administrator", () => {
     const { caller } = await setUp(token);
     expect(caller).toMatchObject({ kind: "person", name: "ada", role: "administrator" });
     expect(await verdict(setUp(token, "eve"))).toBe(setUpAlready);
-    expect(await room.access.prepareSetup()).toBeNull();
-    expect(await room.access.setupNeeded()).toBe(false);
+    expect(await fixture.access.prepareSetup()).toBeNull();
+    expect(await fixture.access.setupNeeded()).toBe(false);
     expect(
-      await room.db.prisma.user.findMany({ select: { username: true, grantsJson: true, grantsFrom: true } }),
+      await fixture.db.prisma.user.findMany({ select: { username: true, grantsJson: true, grantsFrom: true } }),
     ).toEqual([
       { username: "ada", grantsJson: JSON.stringify([everywhere("administrator")]), grantsFrom: "setup" },
     ]);
@@ -66,14 +66,14 @@ describe("before the first administrator", () => {
     ]);
     expect(verdicts.filter((one) => one === "ok")).toHaveLength(1);
     expect(verdicts.find((one) => one !== "ok")).toBe(setUpAlready);
-    expect(await room.db.prisma.user.count()).toBe(1);
+    expect(await fixture.db.prisma.user.count()).toBe(1);
   });
 
   it("a wrong token is refused and leaves the right one good", async () => {
     const token = await setupToken();
     expect(await verdict(setUp("wrong"))).toBe(wrongToken);
     expect(await verdict(setUp(`${token}x`))).toBe(wrongToken);
-    expect(await room.db.prisma.user.count()).toBe(0);
+    expect(await fixture.db.prisma.user.count()).toBe(0);
     expect(await verdict(setUp(token))).toBe("ok");
   });
 
@@ -86,7 +86,7 @@ describe("before the first administrator", () => {
 
   it("the token is not stored, only its hash", async () => {
     const token = await setupToken();
-    const [row] = await room.db.prisma.setting.findMany();
+    const [row] = await fixture.db.prisma.setting.findMany();
     expect(row?.value).toMatch(/^[0-9a-f]{64}$/);
     expect(row?.value).not.toContain(token);
   });
@@ -95,18 +95,18 @@ describe("before the first administrator", () => {
     const token = await setupToken();
     for (let i = 0; i < 5; i += 1) expect(await verdict(setUp(`guess-${i}`))).toBe(wrongToken);
     expect(await verdict(setUp(token))).toMatch(/^rate_limited: Too many failed sign-ins/);
-    room.pass(5 * 60_000);
+    fixture.pass(5 * 60_000);
     expect(await verdict(setUp(token))).toBe("ok");
   });
 
   it("a set-up that breaks off leaves no half account, and the token is still good", async () => {
     const token = await setupToken();
-    const other = new Sqlite(room.file);
+    const other = new Sqlite(fixture.file);
     other.exec(
       `CREATE TRIGGER broken BEFORE INSERT ON "Account" BEGIN SELECT RAISE(ABORT, 'on purpose'); END`,
     );
     expect(await verdict(setUp(token))).toMatch(/^fault/);
-    expect(await room.db.prisma.user.count()).toBe(0);
+    expect(await fixture.db.prisma.user.count()).toBe(0);
     other.exec("DROP TRIGGER broken");
     other.close();
     expect(await verdict(setUp(token))).toBe("ok");
@@ -115,19 +115,19 @@ describe("before the first administrator", () => {
 
 describe("signing in", () => {
   beforeEach(async () => {
-    await room.addUser("ada");
+    await fixture.addUser("ada");
   });
 
   it("gives a session by cookies that scripts can't read and other sites don't get", async () => {
-    const answer = await room.signIn("ada");
+    const answer = await fixture.signIn("ada");
     const { caller, cookies } = sessionOf(answer);
     expect(caller).toMatchObject({ name: "ada", role: "operator", signedInWith: "password" });
     for (const line of answer.setCookies) expect(line).toMatch(/HttpOnly; SameSite=Lax$/);
-    expect(await room.access.authenticate(cookies)).toEqual(caller);
+    expect(await fixture.access.authenticate(cookies)).toEqual(caller);
   });
 
   it("gives cookies for https alone where Snapkeep is reached by https", async () => {
-    const access = room.build({ baseUrl: "https://snapkeep.example.com" });
+    const access = fixture.build({ baseUrl: "https://snapkeep.example.com" });
     const { setCookies } = await access.signIn({ username: "ada", password }, new Headers(), address);
     expect(setCookies).toHaveLength(1);
     for (const line of setCookies) {
@@ -139,65 +139,65 @@ describe("signing in", () => {
   });
 
   it("accepts the former cookie name only for sessions from before the upgrade, until the sign-out", async () => {
-    const access = room.build({ baseUrl: "https://snapkeep.example.com" });
+    const access = fixture.build({ baseUrl: "https://snapkeep.example.com" });
     const signIn = async () =>
       browserAfter(await access.signIn({ username: "ada", password }, new Headers(), address)).get("cookie");
     const former = (await signIn())?.replace("__Host-", "__Secure-") ?? "";
     expect(await access.authenticate(new Headers({ cookie: former }))).toBeNull();
-    await room.db.prisma.session.updateMany({ data: { provedAt: null, twoFactor: null } });
+    await fixture.db.prisma.session.updateMany({ data: { provedAt: null, twoFactor: null } });
     expect(await access.authenticate(new Headers({ cookie: former }))).toMatchObject({ name: "ada" });
     await access.signOut(new Headers({ cookie: `${former}; ${await signIn()}` }));
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
   it("replaces the password hash of an earlier version, but only after the right password", async () => {
     const former = await hashPassword(password);
-    await room.db.prisma.account.updateMany({ data: { password: former } });
-    const stored = async () => (await room.db.prisma.account.findFirst())?.password;
-    expect(await verdict(room.signIn("ada", "wrong-horse-battery"))).toBe(wrongWords);
+    await fixture.db.prisma.account.updateMany({ data: { password: former } });
+    const stored = async () => (await fixture.db.prisma.account.findFirst())?.password;
+    expect(await verdict(fixture.signIn("ada", "wrong-horse-battery"))).toBe(wrongWords);
     expect(await stored()).toBe(former);
-    expect(await verdict(room.signIn("ada"))).toBe("ok");
+    expect(await verdict(fixture.signIn("ada"))).toBe("ok");
     expect(await stored()).toMatch(/^\$scrypt\$/);
-    expect(await verdict(room.signIn("ada"))).toBe("ok");
+    expect(await verdict(fixture.signIn("ada"))).toBe("ok");
   });
 
   it("gives the same error for a wrong password and an unknown user", async () => {
-    expect(await verdict(room.signIn("ada", "wrong-horse-battery"))).toBe(wrongWords);
-    expect(await verdict(room.signIn("nobody"))).toBe(wrongWords);
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await verdict(fixture.signIn("ada", "wrong-horse-battery"))).toBe(wrongWords);
+    expect(await verdict(fixture.signIn("nobody"))).toBe(wrongWords);
+    expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
   it("accepts the name with a capital letter, as phones type it", async () => {
-    expect(await verdict(room.signIn("Ada"))).toBe("ok");
+    expect(await verdict(fixture.signIn("Ada"))).toBe("ok");
   });
 
   it("is refused there after five failures, the right password included, until five minutes passed", async () => {
-    for (let i = 0; i < 5; i += 1) await verdict(room.signIn("ada", "wrong"));
-    expect(await verdict(room.signIn("ada"))).toBe(
+    for (let i = 0; i < 5; i += 1) await verdict(fixture.signIn("ada", "wrong"));
+    expect(await verdict(fixture.signIn("ada"))).toBe(
       "rate_limited: Too many failed sign-ins. Try again in 5 min.",
     );
-    expect(await verdict(room.signIn("ada", password, "10.0.0.2"))).toBe("ok");
-    room.pass(5 * 60_000);
-    expect(await verdict(room.signIn("ada"))).toBe("ok");
+    expect(await verdict(fixture.signIn("ada", password, "10.0.0.2"))).toBe("ok");
+    fixture.pass(5 * 60_000);
+    expect(await verdict(fixture.signIn("ada"))).toBe("ok");
   });
 
   it("guesses from many addresses close the account elsewhere, but not where its owner signs in", async () => {
-    await room.signIn("ada", password, "192.0.2.7");
-    for (let i = 0; i < 20; i += 1) await verdict(room.signIn("ada", "wrong", `10.0.1.${i}`));
-    expect(await verdict(room.signIn("ada", password, "10.0.2.1"))).toMatch(/^rate_limited/);
-    expect(await verdict(room.signIn("ada", password, "192.0.2.7"))).toBe("ok");
+    await fixture.signIn("ada", password, "192.0.2.7");
+    for (let i = 0; i < 20; i += 1) await verdict(fixture.signIn("ada", "wrong", `10.0.1.${i}`));
+    expect(await verdict(fixture.signIn("ada", password, "10.0.2.1"))).toMatch(/^rate_limited/);
+    expect(await verdict(fixture.signIn("ada", password, "192.0.2.7"))).toBe("ok");
   });
 
   it("an address is forgotten as the owner's after thirty days", async () => {
-    await room.signIn("ada", password, "192.0.2.7");
-    room.pass(30 * 24 * 3_600_000);
-    for (let i = 0; i < 20; i += 1) await verdict(room.signIn("ada", "wrong", `10.0.1.${i}`));
-    expect(await verdict(room.signIn("ada", password, "192.0.2.7"))).toMatch(/^rate_limited/);
+    await fixture.signIn("ada", password, "192.0.2.7");
+    fixture.pass(30 * 24 * 3_600_000);
+    for (let i = 0; i < 20; i += 1) await verdict(fixture.signIn("ada", "wrong", `10.0.1.${i}`));
+    expect(await verdict(fixture.signIn("ada", password, "192.0.2.7"))).toMatch(/^rate_limited/);
   });
 
   it("allows no more guesses in parallel than one after another", async () => {
     const guesses = Array.from({ length: 30 }, (_, i) =>
-      verdict(room.signIn("ada", `guess-${i}`, `10.0.2.${i}`)),
+      verdict(fixture.signIn("ada", `guess-${i}`, `10.0.2.${i}`)),
     );
     const verdicts = await Promise.all(guesses);
     expect(verdicts.filter((one) => one === wrongWords)).toHaveLength(20);
@@ -205,8 +205,8 @@ describe("signing in", () => {
   });
 
   it("keeps no password in the records, only a salted hash", async () => {
-    await room.addUser("bob");
-    const hashes = (await room.db.prisma.account.findMany()).map((account) => account.password ?? "");
+    await fixture.addUser("bob");
+    const hashes = (await fixture.db.prisma.account.findMany()).map((account) => account.password ?? "");
     expect(new Set(hashes).size).toBe(2);
     for (const hash of hashes) {
       expect(hash).toMatch(/^\$scrypt\$.+\$[0-9a-f]{32}\$[0-9a-f]{128}$/);
@@ -219,34 +219,34 @@ describe("a session", () => {
   let cookies: Headers;
   let userId: string;
   beforeEach(async () => {
-    userId = await room.addUser("ada", "administrator");
-    cookies = sessionOf(await room.signIn("ada")).cookies;
-    expect(await room.access.authenticate(cookies)).not.toBeNull();
+    userId = await fixture.addUser("ada", "administrator");
+    cookies = sessionOf(await fixture.signIn("ada")).cookies;
+    expect(await fixture.access.authenticate(cookies)).not.toBeNull();
   });
 
   it("ends with the sign-out, even if the cookie was copied", async () => {
-    const cleared = await room.access.signOut(cookies);
+    const cleared = await fixture.access.signOut(cookies);
     expect(cleared.join()).toMatch(/Max-Age=0/);
-    expect(await room.access.authenticate(cookies)).toBeNull();
-    expect(await room.db.prisma.session.count()).toBe(0);
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
+    expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
   it("ends with its user", async () => {
-    await room.db.prisma.user.delete({ where: { id: userId } });
-    expect(await room.access.authenticate(cookies)).toBeNull();
-    expect(await room.db.prisma.session.count()).toBe(0);
+    await fixture.db.prisma.user.delete({ where: { id: userId } });
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
+    expect(await fixture.db.prisma.session.count()).toBe(0);
   });
 
   it("is worth nothing once its user is disabled, even if its row were left", async () => {
-    await room.db.prisma.user.update({ where: { id: userId }, data: { disabledAt: new Date() } });
-    expect(await room.access.authenticate(cookies)).toBeNull();
+    await fixture.db.prisma.user.update({ where: { id: userId }, data: { disabledAt: new Date() } });
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
   });
 
   it("has the current roles of its user, including unknown ones", async () => {
     for (const role of ["viewer", "captain", "administrator"]) {
       const grantsJson = JSON.stringify([everywhere(role)]);
-      await room.db.prisma.user.update({ where: { id: userId }, data: { grantsJson } });
-      const caller = await room.access.authenticate(cookies);
+      await fixture.db.prisma.user.update({ where: { id: userId }, data: { grantsJson } });
+      const caller = await fixture.access.authenticate(cookies);
       expect(caller?.grants).toEqual([everywhere(role)]);
       expect(caller?.role).toBe(role === "captain" ? "none" : role);
     }
@@ -254,15 +254,15 @@ describe("a session", () => {
 
   it("has no permissions if its grants can't be read", async () => {
     for (const grantsJson of ["", "{}", '["administrator"]', "null"]) {
-      await room.db.prisma.user.update({ where: { id: userId }, data: { grantsJson } });
-      expect(await room.access.authenticate(cookies)).toMatchObject({ grants: [], role: "none" });
+      await fixture.db.prisma.user.update({ where: { id: userId }, data: { grantsJson } });
+      expect(await fixture.access.authenticate(cookies)).toMatchObject({ grants: [], role: "none" });
     }
   });
 
   it("knows how and from where it began, by the server's word alone", async () => {
     const claimed = new Headers({ "x-forwarded-for": "203.0.113.9", "x-snapkeep-address": "203.0.113.9" });
-    await room.signIn("ada", password, "198.51.100.4", claimed);
-    const rows = await room.db.prisma.session.findMany({ orderBy: { createdAt: "asc" } });
+    await fixture.signIn("ada", password, "198.51.100.4", claimed);
+    const rows = await fixture.db.prisma.session.findMany({ orderBy: { createdAt: "asc" } });
     expect(rows.map((row) => [row.ipAddress, row.signedInWith])).toEqual([
       [address, "password"],
       ["198.51.100.4", "password"],
@@ -270,27 +270,27 @@ describe("a session", () => {
   });
 
   it("ends twelve hours after it began, however much it is used", async () => {
-    const [session] = await room.db.prisma.session.findMany();
+    const [session] = await fixture.db.prisma.session.findMany();
     const lifeMs = (session?.expiresAt.getTime() ?? 0) - Date.now();
     expect(lifeMs).toBeGreaterThan(11.9 * 3_600_000);
     expect(lifeMs).toBeLessThanOrEqual(12 * 3_600_000);
     const hoursAgo = new Date(Date.now() - 11 * 3_600_000);
     const soon = new Date(hoursAgo.getTime() + 12 * 3_600_000);
-    await room.db.prisma.session.updateMany({
+    await fixture.db.prisma.session.updateMany({
       data: { createdAt: hoursAgo, updatedAt: hoursAgo, expiresAt: soon },
     });
-    const caller = await room.access.authenticate(cookies);
-    if (caller !== null) await room.access.noteActivity(caller);
-    const [used] = await room.db.prisma.session.findMany();
+    const caller = await fixture.access.authenticate(cookies);
+    if (caller !== null) await fixture.access.noteActivity(caller);
+    const [used] = await fixture.db.prisma.session.findMany();
     expect(used?.expiresAt).toEqual(soon);
     expect(used?.updatedAt.getTime()).toBeGreaterThan(hoursAgo.getTime());
-    await room.db.prisma.session.updateMany({ data: { expiresAt: new Date(Date.now() - 1) } });
-    expect(await room.access.authenticate(cookies)).toBeNull();
+    await fixture.db.prisma.session.updateMany({ data: { expiresAt: new Date(Date.now() - 1) } });
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
   });
 
   it("isn't found under a cookie that was changed, signed with another key, or left out", async () => {
     const line = cookies.get("cookie") ?? "";
-    const session = (await room.db.prisma.session.findFirst())?.token ?? "";
+    const session = (await fixture.db.prisma.session.findFirst())?.token ?? "";
     const others = [
       line.slice(0, -6),
       `snapkeep.session_token=${session}`,
@@ -298,9 +298,9 @@ describe("a session", () => {
       "",
     ];
     for (const cookie of others)
-      expect(await room.access.authenticate(new Headers({ cookie })), cookie).toBeNull();
-    const elsewhere = room.build({ box: createSecretBox("another-master-key-of-32-characters-") });
+      expect(await fixture.access.authenticate(new Headers({ cookie })), cookie).toBeNull();
+    const elsewhere = fixture.build({ box: createSecretBox("another-master-key-of-32-characters-") });
     expect(await elsewhere.authenticate(cookies)).toBeNull();
-    expect(await room.access.authenticate(browserAfter({ setCookies: [line] }))).not.toBeNull();
+    expect(await fixture.access.authenticate(browserAfter({ setCookies: [line] }))).not.toBeNull();
   });
 });

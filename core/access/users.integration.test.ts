@@ -6,7 +6,7 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-room.ts";
+} from "#testing/access-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 
@@ -27,20 +27,20 @@ const last = "conflict: This is the last administrator for all clusters. Add ano
 const lastLocal =
   "conflict: This is the last administrator who can sign in without Okta. Add another one first.";
 
-let room: TestAccess;
+let fixture: TestAccess;
 let ada: string;
 beforeEach(async () => {
-  room = await openAccess();
-  ada = await room.addUser("ada", "administrator");
+  fixture = await openAccess();
+  ada = await fixture.addUser("ada", "administrator");
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 type Tx = Parameters<Parameters<TestAccess["db"]["transaction"]>[0]>[0];
-const change = (work: (tx: Tx) => Promise<unknown>) => verdict(room.db.transaction(work));
+const change = (work: (tx: Tx) => Promise<unknown>) => verdict(fixture.db.transaction(work));
 /** An administrator from the identity provider. */
 async function addForeign(name: string): Promise<string> {
-  const id = await room.addUser(name, "administrator");
-  await room.db.prisma.account.updateMany({
+  const id = await fixture.addUser(name, "administrator");
+  await fixture.db.prisma.account.updateMany({
     where: { userId: id },
     data: { providerId: "oidc", password: null },
   });
@@ -49,9 +49,9 @@ async function addForeign(name: string): Promise<string> {
 
 describe("the last administrator", () => {
   it("can be neither disabled, removed nor lowered, and the list says why beforehand", async () => {
-    const { users } = room.access;
-    await room.addUser("bob", "restorer");
-    await room.addUser("carol", "administrator", {
+    const { users } = fixture.access;
+    await fixture.addUser("bob", "restorer");
+    await fixture.addUser("carol", "administrator", {
       grants: [{ role: "administrator", clusterId: "c-prod", datacenter: null }],
     });
     expect(await change((tx) => users.disable(ada, tx))).toBe(last);
@@ -63,12 +63,12 @@ describe("the last administrator", () => {
       ["bob", false],
       ["carol", false],
     ]);
-    expect(await room.db.prisma.user.findUnique({ where: { id: ada } })).toMatchObject({ disabledAt: null });
+    expect(await fixture.db.prisma.user.findUnique({ where: { id: ada } })).toMatchObject({ disabledAt: null });
   });
 
   it("can be removed once there is another one", async () => {
-    const { users } = room.access;
-    const bob = await room.addUser("bob", "administrator");
+    const { users } = fixture.access;
+    const bob = await fixture.addUser("bob", "administrator");
     expect(await change((tx) => users.disable(ada, tx))).toBe("ok");
     expect(await change((tx) => users.remove(bob, tx))).toBe(last);
     expect(await change((tx) => users.enable(ada, tx))).toBe("ok");
@@ -76,23 +76,23 @@ describe("the last administrator", () => {
   });
 
   it("stays when two remove each other at the same moment", async () => {
-    const { users } = room.access;
-    const bob = await room.addUser("bob", "administrator");
+    const { users } = fixture.access;
+    const bob = await fixture.addUser("bob", "administrator");
     const verdicts = await Promise.all([ada, bob].map((id) => change((tx) => users.remove(id, tx))));
     expect(verdicts.sort()).toEqual([last, "ok"]);
-    expect(await room.db.prisma.user.count()).toBe(1);
+    expect(await fixture.db.prisma.user.count()).toBe(1);
   });
 
   it("has to be able to sign in without the identity provider", async () => {
-    const { users } = room.build({ oidc: okta });
+    const { users } = fixture.build({ oidc: okta });
     await addForeign("grace");
     expect(await change((tx) => users.remove(ada, tx))).toBe(lastLocal);
   });
 
   it("has to have used their password: an unused one-time password doesn't count", async () => {
-    const { users } = room.access;
+    const { users } = fixture.access;
     const add = async (name: string) => {
-      const made = await room.db.transaction((tx) =>
+      const made = await fixture.db.transaction((tx) =>
         users.create(
           { name, grants: [everywhere("administrator")], breakGlass: false, from: "console", password: null },
           tx,
@@ -106,16 +106,16 @@ describe("the last administrator", () => {
     expect((await users.list(null)).find(({ id }) => id === ada)?.keptBecause).toMatch(/last administrator/);
     const own = noteSecret("a password of her very own");
     const input = { username: "eve", password: eve.password, newPassword: own };
-    expect(await verdict(room.access.signIn(input, new Headers(), address))).toBe("ok");
+    expect(await verdict(fixture.access.signIn(input, new Headers(), address))).toBe("ok");
     expect(await change((tx) => users.remove(ada, tx))).toBe("ok");
     // If no other user is left, even one with an unused password can't be removed.
-    await room.resetPassword("eve");
+    await fixture.resetPassword("eve");
     expect(await change((tx) => users.remove(eve.id, tx))).toBe(last);
   });
 
   it("is a break-glass account where no other local account may sign in", async () => {
-    const { users } = room.build({ oidc: okta, localSignIn: "break-glass" });
-    const glass = await room.addUser("glass", "administrator", { breakGlass: true });
+    const { users } = fixture.build({ oidc: okta, localSignIn: "break-glass" });
+    const glass = await fixture.addUser("glass", "administrator", { breakGlass: true });
     expect(await change((tx) => users.remove(ada, tx))).toBe("ok");
     expect(await change((tx) => users.disable(glass, tx))).toBe(lastLocal);
     expect(await change((tx) => users.setGrants(glass, [everywhere("operator")], "console", tx))).toBe(
@@ -126,29 +126,29 @@ describe("the last administrator", () => {
 
 describe("a user", () => {
   it("who is disabled loses every session at once, and comes back without the old ones", async () => {
-    const { users } = room.access;
-    const bob = await room.addUser("bob");
-    const { cookies } = sessionOf(await room.signIn("bob"));
+    const { users } = fixture.access;
+    const bob = await fixture.addUser("bob");
+    const { cookies } = sessionOf(await fixture.signIn("bob"));
     await change((tx) => users.disable(bob, tx));
-    expect(await room.access.authenticate(cookies)).toBeNull();
-    expect(await verdict(room.signIn("bob"))).toBe(
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
+    expect(await verdict(fixture.signIn("bob"))).toBe(
       "forbidden: This account is disabled. Contact your Snapkeep administrator.",
     );
     await change((tx) => users.enable(bob, tx));
-    expect(await room.access.authenticate(cookies)).toBeNull();
-    expect(await verdict(room.signIn("bob"))).toBe("ok");
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
+    expect(await verdict(fixture.signIn("bob"))).toBe("ok");
   });
 
   it("who is disabled learns this only with the right password", async () => {
-    const bob = await room.addUser("bob");
-    await change((tx) => room.access.users.disable(bob, tx));
-    expect(await verdict(room.signIn("bob", "wrong-horse-battery"))).toMatch(/^unauthenticated/);
+    const bob = await fixture.addUser("bob");
+    await change((tx) => fixture.access.users.disable(bob, tx));
+    expect(await verdict(fixture.signIn("bob", "wrong-horse-battery"))).toMatch(/^unauthenticated/);
   });
 
   it("who is removed leaves nothing that opens anything", async () => {
-    const bob = await room.addUser("bob");
-    await room.signIn("bob");
-    await room.db.prisma.apiToken.create({
+    const bob = await fixture.addUser("bob");
+    await fixture.signIn("bob");
+    await fixture.db.prisma.apiToken.create({
       data: {
         id: "k-1",
         name: "ci",
@@ -160,19 +160,19 @@ describe("a user", () => {
         createdAt: new Date(),
       },
     });
-    await change((tx) => room.access.users.remove(bob, tx));
-    expect(await room.db.prisma.apiToken.findFirst()).toMatchObject({ revokedAt: expect.any(Date) });
-    expect(await room.db.prisma.session.count()).toBe(0);
-    expect(await room.db.prisma.account.count({ where: { userId: bob } })).toBe(0);
-    expect((await room.db.prisma.setting.findMany()).filter((row) => row.key.includes(bob))).toEqual([]);
+    await change((tx) => fixture.access.users.remove(bob, tx));
+    expect(await fixture.db.prisma.apiToken.findFirst()).toMatchObject({ revokedAt: expect.any(Date) });
+    expect(await fixture.db.prisma.session.count()).toBe(0);
+    expect(await fixture.db.prisma.account.count({ where: { userId: bob } })).toBe(0);
+    expect((await fixture.db.prisma.setting.findMany()).filter((row) => row.key.includes(bob))).toEqual([]);
   });
 
   it("needs a unique name", async () => {
-    expect(await verdict(room.addUser("ada"))).toBe("conflict: A user named ada already exists.");
+    expect(await verdict(fixture.addUser("ada"))).toBe("conflict: A user named ada already exists.");
   });
 
   it("of the identity provider has neither roles, a password nor a break-glass mark to be changed here", async () => {
-    const { users } = room.build({ oidc: okta });
+    const { users } = fixture.build({ oidc: okta });
     const grace = await addForeign("grace");
     const refusals = [
       await change((tx) => users.setGrants(grace, [], "console", tx)),
@@ -183,12 +183,12 @@ describe("a user", () => {
   });
 
   it("whose password is reset is signed out, and the old password is worth nothing", async () => {
-    const { cookies } = sessionOf(await room.signIn("ada"));
-    const given = await room.resetPassword("ada");
-    expect(await room.access.authenticate(cookies)).toBeNull();
-    expect(await verdict(room.signIn("ada"))).toMatch(/^unauthenticated/);
-    expect((await room.signIn("ada", given)).next).toBe("password");
-    const [view] = await room.access.users.list(null);
+    const { cookies } = sessionOf(await fixture.signIn("ada"));
+    const given = await fixture.resetPassword("ada");
+    expect(await fixture.access.authenticate(cookies)).toBeNull();
+    expect(await verdict(fixture.signIn("ada"))).toMatch(/^unauthenticated/);
+    expect((await fixture.signIn("ada", given)).next).toBe("password");
+    const [view] = await fixture.access.users.list(null);
     expect(view?.mustChangePassword).toBe(true);
   });
 });

@@ -4,15 +4,15 @@ import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import {
-  type ApprovalRoom,
+  type ApprovalFixture,
   at,
   dc1,
-  openApprovalRoom,
+  openApprovalFixture,
   request,
   system,
   tokenOf,
   user,
-} from "#testing/approval-room.ts";
+} from "#testing/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import type { ApprovalService, ChangeRequest } from "./service.ts";
 
@@ -37,7 +37,7 @@ const account = (id = "bob", role: Role = "administrator", scope: Scope = everyw
   mustChangePassword: false,
 });
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 let approvals: ApprovalService;
 let accounts: Account[];
 /** The version of the settings, and the changes that were made to them. */
@@ -47,7 +47,7 @@ let made: { by: string; operation: string; input: object }[];
 /** An operation that asks for approval before it changes anything. @returns the ID of its request. */
 function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: RequestContext["cause"]) {
   const wanted = { ...asked, state, ...more };
-  return room.act(
+  return fixture.act(
     caller,
     async (context) => {
       const id = await approvals.hold(context, wanted);
@@ -58,12 +58,12 @@ function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: Reque
     cause,
   );
 }
-const waiting = async () => (await room.prisma.approval.findMany()).map(({ id }) => id);
+const waiting = async () => (await fixture.prisma.approval.findMany()).map(({ id }) => id);
 const approve = (id: string, caller: Caller) => refusal(approvals.approve(id, { caller, request }));
 
 beforeAll(async () => {
-  room = await openApprovalRoom();
-  approvals = room.createApprovals({
+  fixture = await openApprovalFixture();
+  approvals = fixture.createApprovals({
     users: async () => accounts,
     permissionOf: (operation) => (operation === "snapshots.get" ? "snapshot.read" : "cluster.manage"),
     perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
@@ -71,9 +71,9 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   [accounts, state, made] = [[account("ada")], "1", []];
-  return room.reset();
+  return fixture.reset();
 });
-afterAll(() => room.close());
+afterAll(() => fixture.close());
 
 describe("a change", () => {
   const slot = { kind: "slot", scheduleId: "1", due: at(0) } as const;
@@ -85,7 +85,7 @@ describe("a change", () => {
     ["that reduces nothing is made", () => change(ada, { text: null }), false],
     [
       "in a cluster without approvals is made",
-      () => room.changeCluster({ restoreApproval: "none" }).then(() => change(ada)),
+      () => fixture.changeCluster({ restoreApproval: "none" }).then(() => change(ada)),
       false,
     ],
   ])("%s", async (_, act, isHeld) => {
@@ -126,7 +126,7 @@ describe("a change", () => {
     ["deletes older requests", weekMs + 1, false],
   ])("that waits %s", async (_, ageMs, isKept) => {
     const old = await change(ada);
-    room.setTime(ageMs);
+    fixture.setTime(ageMs);
     await change(ada);
     expect((await waiting()).includes(old)).toBe(isKept);
   });
@@ -154,14 +154,14 @@ describe("a request", () => {
   });
 
   it.each<[string, (id: string) => unknown, RegExp, number]>([
-    ["is still approved after a week", () => room.setTime(weekMs), /^ok/, 0],
-    ["expires after that", () => room.setTime(weekMs + 1), /^not_found/, 1],
+    ["is still approved after a week", () => fixture.setTime(weekMs), /^ok/, 0],
+    ["expires after that", () => fixture.setTime(weekMs + 1), /^not_found/, 1],
     ["isn't approved after it was declined", (id) => approvals.decline(id, bob), /^not_found/, 0],
     ["isn't approved twice", (id) => approve(id, bob).then(() => made.pop()), /^not_found/, 0],
     ["stays if the settings have changed", () => (state = "2"), /^conflict: The settings/, 1],
     [
       "of an old version, without a state, stays",
-      () => room.prisma.approval.updateMany({ data: { state: "" } }),
+      () => fixture.prisma.approval.updateMany({ data: { state: "" } }),
       /^conflict/,
       1,
     ],
@@ -173,7 +173,7 @@ describe("a request", () => {
   });
 
   it("is refused for changed settings even if it would no longer need approval", async () => {
-    await room.changeCluster({ restoreApproval: "none" });
+    await fixture.changeCluster({ restoreApproval: "none" });
     const approved = change(bob, { text: null }, { kind: "approval", state: "0" });
     expect([await refusal(approved), made]).toEqual([expect.stringMatching(/^conflict/), []]);
   });
@@ -206,7 +206,7 @@ describe("the list", () => {
     ["has no request of another datacenter", [dc2], 0, 0],
   ])("%s", async (_, reach, ageMs, length) => {
     await change(ada);
-    room.setTime(ageMs);
+    fixture.setTime(ageMs);
     expect((await approvals.list(reach, bob)).waiting).toHaveLength(length);
   });
 
@@ -222,7 +222,7 @@ describe("the list", () => {
 
   it("says what is changed where, and until when, newest first", async () => {
     await change(ada);
-    room.setTime(1);
+    fixture.setTime(1);
     await change(bob, { datacenter: null });
     expect((await approvals.list(null, bob)).waiting).toMatchObject([
       {

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type AuditRoom, actOf, type Intruder, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/audit-fixture.ts";
 import type { AnchorSettings } from "./anchors.ts";
 import type { AuditService } from "./service.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 let audit: AuditService;
 let posted: number[];
 
@@ -19,12 +19,12 @@ const anchors = (more: Partial<AnchorSettings> = {}): AnchorSettings => ({
 
 beforeEach(async () => {
   posted = [];
-  room = await openAuditRoom({ anchors: anchors() });
-  audit = room.audit;
+  fixture = await openAuditFixture({ anchors: anchors() });
+  audit = fixture.audit;
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
-const own = () => path.join(room.archives, "anchors.jsonl");
+const own = () => path.join(fixture.archives, "anchors.jsonl");
 const lines = () =>
   readFileSync(own(), "utf8")
     .trim()
@@ -36,7 +36,7 @@ const verdict = async (of = audit) => {
 };
 async function write(count: number, to = audit): Promise<void> {
   for (let i = 0; i < count; i += 1) {
-    room.now.ms += 1_000;
+    fixture.now.ms += 1_000;
     await to.write(actOf(), "ok");
   }
 }
@@ -45,7 +45,7 @@ const wipe = async (ask: Intruder) => {
 };
 /** Another process with the same database, like the next start. */
 const nextStart = async (more: Partial<AnchorSettings> = {}) => {
-  const next = (await room.another({ anchors: anchors(more) })).audit;
+  const next = (await fixture.another({ anchors: anchors(more) })).audit;
   await next.prepare();
   return next;
 };
@@ -84,14 +84,14 @@ describe("with it is found", () => {
   });
 
   it("a log that was emptied together with its head and its segments", async () => {
-    await room.tamper(wipe);
+    await fixture.tamper(wipe);
     expect(await verdict()).toBe(
       "anchor 1: The log is empty, but an anchor exists for entry 5. All entries were deleted.",
     );
   });
 
   it("changes made before Snapkeep continued, restarted and wrote more entries", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await wipe(ask);
       await ask(`DELETE FROM "Setting"`);
     });
@@ -103,14 +103,14 @@ describe("with it is found", () => {
     // A new anchor can't hide this: none is written for a log that lost entries.
     expect(await next.anchors.anchorNow()).toBe(false);
     expect(lines()).toHaveLength(1);
-    expect(room.logged.at(-1)).toMatchObject({ where: "file" });
+    expect(fixture.logged.at(-1)).toMatchObject({ where: "file" });
   });
 
   it("a tail cut off with a head that was once genuine, and grown again", async () => {
-    const [head] = await room.raw((ask) => ask(`SELECT * FROM "AuditHead"`));
+    const [head] = await fixture.raw((ask) => ask(`SELECT * FROM "AuditHead"`));
     await write(4);
     await audit.anchors.anchorNow();
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await ask(`DELETE FROM "AuditEntry" WHERE "entry" > 5`);
       const values = [head?.entry, head?.hash, head?.seal];
       await ask(`UPDATE "AuditHead" SET "entry" = ?, "hash" = ?, "seal" = ?`, ...values);
@@ -139,9 +139,9 @@ describe("with it is found", () => {
   });
 
   it("nothing if the anchored entries were moved to an archive file", async () => {
-    const small = (await room.another({ anchors: anchors(), entriesPerSegment: 5 })).audit;
+    const small = (await fixture.another({ anchors: anchors(), entriesPerSegment: 5 })).audit;
     await write(3, small);
-    room.now.ms += 40 * 24 * 3_600_000;
+    fixture.now.ms += 40 * 24 * 3_600_000;
     expect(await small.archive(30)).toMatchObject({ archivedThrough: 5 });
     expect(await small.anchors.anchorNow()).toBe(true);
     expect(lines()).toMatchObject([{ entry: 5 }, { entry: 8 }]);
@@ -150,7 +150,7 @@ describe("with it is found", () => {
 });
 
 it("a file that a setting names and that vanished does not count for one without anchors", async () => {
-  const file = path.join(room.folder, "elsewhere", "anchors.txt");
+  const file = path.join(fixture.folder, "elsewhere", "anchors.txt");
   const next = await nextStart({ own: false, file });
   await write(3, next);
   await next.anchors.anchorNow();
@@ -166,17 +166,17 @@ describe("an address gets no entry lower than", () => {
     const next = await nextStart({ own: false, url });
     await write(4, next);
     await next.anchors.anchorNow();
-    await room.tamper(wipe);
+    await fixture.tamper(wipe);
     await write(2, next);
     expect(await next.anchors.anchorNow()).toBe(false);
     expect(posted).toEqual([4]);
-    expect(room.logged.at(-1)).toMatchObject({ where: "url" });
+    expect(fixture.logged.at(-1)).toMatchObject({ where: "url" });
   });
 
   it("the last anchor in the data folder, also after a start", async () => {
     await write(4);
     await audit.anchors.anchorNow();
-    await room.tamper(wipe);
+    await fixture.tamper(wipe);
     const next = await nextStart({ url });
     await write(2, next);
     expect(await next.anchors.anchorNow()).toBe(false);

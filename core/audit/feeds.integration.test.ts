@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { AuditEntry } from "./contract.ts";
@@ -68,14 +68,14 @@ it("a webhook gets every entry in order, also those of an outage and a restart, 
 it("entries stay in the database until they are sent, in requests of a limited size", async () => {
   const requests: string[] = [];
   const receivers = [{ name: "siem", send: async (lines: string) => void requests.push(lines) }];
-  const room = await openAuditRoom({ receivers, entriesPerSegment: 2 });
-  onTestFinished(room.close);
+  const fixture = await openAuditFixture({ receivers, entriesPerSegment: 2 });
+  onTestFinished(fixture.close);
   const changes = { before: {}, after: { text: "x".repeat(200_000) } };
-  for (let count = 0; count < 4; count += 1) await room.audit.write(actOf({ changes }), "ok");
-  room.now.ms += 10 * dayMs;
+  for (let count = 0; count < 4; count += 1) await fixture.audit.write(actOf({ changes }), "ok");
+  fixture.now.ms += 10 * dayMs;
   for (const archivedThrough of [null, 2, 4]) {
-    expect(await room.audit.archive(1)).toMatchObject({ archivedThrough });
-    await room.audit.feeds.send();
+    expect(await fixture.audit.archive(1)).toMatchObject({ archivedThrough });
+    await fixture.audit.feeds.send();
   }
   expect(requests.map((lines) => lines.match(/^\{"log":"audit","entry":\d/gm)?.length)).toEqual([2, 2]);
 });

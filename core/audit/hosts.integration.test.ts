@@ -2,32 +2,32 @@ import { existsSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type AuditRoom, actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import type { AuditService } from "./service.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 const anchors = { file: null, url: null, everyMs: 60_000, post: () => Promise.resolve() };
 
 beforeEach(async () => {
-  room = await openAuditRoom({ anchors, entriesPerSegment: 5 });
+  fixture = await openAuditFixture({ anchors, entriesPerSegment: 5 });
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
 /** The next start, on this host with this folder. */
 async function startOn(host: string, folder: string): Promise<AuditService> {
-  const { audit } = await room.another({ host, folder: folderOf(folder) });
+  const { audit } = await fixture.another({ host, folder: folderOf(folder) });
   await audit.prepare();
   return audit;
 }
-const folderOf = (name: string) => path.join(room.folder, name);
+const folderOf = (name: string) => path.join(fixture.folder, name);
 const archiveOf = (folder: string, first: number) =>
   path.join(folderOf(folder), `audit-${first}-${first + 4}.jsonl.gz`);
 
 async function write(audit: AuditService, count: number): Promise<void> {
   for (let i = 0; i < count; i += 1) await audit.write(actOf(), "ok");
   await audit.anchors.anchorNow();
-  room.now.ms += 10 * dayMs;
+  fixture.now.ms += 10 * dayMs;
 }
 async function verdict(audit: AuditService): Promise<string> {
   const { state, broken, archivesElsewhere } = await audit.verify();
@@ -75,7 +75,7 @@ onPostgresql("hosts with their own folders", () => {
     const first = await startOn("one", "a");
     await write(first, 7);
     await first.archive(1);
-    await room.raw(async (ask) => {
+    await fixture.raw(async (ask) => {
       await ask(`CREATE TEMP TABLE "one" AS SELECT * FROM "AuditEntry" WHERE "entry" = 6`);
       await ask(`UPDATE "one" SET "entry" = 5`);
       await ask(`INSERT INTO "AuditEntry" SELECT * FROM "one"`);

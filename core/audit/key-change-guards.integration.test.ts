@@ -2,28 +2,28 @@ import path from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { testChainKey } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, type Intruder, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/audit-fixture.ts";
 import { verifyArchive } from "./archive-file.ts";
 import { createSeals } from "./canonical.ts";
 
 const nextKey = "the chain key of the next generation";
 const oldSeals = createSeals(testChainKey);
-let room: AuditRoom;
-afterEach(() => room.close());
+let fixture: AuditFixture;
+afterEach(() => fixture.close());
 
 /** Entries 1 to 4 are archived, 6 changes the key, and 7 to 9 follow. */
 async function rotated(before: (ask: Intruder) => Promise<unknown> = async () => null) {
-  room = await openAuditRoom({ entriesPerSegment: 4 });
-  for (let count = 0; count < 5; count += 1) await room.audit.write(actOf(), "ok");
-  room.now.ms += 2 * dayMs;
-  await room.audit.archive(1);
-  const [segment] = await room.raw((ask) => ask(`SELECT "seal" FROM "AuditSegment"`));
-  await room.tamper(before);
-  const lastEntry = await room.db.transaction((tx) => room.audit.changeKey(actOf(), "", nextKey, tx));
+  fixture = await openAuditFixture({ entriesPerSegment: 4 });
+  for (let count = 0; count < 5; count += 1) await fixture.audit.write(actOf(), "ok");
+  fixture.now.ms += 2 * dayMs;
+  await fixture.audit.archive(1);
+  const [segment] = await fixture.raw((ask) => ask(`SELECT "seal" FROM "AuditSegment"`));
+  await fixture.tamper(before);
+  const lastEntry = await fixture.db.transaction((tx) => fixture.audit.changeKey(actOf(), "", nextKey, tx));
   const earlierKeys = [{ chainKey: testChainKey, lastEntry }];
-  const { audit } = await room.another({ chainKey: nextKey, earlierKeys });
+  const { audit } = await fixture.another({ chainKey: nextKey, earlierKeys });
   for (let count = 0; count < 3; count += 1) await audit.write(actOf(), "ok");
-  room.now.ms += 2 * dayMs;
+  fixture.now.ms += 2 * dayMs;
   return { audit, earlierKeys, oldSegmentSeal: segment?.seal };
 }
 
@@ -36,7 +36,7 @@ it("the log verifies across a change of its key, also in archive files from befo
   await audit.archive(1);
   expect(await audit.verify()).toMatchObject({ state: "intact", archivedThrough: 8 });
   for (const name of ["audit-1-4.jsonl.gz", "audit-5-8.jsonl.gz"])
-    expect((await verifyArchive(path.join(room.archives, name), nextKey, earlierKeys)).ok).toBe(true);
+    expect((await verifyArchive(path.join(fixture.archives, name), nextKey, earlierKeys)).ok).toBe(true);
 });
 
 it.each<[string, (ask: Intruder, oldSegmentSeal: unknown) => Promise<unknown>, string]>([
@@ -62,7 +62,7 @@ it.each<[string, (ask: Intruder, oldSegmentSeal: unknown) => Promise<unknown>, s
   ],
 ])("the old key can't sign %s", async (_, change, kind) => {
   const { audit, oldSegmentSeal } = await rotated();
-  await room.tamper((ask) => change(ask, oldSegmentSeal));
+  await fixture.tamper((ask) => change(ask, oldSegmentSeal));
   expect((await audit.verify()).broken?.kind).toBe(kind);
 });
 
@@ -72,10 +72,10 @@ it("a change of the key doesn't sign the changed record of an archive file", asy
 });
 
 it("a process with the replaced key records no archive file", async () => {
-  room = await openAuditRoom({ entriesPerSegment: 1 });
-  await room.audit.write(actOf(), "ok");
-  room.now.ms += 2 * dayMs;
-  const late = await room.another({ assertKey: () => Promise.reject(new Error("replaced")) });
+  fixture = await openAuditFixture({ entriesPerSegment: 1 });
+  await fixture.audit.write(actOf(), "ok");
+  fixture.now.ms += 2 * dayMs;
+  const late = await fixture.another({ assertKey: () => Promise.reject(new Error("replaced")) });
   await expect(late.audit.archive(1)).rejects.toThrow("replaced");
-  expect(await room.audit.segments()).toEqual([]);
+  expect(await fixture.audit.segments()).toEqual([]);
 });

@@ -3,17 +3,17 @@ import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { copyToPostgresql, hashedNull, openDatabase } from "#core/db/index.ts";
 import { fillLog, plausibleRows } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { databaseUrlOf, isOnPostgresql } from "#testing/test-records.ts";
 import { type Columns, storable } from "./canonical.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 
 beforeEach(async () => {
-  room = await openAuditRoom();
+  fixture = await openAuditFixture();
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
 /** Control characters, characters that JSON or SQL escapes, emoji and lone surrogates. */
 const oddCharacter = fc.oneof(
@@ -31,10 +31,10 @@ const oddText = fc.string({ unit: oddCharacter, maxLength: 40 });
 
 it("any text can be written without breaking the chain, and is read as it was stored", async () => {
   const texts = fc.sample(oddText, { numRuns: 400, seed: 7 });
-  for (const reason of texts) await room.audit.write(actOf({ reason }), "ok");
-  expect(await room.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
+  for (const reason of texts) await fixture.audit.write(actOf({ reason }), "ok");
+  expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
   for (const [at, reason] of texts.entries())
-    expect((await room.audit.get(at + 1)).reason).toBe(storable(reason));
+    expect((await fixture.audit.get(at + 1)).reason).toBe(storable(reason));
 });
 
 it("a log with any text still verifies after a move from SQLite, which stored the character 0", async () => {
@@ -45,17 +45,17 @@ it("a log with any text still verifies after a move from SQLite, which stored th
     (row, at): Columns => ({ ...row, reason: texts[at] ?? null, detail: texts.at(-at) ?? null }),
   );
   if (isOnPostgresql) {
-    const file = path.join(room.folder, "snapkeep.db");
+    const file = path.join(fixture.folder, "snapkeep.db");
     const before = await openDatabase({ file, migrationsFolder });
     await fillLog(before, rows);
     await before.close();
-    await copyToPostgresql(file, { url: databaseUrlOf(room.folder) });
-    await room.audit.prepare();
-  } else await fillLog(room.db, rows);
-  expect(await room.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
+    await copyToPostgresql(file, { url: databaseUrlOf(fixture.folder) });
+    await fixture.audit.prepare();
+  } else await fillLog(fixture.db, rows);
+  expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
   const at = texts.findIndex((text) => text.includes("\0"));
-  expect((await room.audit.get(at + 1)).reason).toBe(texts[at]);
-  expect(await room.audit.list({ q: String(rows[7]?.requestId), limit: 10 })).toMatchObject({
+  expect((await fixture.audit.get(at + 1)).reason).toBe(texts[at]);
+  expect(await fixture.audit.list({ q: String(rows[7]?.requestId), limit: 10 })).toMatchObject({
     rows: [{ entry: 8 }],
   });
 });
@@ -69,8 +69,8 @@ it("both databases find words in any script, without regard to case or Latin acc
     "naı\u0308ve x²",
     "e".repeat(1_200),
   ];
-  for (const reason of reasons) await room.audit.write(actOf({ reason }), "ok");
-  const found = async (q: string) => (await room.audit.list({ q, limit: 10 })).rows.map((row) => row.entry);
+  for (const reason of reasons) await fixture.audit.write(actOf({ reason }), "ok");
+  const found = async (q: string) => (await fixture.audit.list({ q, limit: 10 })).rows.map((row) => row.entry);
   const wanted: [string, number[]][] = [
     ["ete a zurich", [1]],
     ["ÉTÉ", [1]],

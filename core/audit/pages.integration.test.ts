@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { fillLog, plausibleRows, testChainKey } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { type Columns, createSeals } from "./canonical.ts";
 import {
   type AuditEntry,
@@ -15,21 +15,21 @@ import { createReads } from "./reads.ts";
 import { toIso } from "./rows.ts";
 import { createAuditStore } from "./store.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 const count = 13_000;
 const fromMs = Date.UTC(2026, 0, 1);
 const rows: Columns[] = [];
 
 beforeAll(async () => {
-  room = await openAuditRoom();
+  fixture = await openAuditFixture();
   rows.push(...plausibleRows(count, fromMs));
   // The clock is set back for a while in the middle of the log; and some rows share a moment.
   for (const row of rows.slice(6_000, 6_050)) row.at = "2026-01-02T00:00:00.000+00:00";
-  await fillLog(room.db, rows);
+  await fillLog(fixture.db, rows);
 });
-afterAll(() => room.close());
+afterAll(() => fixture.close());
 
-const list = (input: AuditListInput) => room.audit.list(auditListInput.parse(input));
+const list = (input: AuditListInput) => fixture.audit.list(auditListInput.parse(input));
 
 /** Every page from the first to the last, and back again. */
 async function walkAll(filter: AuditListInput): Promise<number[]> {
@@ -195,21 +195,21 @@ it("an invalid cursor is rejected", async () => {
 
 it("facets are every actor and action that there is, once, in order", async () => {
   const names = (column: "actorName" | "action") => [...new Set(rows.map((row) => row[column]))].sort();
-  expect(await room.audit.facets()).toEqual({ actors: names("actorName"), actions: names("action") });
+  expect(await fixture.audit.facets()).toEqual({ actors: names("actorName"), actions: names("action") });
 });
 
 it("an entry includes its neighbors, their hashes, and the other entries of the same action", async () => {
-  const detail = await room.audit.get(77);
+  const detail = await fixture.audit.get(77);
   expect(detail).toMatchObject({ entry: 77, neighbours: { previous: 76, next: 78 } });
-  expect(detail.previousHash).toBe((await room.audit.get(76)).hash);
-  expect(detail.nextHash).toBe((await room.audit.get(78)).hash);
+  expect(detail.previousHash).toBe((await fixture.audit.get(76)).hash);
+  expect(detail.nextHash).toBe((await fixture.audit.get(78)).hash);
   expect(detail.correlated.map((row) => row.entry)).toEqual([77]);
-  expect(await room.audit.get(1)).toMatchObject({
+  expect(await fixture.audit.get(1)).toMatchObject({
     previousHash: "0".repeat(64),
     neighbours: { previous: null },
   });
-  expect(await room.audit.get(count)).toMatchObject({ nextHash: null, neighbours: { next: null } });
-  await expect(room.audit.get(count + 1)).rejects.toMatchObject({ code: "not_found" });
+  expect(await fixture.audit.get(count)).toMatchObject({ nextHash: null, neighbours: { next: null } });
+  await expect(fixture.audit.get(count + 1)).rejects.toMatchObject({ code: "not_found" });
 });
 
 describe("the history of a snapshot", () => {
@@ -217,12 +217,12 @@ describe("the history of a snapshot", () => {
     const id = "s-custody00000";
     const target = { id, label: `dc1, ${id}` };
     const write = (action: string, outcome: "intent" | "ok" | "denied", correlationId: string) =>
-      room.audit.write(actOf({ action, target, correlationId }), outcome);
+      fixture.audit.write(actOf({ action, target, correlationId }), outcome);
     await write("snapshot.take", "intent", "x-take");
     await write("snapshot.take", "ok", "x-take");
     await write("snapshot.download", "denied", "x-no");
     await write("snapshot.values", "ok", "x-values");
-    await room.audit.write(
+    await fixture.audit.write(
       actOf({
         action: "restore.run",
         target: { id: "r-1", label: "dc1", snapshotId: id },
@@ -230,7 +230,7 @@ describe("the history of a snapshot", () => {
       }),
       "intent",
     );
-    const { events, more } = await room.audit.custody(id);
+    const { events, more } = await fixture.audit.custody(id);
     expect(events.map((event) => [event.action, event.outcome])).toEqual([
       ["restore.run", "intent"],
       ["snapshot.values", "ok"],
@@ -238,14 +238,14 @@ describe("the history of a snapshot", () => {
       ["snapshot.take", "ok"],
     ]);
     expect(more).toBe(false);
-    expect((await room.audit.custody("s-unknown")).events).toEqual([]);
+    expect((await fixture.audit.custody("s-unknown")).events).toEqual([]);
   });
 });
 
 describe("an export", () => {
   async function collect(format: ExportFormat, filter = {}) {
     let text = "";
-    for await (const piece of room.audit.export(auditFilter.parse(filter), format)) text += piece;
+    for await (const piece of fixture.audit.export(auditFilter.parse(filter), format)) text += piece;
     return text;
   }
 
@@ -268,7 +268,7 @@ describe("an export", () => {
 
   it("contains no cell that a spreadsheet treats as a formula", async () => {
     const texts = ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", 'a "quoted", one\nand a line'];
-    for (const reason of texts) await room.audit.write(actOf({ reason, action: "csv.test" }), "ok");
+    for (const reason of texts) await fixture.audit.write(actOf({ reason, action: "csv.test" }), "ok");
     const text = await collect("csv", { action: "csv.test" });
     expect(text.split("\r\n")[0]).toMatch(/^entry,at,actorKind,actorId,.*,correlationId,hash$/);
     for (const cell of ["'=1+1", "'+1", "'-1", "'@SUM(A1)", "'\t=1"]) expect(text).toContain(`,${cell},`);
@@ -279,7 +279,7 @@ describe("an export", () => {
     const changed = ["00123", "2026-03", "1/2", "7e3", "MAR1", "5 Mar 2026", "12:30"];
     const kept = ["CHG-00123", "dec", "march on", "5 servers", "a1", ""];
     for (const reason of [...changed, ...kept])
-      await room.audit.write(actOf({ reason, action: "csv.text" }), "ok");
+      await fixture.audit.write(actOf({ reason, action: "csv.text" }), "ok");
     const column = async (format: ExportFormat) => {
       const lines = (await collect(format, { action: "csv.text" })).trimEnd().split("\r\n").slice(1);
       return lines.map((line) => /,dc1,([^,]*),ok,/.exec(line)?.[1]).reverse();
@@ -298,9 +298,9 @@ it("a text becomes a phrase in which nothing is left of a search language", () =
 describe("many matches", () => {
   /** Every third row is of ada, every third failed, and none both but the very first. */
   const each = 9_000;
-  let crowd: AuditRoom;
+  let crowd: AuditFixture;
   beforeAll(async () => {
-    crowd = await openAuditRoom();
+    crowd = await openAuditFixture();
     const all = [...plausibleRows(3 * each, fromMs)].map((row, at) => ({
       ...row,
       actorName: at === 0 || at % 3 === 1 ? "ada" : "grace",

@@ -12,35 +12,35 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { testChainKey } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { verifyArchive } from "./archive-file.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 const size = 10;
 
 beforeEach(async () => {
-  room = await openAuditRoom({ entriesPerSegment: size });
+  fixture = await openAuditFixture({ entriesPerSegment: size });
   // 35 entries, one per day.
   for (let i = 1; i <= 35; i += 1) {
-    await room.audit.write(actOf({ reason: `day ${i}`, correlationId: `x-${i}` }), "ok");
-    room.now.ms += dayMs;
+    await fixture.audit.write(actOf({ reason: `day ${i}`, correlationId: `x-${i}` }), "ok");
+    fixture.now.ms += dayMs;
   }
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
 const files = () =>
-  existsSync(room.archives)
-    ? readdirSync(room.archives)
+  existsSync(fixture.archives)
+    ? readdirSync(fixture.archives)
         .filter((name) => name !== "folder-id")
         .sort()
     : [];
-const fileOf = (first: number) => path.join(room.archives, `audit-${first}-${first + size - 1}.jsonl.gz`);
+const fileOf = (first: number) => path.join(fixture.archives, `audit-${first}-${first + size - 1}.jsonl.gz`);
 const entries = async () => {
   const ends = `SELECT min("entry") AS "first", max("entry") AS "last" FROM "AuditEntry"`;
-  return (await room.raw((ask) => ask(ends)))[0];
+  return (await fixture.raw((ask) => ask(ends)))[0];
 };
 const verdict = async () => {
-  const { state, broken } = await room.audit.verify();
+  const { state, broken } = await fixture.audit.verify();
   return broken === null ? state : `${broken.kind} ${broken.entry}`;
 };
 /** Changes the text of an archive file, as any user with write access can. */
@@ -50,67 +50,67 @@ function rewrite(first: number, change: (text: string) => string): void {
 
 describe("archiving", () => {
   it("moves whole segments of which every row is old enough, and the rest verifies from there on", async () => {
-    const report = await room.audit.archive(20);
+    const report = await fixture.audit.archive(20);
     expect(report).toMatchObject({ removedEntries: 10, archivedThrough: 10 });
     expect(report.archived).toMatchObject([{ firstEntry: 1, lastEntry: 10, file: "audit-1-10.jsonl.gz" }]);
     expect(await entries()).toEqual({ first: 11, last: 35 });
-    expect(await room.audit.verify()).toMatchObject({
+    expect(await fixture.audit.verify()).toMatchObject({
       state: "intact",
       entries: 25,
       firstEntry: 11,
       archivedThrough: 10,
     });
-    expect(await room.audit.archive(1)).toMatchObject({ removedEntries: 20, archivedThrough: 30 });
+    expect(await fixture.audit.archive(1)).toMatchObject({ removedEntries: 20, archivedThrough: 30 });
     expect(files()).toEqual(["audit-1-10.jsonl.gz", "audit-11-20.jsonl.gz", "audit-21-30.jsonl.gz"]);
-    expect(await room.audit.archive(1)).toMatchObject({
+    expect(await fixture.audit.archive(1)).toMatchObject({
       archived: [],
       removedEntries: 0,
       archivedThrough: 30,
     });
-    expect((await room.audit.segments()).map((segment) => segment.lastEntry)).toEqual([10, 20, 30]);
+    expect((await fixture.audit.segments()).map((segment) => segment.lastEntry)).toEqual([10, 20, 30]);
     expect(await verdict()).toBe("intact");
   });
 
   it("keeps a segment in which one row is younger, because the clock was set back after it", async () => {
-    room.now.ms -= 60 * dayMs;
-    for (let i = 36; i <= 40; i += 1) await room.audit.write(actOf(), "ok");
-    room.now.ms += 61 * dayMs;
-    const { archivedThrough } = await room.audit.archive(10);
+    fixture.now.ms -= 60 * dayMs;
+    for (let i = 36; i <= 40; i += 1) await fixture.audit.write(actOf(), "ok");
+    fixture.now.ms += 61 * dayMs;
+    const { archivedThrough } = await fixture.audit.archive(10);
     expect(archivedThrough).toBe(20);
   });
 
   it("removes archived rows from search, pages and counts", async () => {
-    const page = (q?: string) => room.audit.list({ limit: 100, ...(q === undefined ? {} : { q }) });
+    const page = (q?: string) => fixture.audit.list({ limit: 100, ...(q === undefined ? {} : { q }) });
     expect((await page("day 3")).rows).toHaveLength(1);
-    await room.audit.archive(1);
+    await fixture.audit.archive(1);
     expect((await page("day 3")).rows).toEqual([]);
     expect(await page()).toMatchObject({ total: 5, all: 5 });
-    expect(await room.audit.get(31)).toMatchObject({ neighbours: { previous: null } });
-    expect((await room.audit.get(31)).previousHash).toBe((await room.audit.segments())[2]?.lastHash);
+    expect(await fixture.audit.get(31)).toMatchObject({ neighbours: { previous: null } });
+    expect((await fixture.audit.get(31)).previousHash).toBe((await fixture.audit.segments())[2]?.lastHash);
   });
 
   it("continues writing after every row was archived", async () => {
-    for (let i = 36; i <= 40; i += 1) await room.audit.write(actOf(), "ok");
-    room.now.ms += 10 * dayMs;
-    await room.audit.archive(1);
+    for (let i = 36; i <= 40; i += 1) await fixture.audit.write(actOf(), "ok");
+    fixture.now.ms += 10 * dayMs;
+    await fixture.audit.archive(1);
     expect(await entries()).toEqual({ first: null, last: null });
     expect(await verdict()).toBe("intact");
-    expect(await room.audit.write(actOf(), "ok")).toBe(41);
-    expect(await room.audit.verify()).toMatchObject({ state: "intact", entries: 1, firstEntry: 41 });
-    await room.audit.prepare();
-    expect(room.logged).toEqual([]);
+    expect(await fixture.audit.write(actOf(), "ok")).toBe(41);
+    expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: 1, firstEntry: 41 });
+    await fixture.audit.prepare();
+    expect(fixture.logged).toEqual([]);
   });
 
   it("rejects changed rows", async () => {
-    await room.tamper((ask) => ask(`UPDATE "AuditEntry" SET "reason" = 'x' WHERE "entry" = 14`));
-    await expect(room.audit.archive(1)).rejects.toMatchObject({ code: "conflict" });
+    await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "reason" = 'x' WHERE "entry" = 14`));
+    await expect(fixture.audit.archive(1)).rejects.toMatchObject({ code: "conflict" });
     expect(await entries()).toEqual({ first: 11, last: 35 });
     expect(await verdict()).toBe("changed 14");
   });
 });
 
 describe("a file alone", () => {
-  beforeEach(() => room.audit.archive(1));
+  beforeEach(() => fixture.audit.archive(1));
 
   it("verifies with the key, and with no other", async () => {
     expect(await verifyArchive(fileOf(11), testChainKey)).toMatchObject({
@@ -135,7 +135,7 @@ describe("a file alone", () => {
 });
 
 describe("is found by the check of the whole log:", () => {
-  beforeEach(() => room.audit.archive(1));
+  beforeEach(() => fixture.audit.archive(1));
 
   it("a file that is missing", async () => {
     rmSync(fileOf(11));
@@ -153,29 +153,29 @@ describe("is found by the check of the whole log:", () => {
   });
 
   it("a record with the path of an identical file elsewhere", async () => {
-    copyFileSync(fileOf(11), path.join(room.folder, "elsewhere"));
-    await room.tamper((ask) =>
+    copyFileSync(fileOf(11), path.join(fixture.folder, "elsewhere"));
+    await fixture.tamper((ask) =>
       ask(`UPDATE "AuditSegment" SET "file" = '../elsewhere' WHERE "firstEntry" = 11`),
     );
     expect(await verdict()).toBe("archive 11");
   });
 
   it("a record of a file that was changed with it", async () => {
-    await room.tamper((ask) =>
+    await fixture.tamper((ask) =>
       ask(`UPDATE "AuditSegment" SET "fileSha256" = '${"0".repeat(64)}' WHERE "firstEntry" = 11`),
     );
     expect(await verdict()).toBe("archive 11");
   });
 
   it("a record that was taken away", async () => {
-    await room.tamper((ask) => ask(`DELETE FROM "AuditSegment" WHERE "firstEntry" = 11`));
+    await fixture.tamper((ask) => ask(`DELETE FROM "AuditSegment" WHERE "firstEntry" = 11`));
     expect(await verdict()).toBe("archive 11");
-    await room.tamper((ask) => ask(`DELETE FROM "AuditSegment"`));
+    await fixture.tamper((ask) => ask(`DELETE FROM "AuditSegment"`));
     expect(await verdict()).toBe("missing 1");
   });
 
   it("rows that were removed behind a made-up record", async () => {
-    await room.raw(async (ask) => {
+    await fixture.raw(async (ask) => {
       await ask(`INSERT INTO "AuditSegment" SELECT 31, 35, "firstAt", "lastAt", "previousHash", "lastHash", "seal", "file",
         "fileSha256", "fileBytes", "archivedAt" FROM "AuditSegment" WHERE "firstEntry" = 21`);
       await ask(`DELETE FROM "AuditEntry" WHERE "entry" > 30`);
@@ -184,7 +184,7 @@ describe("is found by the check of the whole log:", () => {
   });
 
   it("a row that was put in among archived ones", async () => {
-    await room.raw(async (ask) => {
+    await fixture.raw(async (ask) => {
       await ask(`CREATE TEMP TABLE "one" AS SELECT * FROM "AuditEntry" WHERE "entry" = 33`);
       await ask(`UPDATE "one" SET "entry" = 15`);
       await ask(`INSERT INTO "AuditEntry" SELECT * FROM "one"`);
@@ -193,11 +193,11 @@ describe("is found by the check of the whole log:", () => {
   });
 
   it("an anchor of an archived entry that says otherwise", async () => {
-    const file = path.join(room.folder, "anchors.jsonl");
-    const { audit } = await room.another({
+    const file = path.join(fixture.folder, "anchors.jsonl");
+    const { audit } = await fixture.another({
       anchors: { file, url: null, everyMs: 60_000, post: () => Promise.resolve() },
     });
-    const lastHash = (await room.audit.segments())[1]?.lastHash;
+    const lastHash = (await fixture.audit.segments())[1]?.lastHash;
     writeFileSync(file, `${JSON.stringify({ at: "2026-01-01T00:00:00.000Z", entry: 20, hash: lastHash })}\n`);
     expect(await audit.verify()).toMatchObject({ state: "intact", anchors: { checked: 1 } });
     writeFileSync(file, `${JSON.stringify({ at: "2026-01-01T00:00:00.000Z", entry: 19, hash: lastHash })}\n`);
@@ -207,29 +207,29 @@ describe("is found by the check of the whole log:", () => {
 
 describe("a crash", () => {
   it("before the record leaves a file that the next run writes again", async () => {
-    await room.audit.archive(20);
+    await fixture.audit.archive(20);
     writeFileSync(`${fileOf(11)}.partial`, "half");
     writeFileSync(fileOf(11), "whole, but without its record");
     expect(await verdict()).toBe("intact");
-    expect(await room.audit.archive(10)).toMatchObject({ archivedThrough: 20 });
+    expect(await fixture.audit.archive(10)).toMatchObject({ archivedThrough: 20 });
     expect(await verdict()).toBe("intact");
     expect(files()).toEqual(["audit-1-10.jsonl.gz", "audit-11-20.jsonl.gz"]);
   });
 
   it("in the middle of removing leaves rows that verify, and that the next run removes", async () => {
     // A row that refers to an entry keeps it from being removed.
-    await room.raw(async (ask) => {
+    await fixture.raw(async (ask) => {
       await ask(`CREATE TABLE "Stop" ("entry" INTEGER REFERENCES "AuditEntry" ("entry"))`);
       await ask(`INSERT INTO "Stop" VALUES (6)`);
     });
-    await expect(room.audit.archive(20)).rejects.toThrow();
-    await room.raw(async (ask) => {
+    await expect(fixture.audit.archive(20)).rejects.toThrow();
+    await fixture.raw(async (ask) => {
       await ask(`DROP TABLE "Stop"`);
       await ask(`DELETE FROM "AuditEntry" WHERE "entry" < 6`);
     });
     expect(await entries()).toEqual({ first: 6, last: 35 });
     expect(await verdict()).toBe("intact");
-    expect(await room.audit.archive(20)).toMatchObject({
+    expect(await fixture.audit.archive(20)).toMatchObject({
       archived: [],
       removedEntries: 5,
       archivedThrough: 10,

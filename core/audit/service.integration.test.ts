@@ -3,21 +3,21 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { plausibleRows, testChainKey } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
 import { createSeals } from "./canonical.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 
 beforeEach(async () => {
-  room = await openAuditRoom();
+  fixture = await openAuditFixture();
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
 const entries = async () => {
-  const rows = await room.raw((ask) => ask(`SELECT "entry" FROM "AuditEntry" ORDER BY "entry"`));
+  const rows = await fixture.raw((ask) => ask(`SELECT "entry" FROM "AuditEntry" ORDER BY "entry"`));
   return rows.map(({ entry }) => entry);
 };
 const [someEntry] = [...plausibleRows(1, 0)];
@@ -26,8 +26,8 @@ const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 describe("an entry contains", () => {
   it("the actor, role, sign-in, address, target and changes", async () => {
     const changes = { before: { pinned: false }, after: { pinned: true } };
-    const entry = await room.audit.write(actOf({ changes, reason: "CHG-1" }), "ok", "pinned");
-    expect(await room.audit.get(entry)).toMatchObject({
+    const entry = await fixture.audit.write(actOf({ changes, reason: "CHG-1" }), "ok", "pinned");
+    expect(await fixture.audit.get(entry)).toMatchObject({
       entry: 1,
       at: "2026-07-23T03:14:02.005Z",
       actorKind: "person",
@@ -55,13 +55,13 @@ describe("an entry contains", () => {
   it("text up to the limit of all inputs, even for a rejected request", async () => {
     const long = "🔑".repeat(100_000);
     const target = { id: long, label: long };
-    const entry = await room.audit.write(actOf({ target, reason: long }), "denied", long);
-    const { target: label, targetId, reason, detail } = await room.audit.get(entry);
+    const entry = await fixture.audit.write(actOf({ target, reason: long }), "denied", long);
+    const { target: label, targetId, reason, detail } = await fixture.audit.get(entry);
     for (const text of [label, targetId, reason, detail]) {
       expect(text).toHaveLength(2_000);
       expect(text?.endsWith("…")).toBe(true);
     }
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
   });
 
   it("a token as a token, Snapkeep as the system, and an unauthenticated caller as unknown", async () => {
@@ -73,11 +73,11 @@ describe("an entry contains", () => {
       makerId: null,
       grants: [],
     };
-    await room.audit.write(actOf({ caller: token }), "ok");
-    await room.audit.write(actOf({ caller: { kind: "system", name: "scheduler" } }), "ok");
-    await room.audit.write(actOf({ caller: null }), "denied");
+    await fixture.audit.write(actOf({ caller: token }), "ok");
+    await fixture.audit.write(actOf({ caller: { kind: "system", name: "scheduler" } }), "ok");
+    await fixture.audit.write(actOf({ caller: null }), "denied");
     const who = async (entry: number) => {
-      const { actorKind, actorId, actorName, role, signedInWith } = await room.audit.get(entry);
+      const { actorKind, actorId, actorName, role, signedInWith } = await fixture.audit.get(entry);
       return [actorKind, actorId, actorName, role, signedInWith];
     };
     expect(await who(1)).toEqual(["token", "k-1", "ci", "operator", null]);
@@ -88,21 +88,21 @@ describe("an entry contains", () => {
 
 describe("entry numbers have no gap", () => {
   it("when the transaction with a row is rolled back", async () => {
-    await room.audit.write(actOf(), "ok");
-    const change = room.db.transaction(async (tx) => {
-      await room.audit.write(actOf(), "ok", null, tx);
+    await fixture.audit.write(actOf(), "ok");
+    const change = fixture.db.transaction(async (tx) => {
+      await fixture.audit.write(actOf(), "ok", null, tx);
       throw new Error("on purpose");
     });
     await expect(change).rejects.toThrow("on purpose");
-    expect(await room.audit.write(actOf(), "ok")).toBe(2);
+    expect(await fixture.audit.write(actOf(), "ok")).toBe(2);
     expect(await entries()).toEqual([1, 2]);
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
   });
 
   it("when many write at once", async () => {
-    await Promise.all(upTo(60).map(() => room.audit.write(actOf(), "ok")));
+    await Promise.all(upTo(60).map(() => fixture.audit.write(actOf(), "ok")));
     expect(await entries()).toEqual(upTo(60));
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
   });
 
   it("when two processes write to the same file at once", async () => {
@@ -113,8 +113,8 @@ describe("entry numbers have no gap", () => {
         ...["--import", "tsx", "--input-type=module", "--eval"],
         `import { openTestDatabase } from ${at("../../testing/test-records.ts")};
         import { createAuditService } from ${at("./index.ts")};
-        import { actOf } from ${at("../../testing/audit-room.ts")};
-        const db = await openTestDatabase(${JSON.stringify(room.folder)}, { isCreated: true });
+        import { actOf } from ${at("../../testing/audit-fixture.ts")};
+        const db = await openTestDatabase(${JSON.stringify(fixture.folder)}, { isCreated: true });
         const clock = { nowMs: () => Date.now(), monotonicMs: () => performance.now() };
         const audit = createAuditService({ db, clock, log: console, chainKey: ${JSON.stringify(testChainKey)}, folder: "unused" });
         process.stdout.write("ready");
@@ -126,26 +126,26 @@ describe("entry numbers have no gap", () => {
     registerChild(child);
     const ended = once(child, "exit");
     await once(child.stdout, "data");
-    for (let i = 0; i < 60; i += 1) await room.audit.write(actOf(), "ok", "parent");
+    for (let i = 0; i < 60; i += 1) await fixture.audit.write(actOf(), "ok", "parent");
     expect((await ended)[0]).toBe(0);
     expect(await entries()).toEqual(upTo(120));
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
   });
 
   it("when the clock jumps back: the order is that of writing", async () => {
-    await room.audit.write(actOf(), "ok");
-    room.now.ms -= 3_600_000;
-    await room.audit.write(actOf(), "ok");
-    expect((await room.audit.get(2)).at).toBe("2026-07-23T02:14:02.005Z");
-    expect((await room.audit.verify()).state).toBe("intact");
+    await fixture.audit.write(actOf(), "ok");
+    fixture.now.ms -= 3_600_000;
+    await fixture.audit.write(actOf(), "ok");
+    expect((await fixture.audit.get(2)).at).toBe("2026-07-23T02:14:02.005Z");
+    expect((await fixture.audit.verify()).state).toBe("intact");
   });
 });
 
 it("an entry counts as a change to the audit log, so that open pages show it", async () => {
-  await room.audit.write(actOf(), "ok");
+  await fixture.audit.write(actOf(), "ok");
   const written = new Set<string>();
   const onWritten = (tables: ReadonlySet<string>) => void tables.forEach((table) => void written.add(table));
-  const db = await openTestDatabase(room.folder, { onWritten });
+  const db = await openTestDatabase(fixture.folder, { onWritten });
   await createAuditStore(db, createSeals(testChainKey)).append(someEntry as NewAuditEntry);
   await db.close();
   expect([...written]).toContain(isOnPostgresql ? "AuditEntry" : "AuditAppend");
@@ -153,35 +153,35 @@ it("an entry counts as a change to the audit log, so that open pages show it", a
 
 describe("the first start after the upgrade", () => {
   const unchain = (where = "true") =>
-    room.tamper(async (ask) => {
+    fixture.tamper(async (ask) => {
       await ask(`UPDATE "AuditEntry" SET "hash" = NULL, "seal" = NULL WHERE ${where}`);
       await ask(`DELETE FROM "AuditHead"`);
     });
 
   // PostgreSQL never had a log without a chain.
   it.skipIf(isOnPostgresql)("adds hashes to existing entries, logs this, and does it only once", async () => {
-    await room.close();
-    room = await openAuditRoom({}, { isUpgraded: true });
-    for (let i = 0; i < 5; i += 1) await room.audit.write(actOf(), "ok");
+    await fixture.close();
+    fixture = await openAuditFixture({}, { isUpgraded: true });
+    for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain();
-    await room.audit.prepare();
-    expect((await room.audit.verify()).state).toBe("intact");
-    expect(await room.audit.get(6)).toMatchObject({
+    await fixture.audit.prepare();
+    expect((await fixture.audit.verify()).state).toBe("intact");
+    expect(await fixture.audit.get(6)).toMatchObject({
       action: "audit.chain",
       actorKind: "system",
       detail: "5 entries from before the chain",
     });
-    await room.audit.prepare();
+    await fixture.audit.prepare();
     expect(await entries()).toEqual(upTo(6));
   });
 
   it("happens once: rows that lose their hashes later never get new ones", async () => {
-    for (let i = 0; i < 5; i += 1) await room.audit.write(actOf(), "ok");
+    for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain();
-    await room.tamper((ask) => ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`));
-    const later = await room.another();
+    await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`));
+    const later = await fixture.another();
     await later.audit.prepare();
-    expect(room.logged).toMatchObject([{ fault: "the head is missing" }]);
+    expect(fixture.logged).toMatchObject([{ fault: "the head is missing" }]);
     expect(await entries()).toEqual(upTo(5));
     expect((await later.audit.verify()).broken).toMatchObject({ entry: 1, kind: "changed" });
     await later.audit.write(actOf(), "ok");
@@ -189,27 +189,27 @@ describe("the first start after the upgrade", () => {
   });
 
   it("on an empty log does nothing, and warns of nothing", async () => {
-    await room.audit.prepare();
+    await fixture.audit.prepare();
     expect(await entries()).toEqual([]);
-    expect(room.logged).toEqual([]);
+    expect(fixture.logged).toEqual([]);
   });
 
   it("never chains rows beside ones that are chained, and starts all the same", async () => {
-    for (let i = 0; i < 5; i += 1) await room.audit.write(actOf(), "ok");
+    for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain(`"entry" > 2`);
-    await room.audit.prepare();
-    expect(room.logged).toMatchObject([{ fault: "the head is missing" }]);
-    expect((await room.audit.verify()).state).toBe("broken");
+    await fixture.audit.prepare();
+    expect(fixture.logged).toMatchObject([{ fault: "the head is missing" }]);
+    expect((await fixture.audit.verify()).state).toBe("broken");
   });
 });
 
 describe("open acts", () => {
   it("are intents without an outcome, oldest first, with the data for their outcome entry", async () => {
-    await room.audit.write(actOf({ correlationId: "x-a", reason: "why" }), "intent");
-    await room.audit.write(actOf({ correlationId: "x-b" }), "intent");
-    await room.audit.write(actOf({ correlationId: "x-b" }), "ok");
-    await room.audit.write(actOf({ correlationId: "x-c" }), "intent");
-    const open = await room.audit.openActs();
+    await fixture.audit.write(actOf({ correlationId: "x-a", reason: "why" }), "intent");
+    await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
+    await fixture.audit.write(actOf({ correlationId: "x-b" }), "ok");
+    await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
+    const open = await fixture.audit.openActs();
     expect(open.map((act) => act.correlationId)).toEqual(["x-a", "x-c"]);
     expect(open[0]).toMatchObject({
       action: "snapshot.pin",
@@ -220,12 +220,12 @@ describe("open acts", () => {
   });
 
   it("stay open over restarts, and are not looked for again below the oldest", async () => {
-    await room.audit.write(actOf({ correlationId: "x-a" }), "intent");
-    await room.audit.write(actOf({ correlationId: "x-a" }), "ok");
-    expect(await room.audit.openActs()).toEqual([]);
-    await room.audit.write(actOf({ correlationId: "x-b" }), "intent");
-    await room.audit.write(actOf({ correlationId: "x-c" }), "intent");
-    const later = await room.another();
+    await fixture.audit.write(actOf({ correlationId: "x-a" }), "intent");
+    await fixture.audit.write(actOf({ correlationId: "x-a" }), "ok");
+    expect(await fixture.audit.openActs()).toEqual([]);
+    await fixture.audit.write(actOf({ correlationId: "x-b" }), "intent");
+    await fixture.audit.write(actOf({ correlationId: "x-c" }), "intent");
+    const later = await fixture.another();
     expect((await later.audit.openActs()).map((act) => act.correlationId)).toEqual(["x-b", "x-c"]);
     await later.audit.write(actOf({ correlationId: "x-b" }), "unknown");
     expect((await later.audit.openActs()).map((act) => act.correlationId)).toEqual(["x-c"]);

@@ -2,36 +2,36 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { testChainKey } from "#testing/audit-log.ts";
-import { type AuditRoom, actOf, type Intruder, openAuditRoom } from "#testing/audit-room.ts";
+import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import { canonicalOf, chainHash, columnOf, createSeals } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
 import { storedRowSql } from "./row-sql.ts";
 import { parseStoredRow } from "./rows.ts";
 
-let room: AuditRoom;
+let fixture: AuditFixture;
 let anchorFile: string;
 
 beforeEach(async () => {
-  room = await openAuditRoom();
-  anchorFile = path.join(room.folder, "anchors.jsonl");
+  fixture = await openAuditFixture();
+  anchorFile = path.join(fixture.folder, "anchors.jsonl");
 });
-afterEach(() => room.close());
+afterEach(() => fixture.close());
 
 async function write(count: number, from = 1): Promise<void> {
   for (let i = from; i < from + count; i += 1) {
-    room.now.ms += 1_000;
-    await room.audit.write(actOf({ correlationId: `x-${i}`, reason: `reason ${i}` }), "ok", `detail ${i}`);
+    fixture.now.ms += 1_000;
+    await fixture.audit.write(actOf({ correlationId: `x-${i}`, reason: `reason ${i}` }), "ok", `detail ${i}`);
   }
 }
 
 async function found() {
-  const { state, broken } = await room.audit.verify();
+  const { state, broken } = await fixture.audit.verify();
   return { state, entry: broken?.entry ?? null, kind: broken?.kind ?? null };
 }
 const broken = (entry: number, kind: string) => ({ state: "broken", entry, kind });
 const update = (set: string, entry: number) =>
-  room.tamper((ask) => ask(`UPDATE "AuditEntry" SET ${set} WHERE "entry" = ${entry}`));
+  fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET ${set} WHERE "entry" = ${entry}`));
 const remove = (ask: Intruder, where: string) => ask(`DELETE FROM "AuditEntry" WHERE ${where}`);
 const renumber = async (ask: Intruder, where: string, by: number) => {
   await ask(`UPDATE "AuditEntry" SET "entry" = -("entry" + ${by}) WHERE ${where}`);
@@ -54,7 +54,7 @@ const putHead = (ask: Intruder, { entry, hash, seal }: Record<string, unknown>) 
 async function rehash(ask: Intruder, from: number): Promise<string> {
   let hash = firstPreviousHash;
   const rows = await ask(
-    `SELECT ${storedRowSql(room.db.words)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
+    `SELECT ${storedRowSql(fixture.db.words)} AS "json" FROM "AuditEntry" ORDER BY "entry"`,
   );
   for (const { json } of rows) {
     const [fields, own] = parseStoredRow(String(json));
@@ -65,13 +65,13 @@ async function rehash(ask: Intruder, from: number): Promise<string> {
 }
 
 it("an empty log is neither intact nor broken", async () => {
-  expect(await room.audit.verify()).toMatchObject({ state: "empty", entries: 0, head: null, broken: null });
+  expect(await fixture.audit.verify()).toMatchObject({ state: "empty", entries: 0, head: null, broken: null });
 });
 
 it("an unchanged log is intact, with the number of checked entries", async () => {
   await write(12);
-  const head = (await room.raw(headRow)).hash;
-  expect(await room.audit.verify()).toMatchObject({
+  const head = (await fixture.raw(headRow)).hash;
+  expect(await fixture.audit.verify()).toMatchObject({
     state: "intact",
     entries: 12,
     firstEntry: 1,
@@ -84,18 +84,18 @@ it("an unchanged log is intact, with the number of checked entries", async () =>
 });
 
 it("a text of any characters stays intact: NUL, half a pair, quotes, lines, other scripts", async () => {
-  await room.audit.write(
+  await fixture.audit.write(
     actOf({ reason: "a\u0000b\u001f\u2028\"'\\ \ud800 x \udc00 \u{1f511} ключ\r\n" }),
     "ok",
   );
-  await room.audit.write(actOf(), "ok");
+  await fixture.audit.write(actOf(), "ok");
   expect((await found()).state).toBe("intact");
 });
 
 describe("the database itself refuses", () => {
   it("to change or remove a row", async () => {
     await write(2);
-    const run = (text: string) => room.raw((ask) => ask(text));
+    const run = (text: string) => fixture.raw((ask) => ask(text));
     await expect(run(`UPDATE "AuditEntry" SET "reason" = 'x'`)).rejects.toThrow("never changed");
     await expect(run(`DELETE FROM "AuditEntry"`)).rejects.toThrow("only removed with its archived segment");
     expect((await found()).state).toBe("intact");
@@ -142,18 +142,18 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("a row removed", async () => {
-    await room.tamper((ask) => remove(ask, `"entry" = 5`));
+    await fixture.tamper((ask) => remove(ask, `"entry" = 5`));
     expect(await found()).toEqual(broken(5, "missing"));
   });
 
   it("rows removed at the beginning", async () => {
-    await room.tamper((ask) => remove(ask, `"entry" <= 3`));
-    const report = await room.audit.verify();
+    await fixture.tamper((ask) => remove(ask, `"entry" <= 3`));
+    const report = await fixture.audit.verify();
     expect(report.broken).toEqual({ entry: 1, kind: "missing", words: "Entries 1 to 3 were deleted." });
   });
 
   it("a row removed and the rest moved up, the head with them", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await remove(ask, `"entry" = 5`);
       await renumber(ask, `"entry" > 5`, -1);
       await ask(`UPDATE "AuditHead" SET "entry" = 11`);
@@ -162,7 +162,7 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("a row put in between, the rest moved down", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await renumber(ask, `"entry" >= 5`, 1);
       await copyOf(ask, 6, 5, `, "reason" = 'never happened', "hash" = '${"a".repeat(64)}'`);
     });
@@ -170,12 +170,12 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("a row put in behind the head", async () => {
-    await room.tamper((ask) => copyOf(ask, 12, 13));
+    await fixture.tamper((ask) => copyOf(ask, 12, 13));
     expect(await found()).toEqual(broken(13, "inserted"));
   });
 
   it("a row put in before the first", async () => {
-    await room.tamper((ask) => copyOf(ask, 12, 0));
+    await fixture.tamper((ask) => copyOf(ask, 12, 0));
     expect(await found()).toEqual(broken(0, "inserted"));
   });
 
@@ -184,7 +184,7 @@ describe("is found, with the first entry that it hit:", () => {
     [3, 11],
     [1, 12],
   ])("rows %d and %d swapped, with their hashes", async (one, other) => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       const move = (from: number, to: number) =>
         ask(`UPDATE "AuditEntry" SET "entry" = ${to} WHERE "entry" = ${from}`);
       await move(one, -1);
@@ -195,7 +195,7 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("the texts of two rows swapped, their hashes left where they are", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await ask(`CREATE TEMP TABLE "both" AS SELECT * FROM "AuditEntry" WHERE "entry" IN (4, 9)`);
       await ask(`UPDATE "AuditEntry" SET ("at", "reason", "detail", "correlationId") =
         (SELECT "at", "reason", "detail", "correlationId" FROM "both" WHERE "both"."entry" = 13 - "AuditEntry"."entry")
@@ -205,17 +205,17 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("the tail cut off", async () => {
-    await room.tamper((ask) => remove(ask, `"entry" > 9`));
+    await fixture.tamper((ask) => remove(ask, `"entry" > 9`));
     expect(await found()).toEqual(broken(10, "tail-cut"));
   });
 
   it("everything cut off", async () => {
-    await room.tamper((ask) => remove(ask, "true"));
+    await fixture.tamper((ask) => remove(ask, "true"));
     expect(await found()).toEqual(broken(1, "tail-cut"));
   });
 
   it("new hashes after a change, created without the key", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 5`);
       const hash = await rehash(ask, 5);
       await ask(`UPDATE "AuditHead" SET "hash" = ?`, hash);
@@ -224,16 +224,16 @@ describe("is found, with the first entry that it hit:", () => {
   });
 
   it("an older head, with the newer rows left", async () => {
-    const old = await room.raw(headRow);
+    const old = await fixture.raw(headRow);
     await write(3, 13);
-    await room.tamper((ask) => putHead(ask, old));
+    await fixture.tamper((ask) => putHead(ask, old));
     expect(await found()).toEqual(broken(15, "head"));
   });
 
   it("the head taken away, or made up", async () => {
-    await room.tamper((ask) => ask(`UPDATE "AuditHead" SET "seal" = '${"0".repeat(64)}'`));
+    await fixture.tamper((ask) => ask(`UPDATE "AuditHead" SET "seal" = '${"0".repeat(64)}'`));
     expect(await found()).toEqual(broken(12, "head"));
-    await room.tamper((ask) => ask(`DELETE FROM "AuditHead"`));
+    await fixture.tamper((ask) => ask(`DELETE FROM "AuditHead"`));
     expect(await found()).toEqual(broken(12, "head"));
   });
 });
@@ -242,7 +242,7 @@ describe("going on after it was tampered with, Snapkeep writes, and the fault st
   beforeEach(() => write(12));
 
   it("a cut tail with a made-up head", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await remove(ask, `"entry" > 9`);
       const [last] = await ask(`SELECT "hash" FROM "AuditEntry" WHERE "entry" = 9`);
       await putHead(ask, { entry: 9, hash: last?.hash, seal: "0".repeat(64) });
@@ -252,46 +252,46 @@ describe("going on after it was tampered with, Snapkeep writes, and the fault st
   });
 
   it("a cut tail without a head", async () => {
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await remove(ask, `"entry" > 9`);
       await ask(`DELETE FROM "AuditHead"`);
     });
-    await room.audit.prepare();
+    await fixture.audit.prepare();
     await write(3, 20);
     expect(await found()).toEqual(broken(10, "head"));
   });
 
   it("a cut tail", async () => {
-    await room.tamper((ask) => remove(ask, `"entry" > 9`));
+    await fixture.tamper((ask) => remove(ask, `"entry" > 9`));
     await write(1, 20);
     expect(await found()).toEqual(broken(10, "missing"));
   });
 
   it("a head set back", async () => {
-    const old = await room.raw(headRow);
+    const old = await fixture.raw(headRow);
     await write(3, 13);
-    await room.tamper((ask) => putHead(ask, old));
+    await fixture.tamper((ask) => putHead(ask, old));
     await write(1, 16);
     expect(await found()).toMatchObject({ state: "broken", entry: 16 });
   });
 
   it("a row put in just behind the head", async () => {
-    await room.tamper((ask) => copyOf(ask, 12, 13));
+    await fixture.tamper((ask) => copyOf(ask, 12, 13));
     await write(2, 20);
     expect(await found()).toMatchObject({ state: "broken", entry: 13 });
   });
 
   it("a row without a hash put in is not taken into the chain at the next start", async () => {
-    await room.tamper((ask) => copyOf(ask, 12, 13, `, "hash" = NULL, "seal" = NULL`));
-    await room.audit.prepare();
-    expect(room.logged.at(-1)).toMatchObject({ fault: "the head is entry 12, the last entry is 13" });
+    await fixture.tamper((ask) => copyOf(ask, 12, 13, `, "hash" = NULL, "seal" = NULL`));
+    await fixture.audit.prepare();
+    expect(fixture.logged.at(-1)).toMatchObject({ fault: "the head is entry 12, the last entry is 13" });
     expect(await found()).toEqual(broken(13, "inserted"));
   });
 });
 
 describe("anchors outside", () => {
   const anchored = () =>
-    room.another({
+    fixture.another({
       anchors: {
         file: anchorFile,
         url: null,
@@ -314,14 +314,14 @@ describe("anchors outside", () => {
   it("find a tail that was cut off together with a head that was once genuine", async () => {
     const { audit } = await anchored();
     await write(4);
-    const old = await room.raw(headRow);
+    const old = await fixture.raw(headRow);
     await write(4, 5);
     await audit.anchors.anchorNow();
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await remove(ask, `"entry" > 4`);
       await putHead(ask, old);
     });
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
     expect((await audit.verify()).broken).toMatchObject({ entry: 8, kind: "anchor" });
   });
 
@@ -330,7 +330,7 @@ describe("anchors outside", () => {
     await write(4);
     await audit.anchors.anchorNow();
     const seals = createSeals(testChainKey);
-    await room.tamper(async (ask) => {
+    await fixture.tamper(async (ask) => {
       await ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`);
       const hash = await rehash(ask, 3);
       for (const { entry, hash: own } of await ask(`SELECT "entry", "hash" FROM "AuditEntry"`))
@@ -341,7 +341,7 @@ describe("anchors outside", () => {
         );
       await putHead(ask, { entry: 4, hash, seal: seals.head(4, hash) });
     });
-    expect((await room.audit.verify()).state).toBe("intact");
+    expect((await fixture.audit.verify()).state).toBe("intact");
     expect((await audit.verify()).broken).toMatchObject({ entry: 4, kind: "anchor" });
   });
 
@@ -360,15 +360,15 @@ describe("anchors outside", () => {
   it("never accept a forged head", async () => {
     const { audit } = await anchored();
     await write(4);
-    await room.tamper((ask) => ask(`UPDATE "AuditHead" SET "hash" = '${"c".repeat(64)}'`));
+    await fixture.tamper((ask) => ask(`UPDATE "AuditHead" SET "hash" = '${"c".repeat(64)}'`));
     expect(await audit.anchors.anchorNow()).toBe(false);
-    expect(room.logged.at(-1)).toMatchObject({ where: "head" });
+    expect(fixture.logged.at(-1)).toMatchObject({ where: "head" });
   });
 
   it("are sent again to a destination that rejected them", async () => {
     const taken: number[] = [];
     let down = true;
-    const { audit } = await room.another({
+    const { audit } = await fixture.another({
       anchors: {
         file: null,
         url: "https://anchors.example/",

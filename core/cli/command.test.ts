@@ -2,12 +2,12 @@ import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/archive-writer.ts";
 import { archiveCases } from "#testing/broken-archives.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 
 /** A process starts in a tenth of a second, but not on a busy machine. */
 const slow = { timeout: 60_000 };
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 const good = writeArchive();
 const cut = writeArchive({ cutTo: 300 });
 const manyKeys = Array.from(
@@ -19,27 +19,27 @@ const manyKeys = Array.from(
 );
 
 beforeAll(async () => {
-  room = await openCommandRoom();
-  await room.write("good.snap", good);
-  await room.write("cut.snap", cut);
-  await room.write("many.snap", writeArchive({ records: manyKeys }));
+  fixture = await openCommandFixture();
+  await fixture.write("good.snap", good);
+  await fixture.write("cut.snap", cut);
+  await fixture.write("many.snap", writeArchive({ records: manyKeys }));
 }, 120_000);
 
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 describe("snapkeep", slow, () => {
   it("shows its version and the help of each command", async () => {
-    const version = await room.run(["--version"]);
+    const version = await fixture.run(["--version"]);
     expect(version).toMatchObject({ code: 0, errors: "" });
     expect(version.out).toMatch(/^\d+\.\d+\.\d+(?:\+[0-9a-f]{12}(?:\.dirty)?)?\n$/);
     for (const command of ["verify", "inspect", "diff", "browse"]) {
-      const help = await room.run([command, "--help"]);
+      const help = await fixture.run([command, "--help"]);
       expect(help).toMatchObject({ code: 0, errors: "" });
       expect(help.out).toContain(`snapkeep ${command} `);
       expect(help.out).toContain("Exit codes: 0");
     }
-    expect((await room.run(["--help"])).out).toContain("snapkeep browse FILE");
-    expect((await room.run(["serve", "--help"])).out).toContain("Runs the server until it is stopped.");
+    expect((await fixture.run(["--help"])).out).toContain("snapkeep browse FILE");
+    expect((await fixture.run(["serve", "--help"])).out).toContain("Runs the server until it is stopped.");
   });
 
   it("answers wrong use with 2, a sentence and no stack", async () => {
@@ -64,7 +64,7 @@ describe("snapkeep", slow, () => {
       [["browse", "good.snap", "--get", "a", "--format", "json"], "can't be combined with --format"],
     ];
     for (const [args, sentence] of wrong) {
-      const { code, out, errors } = await room.run(args);
+      const { code, out, errors } = await fixture.run(args);
       expect({ args, code, out }).toEqual({ args, code: 2, out: "" });
       expect(errors).toContain(sentence);
       expect(errors).not.toMatch(/^\s+at /m);
@@ -72,7 +72,7 @@ describe("snapkeep", slow, () => {
   });
 
   it("ends with 130 on Ctrl-C, at once", async () => {
-    const { code, errors } = await room.run(["verify", "good.snap", "-"], {
+    const { code, errors } = await fixture.run(["verify", "good.snap", "-"], {
       stdin: "open",
       signal: "SIGINT",
     });
@@ -82,14 +82,14 @@ describe("snapkeep", slow, () => {
   it("exits silently if its output is closed", async () => {
     for (const format of ["pretty", "json"]) {
       const args = ["browse", "many.snap", "--search", "*", "--format", format];
-      const { code, errors } = await room.run(args, { closeAfterBytes: 1 });
+      const { code, errors } = await fixture.run(args, { closeAfterBytes: 1 });
       expect({ code, errors }).toEqual({ code: 141, errors: "" });
     }
   });
 
   it("reports that the output can't be written", async () => {
     const shell = `"${process.execPath}" snapkeep.mjs inspect good.snap > /dev/full`;
-    const { status, stderr } = spawnSync("sh", ["-c", shell], { cwd: room.folder });
+    const { status, stderr } = spawnSync("sh", ["-c", shell], { cwd: fixture.folder });
     expect(status).toBe(2);
     expect(stderr.toString()).toBe(
       "snapkeep: Can't write the output: ENOSPC: no space left on device, write.\n",
@@ -97,23 +97,23 @@ describe("snapkeep", slow, () => {
   });
 
   it("gives all of a long output, through a pipe as into a file", async () => {
-    const { code, out } = await room.run(["browse", "many.snap", "--search", "*", "--format", "json"]);
+    const { code, out } = await fixture.run(["browse", "many.snap", "--search", "*", "--format", "json"]);
     expect(code).toBe(0);
     const { keys } = JSON.parse(out) as { keys: { key: string }[] };
     expect(keys.map(({ key }) => key)).toEqual(manyKeys.map((_, at) => `app/${String(at).padStart(6, "0")}`));
     const shell = `"${process.execPath}" snapkeep.mjs browse many.snap --search '*' > list.txt && tail -1 list.txt`;
-    expect(spawnSync("sh", ["-c", shell], { cwd: room.folder }).stdout.toString()).toBe("30,000 keys\n");
+    expect(spawnSync("sh", ["-c", shell], { cwd: fixture.folder }).stdout.toString()).toBe("30,000 keys\n");
   });
 
   it("shows no progress bar where stderr is no terminal", async () => {
-    expect((await room.run(["verify", "many.snap"])).errors).toBe("");
+    expect((await fixture.run(["verify", "many.snap"])).errors).toBe("");
   });
 });
 
 describe("snapkeep verify", slow, () => {
   it("describes a problem with code, position and explanation", async () => {
-    expect(await room.run(["verify", "good.snap"])).toMatchObject({ code: 0, errors: "" });
-    const { code, out } = await room.run(["verify", "cut.snap", "good.snap"]);
+    expect(await fixture.run(["verify", "good.snap"])).toMatchObject({ code: 0, errors: "" });
+    const { code, out } = await fixture.run(["verify", "cut.snap", "good.snap"]);
     expect(code).toBe(1);
     expect(out).toMatch(
       /^cut\.snap: invalid\n {2}CODE +WHERE +WHAT\n {2}GZIP_TRUNCATED +byte 300 of the file +.*unexpected EOF/,
@@ -123,8 +123,8 @@ describe("snapkeep verify", slow, () => {
 
   it("gives the whole report of every file as JSON, in the engine's own codes", async () => {
     const names = archiveCases.map((_, at) => `case-${at}.snap`);
-    for (const [at, { archive }] of archiveCases.entries()) await room.write(`case-${at}.snap`, archive);
-    const { code, out } = await room.run(["verify", "--format", "json", ...names]);
+    for (const [at, { archive }] of archiveCases.entries()) await fixture.write(`case-${at}.snap`, archive);
+    const { code, out } = await fixture.run(["verify", "--format", "json", ...names]);
     expect(code).toBe(1);
     const reports = out
       .trimEnd()
@@ -140,16 +140,16 @@ describe("snapkeep verify", slow, () => {
   });
 
   it("reads stdin, from a pipe and from a file", async () => {
-    const { code, out } = await room.run(["verify", "-"], { stdin: good });
+    const { code, out } = await fixture.run(["verify", "-"], { stdin: good });
     expect({ code, first: out.split("\n")[0] }).toEqual({ code: 0, first: "-: verified" });
     const shell = `"${process.execPath}" snapkeep.mjs verify - < good.snap`;
-    expect(spawnSync("sh", ["-c", shell], { cwd: room.folder }).status).toBe(0);
-    expect(await room.run(["verify", "-"], { stdin: Buffer.alloc(0) })).toMatchObject({ code: 1 });
-    expect(await room.run(["verify", "-", "-"])).toMatchObject({ code: 2, out: "" });
+    expect(spawnSync("sh", ["-c", shell], { cwd: fixture.folder }).status).toBe(0);
+    expect(await fixture.run(["verify", "-"], { stdin: Buffer.alloc(0) })).toMatchObject({ code: 1 });
+    expect(await fixture.run(["verify", "-", "-"])).toMatchObject({ code: 2, out: "" });
   });
 
   it("continues after a missing file, and exits with 2", async () => {
-    const { code, out, errors } = await room.run(["verify", "gone.snap", "cut.snap", "good.snap"]);
+    const { code, out, errors } = await fixture.run(["verify", "gone.snap", "cut.snap", "good.snap"]);
     expect(code).toBe(2);
     expect(errors).toContain("File not found: gone.snap");
     expect(out).toContain("cut.snap: invalid");
@@ -158,23 +158,23 @@ describe("snapkeep verify", slow, () => {
 
   it("finds a snapshot of the store by its id, where the environment says", async () => {
     const { mkdirSync } = await import("node:fs");
-    mkdirSync(`${room.folder}/data/archives`, { recursive: true });
-    mkdirSync(`${room.folder}/.snapkeep/archives`, { recursive: true });
-    await room.write("data/archives/s-7f3k2m9qa0b1.snap", good);
-    await room.write(".snapkeep/archives/s-000000000000.snap", good);
+    mkdirSync(`${fixture.folder}/data/archives`, { recursive: true });
+    mkdirSync(`${fixture.folder}/.snapkeep/archives`, { recursive: true });
+    await fixture.write("data/archives/s-7f3k2m9qa0b1.snap", good);
+    await fixture.write(".snapkeep/archives/s-000000000000.snap", good);
     const id = "s-7f3k2m9qa0b1";
     const environments: Record<string, string>[] = [
       { SNAPKEEP_DATA: "data" },
-      { SNAPKEEP_ARCHIVES: `${room.folder}/data/archives` },
+      { SNAPKEEP_ARCHIVES: `${fixture.folder}/data/archives` },
     ];
     for (const env of environments) {
-      expect(await room.run(["verify", id], { env })).toMatchObject({ code: 0, errors: "" });
+      expect(await fixture.run(["verify", id], { env })).toMatchObject({ code: 0, errors: "" });
     }
-    expect(await room.run(["verify", "s-000000000000"])).toMatchObject({ code: 0 });
-    const { code, errors } = await room.run(["verify", id]);
+    expect(await fixture.run(["verify", "s-000000000000"])).toMatchObject({ code: 0 });
+    const { code, errors } = await fixture.run(["verify", id]);
     expect(code).toBe(2);
     expect(errors).toContain("no snapshot with this ID in");
-    const wrong = await room.run(["verify", id], { env: { SNAPKEEP_PORT: "none" } });
+    const wrong = await fixture.run(["verify", id], { env: { SNAPKEEP_PORT: "none" } });
     expect(wrong).toMatchObject({ code: 2, out: "" });
     expect(wrong.errors).toContain("SNAPKEEP_PORT");
   });
@@ -182,7 +182,7 @@ describe("snapkeep verify", slow, () => {
 
 describe("snapkeep inspect", slow, () => {
   it("prints only Consul's JSON, with the keys only on request", async () => {
-    const plain = await room.run(["inspect", "good.snap", "--format", "json"]);
+    const plain = await fixture.run(["inspect", "good.snap", "--format", "json"]);
     expect(plain).toMatchObject({ code: 0, errors: "" });
     expect(plain.out).toMatch(/^\{\n {3}"Meta": \{\n {6}"ID": "2-13-1602222343947",/);
     expect(JSON.parse(plain.out)).toMatchObject({ Meta: { Index: 13 }, StatsKV: null, TotalSizeKV: 0 });
@@ -197,17 +197,17 @@ describe("snapkeep inspect", slow, () => {
       "--kv-filter",
       "app/",
     ];
-    const { StatsKV } = JSON.parse((await room.run(args)).out);
+    const { StatsKV } = JSON.parse((await fixture.run(args)).out);
     expect(StatsKV).toMatchObject([{ Name: "app", Count: 2 }]);
   });
 
   it("adds our facts to Consul's table, and gives all of them as JSON", async () => {
-    const { out } = await room.run(["inspect", "good.snap", "--kv-details"]);
+    const { out } = await fixture.run(["inspect", "good.snap", "--kv-details"]);
     expect(out).toContain(" Key Name");
     expect(out).toMatch(/ Edition +community\n/);
     expect(out).toMatch(/ Keys +2 keys, 10 B of values, the largest 8 B\n/);
     expect(out).toMatch(/127\.0\.0\.1:8300 +voter/);
-    const full = JSON.parse((await room.run(["inspect", "good.snap", "--format", "full"])).out);
+    const full = JSON.parse((await fixture.run(["inspect", "good.snap", "--format", "full"])).out);
     expect(full).toMatchObject({
       file: "good.snap",
       ok: true,
@@ -216,10 +216,10 @@ describe("snapkeep inspect", slow, () => {
   });
 
   it("gives no half JSON of a broken archive", async () => {
-    const { code, out, errors } = await room.run(["inspect", "cut.snap", "--format", "json"]);
+    const { code, out, errors } = await fixture.run(["inspect", "cut.snap", "--format", "json"]);
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(errors).toContain("GZIP_TRUNCATED");
-    const full = await room.run(["inspect", "cut.snap", "--format", "full"]);
+    const full = await fixture.run(["inspect", "cut.snap", "--format", "full"]);
     expect(full.code).toBe(1);
     expect(JSON.parse(full.out)).toMatchObject({ ok: false, findings: [{ code: "GZIP_TRUNCATED" }] });
   });
@@ -227,9 +227,9 @@ describe("snapkeep inspect", slow, () => {
   it("reads a bare state.bin with the meta.json beside it", async () => {
     const { mkdirSync } = await import("node:fs");
     const state = writeState();
-    mkdirSync(`${room.folder}/raft`, { recursive: true });
-    await room.write("raft/state.bin", state);
-    const without = await room.run(["inspect", "raft/state.bin"]);
+    mkdirSync(`${fixture.folder}/raft`, { recursive: true });
+    await fixture.write("raft/state.bin", state);
+    const without = await fixture.run(["inspect", "raft/state.bin"]);
     expect(without.code).toBe(2);
     expect(without.errors).toContain("file not found");
     const meta = {
@@ -241,10 +241,10 @@ describe("snapkeep inspect", slow, () => {
       Size: state.length,
     };
     const configuration = { Configuration: { Servers: [] }, ConfigurationIndex: 1 };
-    await room.write("raft/meta.json", JSON.stringify({ ...meta, ...configuration }));
-    const raw = await room.run(["inspect", "raft/state.bin", "--format", "json"]);
+    await fixture.write("raft/meta.json", JSON.stringify({ ...meta, ...configuration }));
+    const raw = await fixture.run(["inspect", "raft/state.bin", "--format", "json"]);
     expect({ code: raw.code, errors: raw.errors }).toEqual({ code: 0, errors: "" });
-    const archived = await room.run(["inspect", "good.snap", "--format", "json"]);
+    const archived = await fixture.run(["inspect", "good.snap", "--format", "json"]);
     expect(JSON.parse(raw.out)).toEqual(JSON.parse(archived.out));
   });
 });

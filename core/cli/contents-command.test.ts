@@ -1,13 +1,13 @@
 import { createHmac } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { recordSamples } from "#testing/record-samples.ts";
 import { createContentsIndexWriter } from "../archive/contents-index/index.ts";
 import { verifyArchive } from "../archive/index.ts";
 
 const slow = { timeout: 60_000 };
-let room: CommandRoom;
+let fixture: CommandFixture;
 
 const kv = (key: string, value: string | Buffer, index = 9): TestRecord => ({
   type: 2,
@@ -38,27 +38,27 @@ const recordsB = [
 ];
 
 beforeAll(async () => {
-  room = await openCommandRoom();
-  await room.write("a.snap", writeArchive({ records: recordsA }));
-  await room.write("b.snap", writeArchive({ records: recordsB }));
-  await room.write("cut.snap", writeArchive({ records: recordsB, cutTo: 400 }));
-  await room.write("all.snap", writeArchive({ records: recordSamples }));
+  fixture = await openCommandFixture();
+  await fixture.write("a.snap", writeArchive({ records: recordsA }));
+  await fixture.write("b.snap", writeArchive({ records: recordsB }));
+  await fixture.write("cut.snap", writeArchive({ records: recordsB, cutTo: 400 }));
+  await fixture.write("all.snap", writeArchive({ records: recordSamples }));
 }, 120_000);
 
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 /** Control characters that a terminal would interpret, except for the line breaks of the command itself. */
 const obeyed = /[^\P{Cc}\n\t]/u;
 
 describe("snapkeep diff", slow, () => {
   it("ends with 0 where nothing differs", async () => {
-    const { code, out, errors } = await room.run(["diff", "a.snap", "a.snap"]);
+    const { code, out, errors } = await fixture.run(["diff", "a.snap", "a.snap"]);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     expect(out).toContain("no differences\n");
   });
 
   it("lists and counts differences, and exits with 1", async () => {
-    const { code, out, errors } = await room.run(["diff", "a.snap", "b.snap"]);
+    const { code, out, errors } = await fixture.run(["diff", "a.snap", "b.snap"]);
     expect({ code, errors }).toEqual({ code: 1, errors: "" });
     expect(out.split("\n").slice(0, 6)).toEqual([
       "~ kv               app/binary  value 256 B → 512 B",
@@ -73,7 +73,7 @@ describe("snapkeep diff", slow, () => {
   });
 
   it("shows values line by line, and secrets only where they are to be revealed", async () => {
-    const { out } = await room.run(["diff", "a.snap", "b.snap", "--values"]);
+    const { out } = await fixture.run(["diff", "a.snap", "b.snap", "--values"]);
     expect(out).toContain('    -  "port": 80\n    +  "port": 81\n');
     expect(out).toMatch(/ {4}value: binary, 256 B, SHA-256 40aff2e9d2d8922e… → binary, 512 B/);
     expect(out).toMatch(
@@ -83,14 +83,14 @@ describe("snapkeep diff", slow, () => {
     expect(out).toContain("    +first\n    +\\u{9b}31m\\u{202e}b\n");
     expect(out).not.toMatch(obeyed);
     expect(out).not.toMatch(/hunter|secret-one/);
-    const open = await room.run(["diff", "a.snap", "b.snap", "--values", "--reveal"]);
+    const open = await fixture.run(["diff", "a.snap", "b.snap", "--values", "--reveal"]);
     expect(open.out).toContain("    -hunter2\n    +hunter3\n");
     expect(open.out).toContain('SecretID: "secret-one-of-a-token" → "secret-two-of-a-token"');
   });
 
   it("gives one JSON document, or a line for each difference and one for the end", async () => {
     const args = ["diff", "a.snap", "b.snap", "--values", "--format"];
-    const document = JSON.parse((await room.run([...args, "json"])).out);
+    const document = JSON.parse((await fixture.run([...args, "json"])).out);
     expect(document).toMatchObject({ a: "a.snap", outcome: "compared", summary: { identical: false } });
     const told = Object.fromEntries(
       document.differences.map((one: { key?: string; identity?: string }) => [one.key ?? one.identity, one]),
@@ -109,7 +109,7 @@ describe("snapkeep diff", slow, () => {
       bytes: 7,
     });
     expect(told["t-1"].fields).toMatchObject([{ path: ["SecretID"], before: { redacted: true } }]);
-    const lines = (await room.run([...args, "jsonl"])).out
+    const lines = (await fixture.run([...args, "jsonl"])).out
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line));
@@ -119,41 +119,41 @@ describe("snapkeep diff", slow, () => {
   });
 
   it("keeps to a kind or a prefix, and its exit code with it", async () => {
-    const tokens = await room.run(["diff", "a.snap", "b.snap", "--type", "tokens", "--format", "json"]);
+    const tokens = await fixture.run(["diff", "a.snap", "b.snap", "--type", "tokens", "--format", "json"]);
     expect(JSON.parse(tokens.out).differences).toHaveLength(1);
-    const text = await room.run(["diff", "a.snap", "b.snap", "--prefix", "app/text"]);
+    const text = await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/text"]);
     expect(text.out).toMatch(/^- kv +app\/text {2}8 B\n\n.*1 listed\n$/);
-    expect(await room.run(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({ code: 0 });
+    expect(await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({ code: 0 });
   });
 
   it("lists nothing of an archive that is not good, from a file or a pipe", async () => {
     for (const format of ["pretty", "json"]) {
-      const { code, out, errors } = await room.run(["diff", "a.snap", "cut.snap", "--format", format]);
+      const { code, out, errors } = await fixture.run(["diff", "a.snap", "cut.snap", "--format", format]);
       expect(code).toBe(1);
       expect(errors).toContain("cut.snap is invalid:");
       if (format === "pretty") expect(out).toBe("");
       else expect(JSON.parse(out)).toMatchObject({ differences: [], outcome: "not-verified", summary: null });
     }
     const piped = { stdin: writeArchive({ records: recordsB }) };
-    expect(await room.run(["diff", "a.snap", "-", "--prefix", "app/text"], piped)).toMatchObject({ code: 1 });
-    const twice = await room.run(["diff", "a.snap", "-", "--values"], piped);
+    expect(await fixture.run(["diff", "a.snap", "-", "--prefix", "app/text"], piped)).toMatchObject({ code: 1 });
+    const twice = await fixture.run(["diff", "a.snap", "-", "--values"], piped);
     expect(twice).toMatchObject({ code: 2, out: "" });
     expect(twice.errors).toContain("--values reads each archive twice, so - can't be a pipe");
   });
 
   it("compares unsorted keys from files", async () => {
-    await room.write("unsorted.snap", writeArchive({ records: [...recordsA].reverse() }));
-    const { code, out } = await room.run(["diff", "a.snap", "unsorted.snap"]);
+    await fixture.write("unsorted.snap", writeArchive({ records: [...recordsA].reverse() }));
+    const { code, out } = await fixture.run(["diff", "a.snap", "unsorted.snap"]);
     expect(code).toBe(0);
     expect(out).toContain("no differences");
     for (const format of ["json", "jsonl"]) {
       const args = ["diff", "unsorted.snap", "b.snap", "--prefix", "app/text", "--format", format];
-      const told = (await room.run(args)).out.trimEnd().split("\n");
+      const told = (await fixture.run(args)).out.trimEnd().split("\n");
       if (format === "json") expect(JSON.parse(told.join("")).differences).toHaveLength(1);
       else expect(JSON.parse(told.at(-1) ?? "")).toMatchObject({ outcome: "compared" });
     }
     const piped = { stdin: writeArchive({ records: [...recordsA].reverse() }) };
-    const { code: failed, errors } = await room.run(["diff", "a.snap", "-"], piped);
+    const { code: failed, errors } = await fixture.run(["diff", "a.snap", "-"], piped);
     expect(failed).toBe(1);
     expect(errors).toContain("are not sorted as Consul sorts them");
   });
@@ -161,12 +161,12 @@ describe("snapkeep diff", slow, () => {
 
 describe("snapkeep browse", slow, () => {
   it("lists the children of a prefix like ls", async () => {
-    const { code, out } = await room.run(["browse", "a.snap", "app/"]);
+    const { code, out } = await fixture.run(["browse", "a.snap", "app/"]);
     expect(code).toBe(0);
     expect(out).toBe(
       "KEYS   SIZE  NAME\n   1  256 B  binary\n   1   25 B  config\n   1    7 B  db/\n   1    1 B  same\n   1    8 B  text\n\n5 keys, 297 B of values\n",
     );
-    const { children, keys } = JSON.parse((await room.run(["browse", "a.snap", "--format", "json"])).out);
+    const { children, keys } = JSON.parse((await fixture.run(["browse", "a.snap", "--format", "json"])).out);
     expect({ keys, children }).toMatchObject({
       keys: 5,
       children: [{ name: "app/", isFolder: true, keys: 5 }],
@@ -175,20 +175,20 @@ describe("snapkeep browse", slow, () => {
 
   it("never lets a name control the terminal", async () => {
     for (const args of [["app/"], ["--search", "*new*"], ["--format", "json"]]) {
-      const { code, out } = await room.run(["browse", "b.snap", ...args]);
+      const { code, out } = await fixture.run(["browse", "b.snap", ...args]);
       expect(code).toBe(0);
       expect(out).not.toMatch(obeyed);
     }
-    const missing = await room.run(["browse", "b.snap", "--get", "\u001b[2J"]);
+    const missing = await fixture.run(["browse", "b.snap", "--get", "\u001b[2J"]);
     expect(missing.code).toBe(2);
     expect(missing.errors).toContain("Key \\e[2J isn't in");
   });
 
   it("finds keys by a pattern", async () => {
-    const { out } = await room.run(["browse", "a.snap", "--search", "app/*/pass*"]);
+    const { out } = await fixture.run(["browse", "a.snap", "--search", "app/*/pass*"]);
     expect(out).toBe("SIZE  INDEX  KEY\n 7 B      9  app/db/password\n\n1 key\n");
     const { keys } = JSON.parse(
-      (await room.run(["browse", "a.snap", "--search", "app/db", "--format", "json"])).out,
+      (await fixture.run(["browse", "a.snap", "--search", "app/db", "--format", "json"])).out,
     );
     expect(keys).toMatchObject([{ key: "app/db/password", valueBytes: 7, flags: "0", closed: "*password*" }]);
   });
@@ -198,34 +198,34 @@ describe("snapkeep browse", slow, () => {
       type: 2,
       value: { ...(kvsEntry("db", Buffer.from(`of ${Namespace}`), 9) as object), Namespace },
     });
-    await room.write("spaces.snap", writeArchive({ records: [inTeam("a"), inTeam("b"), kv("z", "1")] }));
-    const { code, out, errors } = await room.run(["browse", "spaces.snap", "--get", "db"]);
+    await fixture.write("spaces.snap", writeArchive({ records: [inTeam("a"), inTeam("b"), kv("z", "1")] }));
+    const { code, out, errors } = await fixture.run(["browse", "spaces.snap", "--get", "db"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(errors).toContain("Key db exists 2 times. Choose one:");
     const [, id = ""] = /--get-id (\S+) +partition default, namespace b/.exec(errors) ?? [];
-    expect((await room.run(["browse", "spaces.snap", "--get-id", id])).out).toBe("of b");
-    expect((await room.run(["browse", "spaces.snap"])).out).toMatch(
+    expect((await fixture.run(["browse", "spaces.snap", "--get-id", id])).out).toBe("of b");
+    expect((await fixture.run(["browse", "spaces.snap"])).out).toMatch(
       /db {2}\(partition default, namespace a\)\n.*db {2}\(partition default, namespace b\)\n.*z\n/,
     );
   });
 
   it("writes the exact bytes of a value, by its name or its id, and only of a good archive", async () => {
-    const { code, bytes: value, errors } = await room.run(["browse", "a.snap", "--get", "app/binary"]);
+    const { code, bytes: value, errors } = await fixture.run(["browse", "a.snap", "--get", "app/binary"]);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     expect(value.equals(bytes)).toBe(true);
     const keyId = Buffer.from("app/text").toString("base64url");
-    expect((await room.run(["browse", "a.snap", "--get-id", keyId])).out).toBe("one\ntwo\n");
-    expect(await room.run(["browse", "a.snap", "--get-id", "no id"])).toMatchObject({ code: 2, out: "" });
-    expect(await room.run(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({ code: 1, out: "" });
+    expect((await fixture.run(["browse", "a.snap", "--get-id", keyId])).out).toBe("one\ntwo\n");
+    expect(await fixture.run(["browse", "a.snap", "--get-id", "no id"])).toMatchObject({ code: 2, out: "" });
+    expect(await fixture.run(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({ code: 1, out: "" });
     expect(
-      await room.run(["browse", "-", "--get", "app/same"], { stdin: writeArchive({ records: recordsA }) }),
+      await fixture.run(["browse", "-", "--get", "app/same"], { stdin: writeArchive({ records: recordsA }) }),
     ).toMatchObject({ code: 0, out: "x" });
   });
 
   it("lists records of every kind without a secret, until one is to be revealed", async () => {
-    const table = await room.run(["browse", "a.snap", "--records", "tokens"]);
+    const table = await fixture.run(["browse", "a.snap", "--records", "tokens"]);
     expect(table.out).toMatch(/^IDENTITY +SECRETID .*\nt-1 +redacted \w{12} .*robot\n\n1 record\n$/);
-    const open = await room.run(["browse", "a.snap", "--records", "tokens", "--reveal", "--format", "json"]);
+    const open = await fixture.run(["browse", "a.snap", "--records", "tokens", "--reveal", "--format", "json"]);
     expect(JSON.parse(open.out)).toMatchObject({
       records: [{ identity: "t-1", fields: { SecretID: "secret-one-of-a-token" } }],
     });
@@ -237,34 +237,34 @@ describe("snapkeep browse", slow, () => {
       "chunking-state",
       "peerings",
     ]) {
-      const { code, out } = await room.run(["browse", "all.snap", "--records", kind, "--format", "json"]);
+      const { code, out } = await fixture.run(["browse", "all.snap", "--records", kind, "--format", "json"]);
       expect(code).toBe(0);
       expect(JSON.parse(out).records.length).toBeGreaterThan(0);
       expect(out).not.toContain("secret-of-old");
-      expect(await room.run(["browse", "all.snap", "--records", kind])).toMatchObject({
+      expect(await fixture.run(["browse", "all.snap", "--records", kind])).toMatchObject({
         code: 0,
         errors: "",
       });
     }
-    expect(await room.run(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({ code: 1, out: "" });
+    expect(await fixture.run(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({ code: 1, out: "" });
   });
 
   it("uses the index beside an archive, and no other one's", async () => {
     const archive = writeArchive({ records: recordsA });
     const index = await makeIndex(archive);
-    await room.write("kept.snap", archive);
-    await room.write("kept.contents", index);
-    const { out } = await room.run(["browse", "kept.snap", "app/"]);
-    expect(out).toBe((await room.run(["browse", "a.snap", "app/"])).out);
-    const records = await room.run(["browse", "kept.snap", "--records", "tokens"]);
+    await fixture.write("kept.snap", archive);
+    await fixture.write("kept.contents", index);
+    const { out } = await fixture.run(["browse", "kept.snap", "app/"]);
+    expect(out).toBe((await fixture.run(["browse", "a.snap", "app/"])).out);
+    const records = await fixture.run(["browse", "kept.snap", "--records", "tokens"]);
     // The fingerprints use the key of the index's creator.
     expect(records.out).toContain(`redacted ${fingerprintOf(Buffer.from("secret-one-of-a-token"))}`);
-    await room.write("other.snap", writeArchive({ records: recordsB }));
-    await room.write("other.contents", index);
-    expect((await room.run(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
-    await room.write("damaged.snap", archive);
-    await room.write("damaged.contents", index.subarray(0, -5));
-    expect(await room.run(["browse", "damaged.snap", "app/"])).toMatchObject({ code: 0, out, errors: "" });
+    await fixture.write("other.snap", writeArchive({ records: recordsB }));
+    await fixture.write("other.contents", index);
+    expect((await fixture.run(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
+    await fixture.write("damaged.snap", archive);
+    await fixture.write("damaged.contents", index.subarray(0, -5));
+    expect(await fixture.run(["browse", "damaged.snap", "app/"])).toMatchObject({ code: 0, out, errors: "" });
   });
 });
 

@@ -2,7 +2,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeArchive } from "#testing/archive-writer.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
@@ -10,16 +10,16 @@ import { seedWorld } from "#testing/consul-seed-world.ts";
 import { noTraces, tracesIn } from "#testing/drill-traces.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 let archive: Buffer;
 let consul: { path: string; version: string };
 /** Has its own folder for temporary files, so that leftovers are visible. */
-const temporary = () => path.join(room.folder, "tmp");
+const temporary = () => path.join(fixture.folder, "tmp");
 const env = () => ({ CONSUL_BIN: consul.path, TMPDIR: temporary() });
 
 beforeAll(async () => {
   consul = await findConsul({ fetch: true });
-  room = await openCommandRoom();
+  fixture = await openCommandFixture();
   mkdirSync(temporary());
   const server = await startConsulServer({ acl: true, dev: true });
   try {
@@ -28,14 +28,14 @@ beforeAll(async () => {
   } finally {
     await server.stop();
   }
-  await room.write("a.snap", archive);
-  await room.write("odd.snap", writeArchive({ records: [{ type: 60, value: { A: 1 } }] }));
+  await fixture.write("a.snap", archive);
+  await fixture.write("odd.snap", writeArchive({ records: [{ type: 60, value: { A: 1 } }] }));
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 describe("snapkeep drill", () => {
   it("proves a good archive, and leaves nothing", async () => {
-    const { code, out, errors } = await room.run(["drill", "a.snap"], { env: env() });
+    const { code, out, errors } = await fixture.run(["drill", "a.snap"], { env: env() });
     expect({ code, errors }).toMatchObject({ code: 0, errors: expect.stringContaining("Restoring…") });
     expect(out).toMatch(
       /^a\.snap: proven\n {2}Consul \S+ restored all data: \d+ records match(; [^.]+)?\.\n/,
@@ -50,7 +50,7 @@ describe("snapkeep drill", () => {
   });
 
   it("reads an archive from a pipe, and prints JSON", async () => {
-    const { code, out } = await room.run(["drill", "--json", "-"], { env: env(), stdin: archive });
+    const { code, out } = await fixture.run(["drill", "--json", "-"], { env: env(), stdin: archive });
     expect(code).toBe(0);
     expect(JSON.parse(out)).toMatchObject({
       file: "-",
@@ -63,14 +63,14 @@ describe("snapkeep drill", () => {
   });
 
   it("exits with 1 if Consul rejects the archive, and prints its message", async () => {
-    const { code, out } = await room.run(["drill", "odd.snap"], { env: env() });
+    const { code, out } = await fixture.run(["drill", "odd.snap"], { env: env() });
     expect(code).toBe(1);
     expect(out).toMatch(/^odd\.snap: not proven\n {2}Consul \S+ panicked: .*Unrecognized msg type 60/);
     expect(tracesIn(temporary())).toEqual(noTraces);
   });
 
   it.each(["SIGINT", "SIGTERM"] as const)("%s also ends Consul", async (signal) => {
-    const running = room.start(["drill", "a.snap"], { env: env() });
+    const running = fixture.start(["drill", "a.snap"], { env: env() });
     await waitFor("Consul to run", async () => (tracesIn(temporary()).processes.length > 0 ? true : null));
     running.child.kill(signal);
     const { code } = await running.ended;
@@ -84,12 +84,12 @@ describe("snapkeep drill", () => {
   });
 
   it("exits with 2 if the consul program or a file is missing, and says which", async () => {
-    const nowhere = path.join(room.folder, "nowhere");
-    const lost = await room.run(["drill", "a.snap"], { env: { ...env(), CONSUL_BIN: nowhere } });
+    const nowhere = path.join(fixture.folder, "nowhere");
+    const lost = await fixture.run(["drill", "a.snap"], { env: { ...env(), CONSUL_BIN: nowhere } });
     expect(lost).toMatchObject({ code: 2, out: "" });
     expect(lost.errors).toContain(`CONSUL_BIN is set to ${nowhere}, which isn't an executable.`);
-    expect(await room.run(["drill", "none.snap"], { env: env() })).toMatchObject({ code: 2, out: "" });
-    expect(await room.run(["drill"], { env: env() })).toMatchObject({ code: 2, out: "" });
+    expect(await fixture.run(["drill", "none.snap"], { env: env() })).toMatchObject({ code: 2, out: "" });
+    expect(await fixture.run(["drill"], { env: env() })).toMatchObject({ code: 2, out: "" });
     expect(tracesIn(temporary())).toEqual(noTraces);
   });
 });

@@ -1,20 +1,20 @@
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { runConsul } from "#testing/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { seedWorld } from "#testing/consul-seed-world.ts";
 
 let server: SingleServer;
-let room: CommandRoom;
+let fixture: CommandFixture;
 let version: string;
-const savedFile = () => path.join(room.folder, "a.snap");
+const savedFile = () => path.join(fixture.folder, "a.snap");
 
 beforeAll(async () => {
   server = await startConsulServer({ acl: true, dev: true });
-  room = await openCommandRoom();
+  fixture = await openCommandFixture();
   const target = server.target();
   await seedWorld({ client: target, keys: 300, acl: true });
   await writeKey(target, "web/<a>&b", "x");
@@ -28,16 +28,16 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await server?.stop();
-  await room?.close();
+  await fixture?.close();
 });
 
 describe("a snapshot that consul saved", () => {
   it("is verified, and described as consul describes it", async () => {
-    expect(await room.run(["verify", "a.snap"])).toMatchObject({ code: 0, errors: "" });
+    expect(await fixture.run(["verify", "a.snap"])).toMatchObject({ code: 0, errors: "" });
     if (!isAtLeast(version, 1, 10)) {
       // Before 1.10, `consul snapshot inspect` had no JSON. Our output must contain all its words.
       const words = (await runConsul(["snapshot", "inspect", savedFile()])).trim().split(/\s+/);
-      const { out } = await room.run(["inspect", "a.snap", "--kv-details"]);
+      const { out } = await fixture.run(["inspect", "a.snap", "--kv-details"]);
       expect(out.split(/\s+/)).toEqual(expect.arrayContaining(words.slice(0, 10)));
       return;
     }
@@ -54,7 +54,7 @@ describe("a snapshot that consul saved", () => {
       ],
     ] as const) {
       const json = await runConsul(["snapshot", "inspect", ...theirs, "-format=json", savedFile()]);
-      const { code, out, errors } = await room.run(["inspect", ...ours, "--format", "json", "a.snap"]);
+      const { code, out, errors } = await fixture.run(["inspect", ...ours, "--format", "json", "a.snap"]);
       expect({ code, errors }).toEqual({ code: 0, errors: "" });
       expect(out).toBe(json);
     }
@@ -66,28 +66,28 @@ describe("a snapshot that consul saved", () => {
       "GET",
       "/v1/acl/tokens",
     );
-    const { out } = await room.run(["browse", "a.snap", "--records", "tokens", "--format", "json"]);
+    const { out } = await fixture.run(["browse", "a.snap", "--records", "tokens", "--format", "json"]);
     const { records } = JSON.parse(out) as { records: { identity: string }[] };
     expect(records.map(({ identity }) => identity).sort()).toEqual(
       tokens.map(({ AccessorID }) => AccessorID).sort(),
     );
     expect(out).not.toContain(server.managementToken);
-    expect((await room.run(["browse", "a.snap", "--get", "größe/\u001b[31m"])).out).toBe("y");
+    expect((await fixture.run(["browse", "a.snap", "--get", "größe/\u001b[31m"])).out).toBe("y");
   });
 
   it("differs from the next one only in the changes between them", async () => {
-    await room.write("same.snap", await fetchArchive(server.target()));
-    expect(await room.run(["diff", "a.snap", "same.snap"])).toMatchObject({ code: 0, errors: "" });
+    await fixture.write("same.snap", await fetchArchive(server.target()));
+    expect(await fixture.run(["diff", "a.snap", "same.snap"])).toMatchObject({ code: 0, errors: "" });
     await writeKey(server.target(), "web/<a>&b", "another");
-    await room.write("next.snap", await fetchArchive(server.target()));
-    const { code, out } = await room.run(["diff", "a.snap", "next.snap"]);
+    await fixture.write("next.snap", await fetchArchive(server.target()));
+    const { code, out } = await fixture.run(["diff", "a.snap", "next.snap"]);
     expect(code).toBe(1);
     expect(out).toMatch(/^~ kv +web\/<a>&b {2}value 1 B → 7 B\n\n.*: 1 listed\n/);
   });
 });
 
 describe("browse --export", () => {
-  const save = (name: string) => fetchArchive(server.target()).then((bytes) => room.write(name, bytes));
+  const save = (name: string) => fetchArchive(server.target()).then((bytes) => fixture.write(name, bytes));
   const consulExport = () => runConsul(["kv", "export", "export/"], server.target());
   const set = (keys: [key: string, value: Buffer][]) =>
     callConsul(
@@ -106,20 +106,20 @@ describe("browse --export", () => {
     await runConsul(["kv", "put", "-flags=18446744073709551615", "export/flags"], server.target());
     const before = await consulExport();
     await save("export.snap");
-    const { code, out } = await room.run(["browse", "export.snap", "/export/", "--export"]);
+    const { code, out } = await fixture.run(["browse", "export.snap", "/export/", "--export"]);
     expect({ code, out }).toEqual({ code: 0, out: before });
     await runConsul(["kv", "delete", "-recurse", "export/"], server.target());
-    expect((await room.run(["browse", "export.snap", "none/", "--export"])).out).toBe(await consulExport());
-    await room.write("keys.json", out);
-    await runConsul(["kv", "import", `@${path.join(room.folder, "keys.json")}`], server.target());
+    expect((await fixture.run(["browse", "export.snap", "none/", "--export"])).out).toBe(await consulExport());
+    await fixture.write("keys.json", out);
+    await runConsul(["kv", "import", `@${path.join(fixture.folder, "keys.json")}`], server.target());
     expect(await consulExport()).toBe(before);
   });
 
   it("names the keys that the import can't write, and gives it nothing of a damaged archive", async () => {
-    const { code, out, errors } = await room.run(["browse", "a.snap", "größe/", "--export"]);
+    const { code, out, errors } = await fixture.run(["browse", "a.snap", "größe/", "--export"]);
     expect({ code, out }).toEqual({ code: 1, out: "[]\n" });
     expect(errors).toMatch(/Left out 1 key .*\n {2}größe\/.*isn't printable/);
     const stdin = (await fetchArchive(server.target())).subarray(0, -20);
-    expect(await room.run(["browse", "-", "--export"], { stdin })).toMatchObject({ code: 1, out: "" });
+    expect(await fixture.run(["browse", "-", "--export"], { stdin })).toMatchObject({ code: 1, out: "" });
   });
 });

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 const register = (fields: object): TestRecord => ({
   type: 0,
   value: { Node: "abc-0", Address: "10.0.0.9", Datacenter: "dc1", ...fields },
@@ -12,17 +12,17 @@ const server = (version: string) =>
 const check = register({ Check: { Node: "Abc-0", CheckID: "alive", Status: "passing" } });
 
 beforeAll(async () => {
-  room = await openCommandRoom();
-  await room.write("old.snap", writeArchive({ records: [server("1.8.7"), check] }));
-  await room.write("new.snap", writeArchive({ records: [server("1.21.4"), check] }));
+  fixture = await openCommandFixture();
+  await fixture.write("old.snap", writeArchive({ records: [server("1.8.7"), check] }));
+  await fixture.write("new.snap", writeArchive({ records: [server("1.21.4"), check] }));
 }, 120_000);
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 describe("a file that its own Consul can't load again", { timeout: 60_000 }, () => {
   it.each(["verify", "inspect"])(
     "is reported by %s, with the records and a solution, and stays valid",
     async (command) => {
-      const { code, out } = await room.run([command, "old.snap"]);
+      const { code, out } = await fixture.run([command, "old.snap"]);
       expect(code).toBe(0);
       expect(out).toContain("Warning: Consul 1.8.7 can't load this snapshot again.");
       expect(out).toContain("node Abc-0 / abc-0");
@@ -31,8 +31,8 @@ describe("a file that its own Consul can't load again", { timeout: 60_000 }, () 
   );
 
   it("is none for a version that can", async () => {
-    expect((await room.run(["verify", "new.snap"])).out).not.toContain("Warning");
-    const { out } = await room.run(["verify", "--format", "json", "old.snap", "new.snap"]);
+    expect((await fixture.run(["verify", "new.snap"])).out).not.toContain("Warning");
+    const { out } = await fixture.run(["verify", "--format", "json", "old.snap", "new.snap"]);
     const told = out
       .trim()
       .split("\n")

@@ -5,7 +5,7 @@ import { kvRecord, makeIndex } from "#core/archive/contents-index/index-for-test
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { readTree, partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { readTree, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -1,23 +1,23 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { ago, daysAgo, inTurn, prepareDeletionRooms, type Step } from "../../testing/deletion-room.ts";
-import { withRetention } from "../../testing/retention-room.ts";
+import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../testing/deletion-fixture.ts";
+import { withRetention } from "../../testing/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 
-type Room = Awaited<ReturnType<typeof openRoom>>;
-const newRoom = prepareDeletionRooms();
+type Fixture = Awaited<ReturnType<typeof openFixture>>;
+const newFixture = prepareDeletionFixtures();
 
 /** The archive of `s` exists only as the copy `s@a`, which was last read 30 days ago. */
-async function openRoom() {
-  const room = withRetention(await newRoom());
-  await room.addDestinations({ a: {}, b: {} });
-  await room.addSnapshots({ s: { awayAt: ago(0) } });
-  await room.addCopies({ "s@a": {} });
-  const checks = createChecks({ ...room, store: room.copies, locks: { read: async () => ({}) } });
+async function openFixture() {
+  const fixture = withRetention(await newFixture());
+  await fixture.addDestinations({ a: {}, b: {} });
+  await fixture.addSnapshots({ s: { awayAt: ago(0) } });
+  await fixture.addCopies({ "s@a": {} });
+  const checks = createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } });
   const hooks = { whileReading: (): unknown => null };
   async function check(): Promise<void> {
-    const driver = await room.open("a", (whole) => ({
+    const driver = await fixture.open("a", (whole) => ({
       ...whole,
       async open(name) {
         const source = await whole.open(name);
@@ -28,27 +28,27 @@ async function openRoom() {
         return source;
       },
     }));
-    await checks.check(await room.destination("a"), driver, await room.copy("s@a"));
+    await checks.check(await fixture.destination("a"), driver, await fixture.copy("s@a"));
   }
-  return { ...room, hooks, check };
+  return { ...fixture, hooks, check };
 }
 
 const nothing = () => null;
-const removeFile: Step<Room> = (r) => rmSync(r.copyFile("s@a"));
-const refuse: Step<Room> = (r) => {
+const removeFile: Step<Fixture> = (r) => rmSync(r.copyFile("s@a"));
+const refuse: Step<Fixture> = (r) => {
   r.hooks.whileReading = () => Promise.reject(new Error("denied"));
 };
-const failAnHourAgo = inTurn<Room>(
+const failAnHourAgo = inTurn<Fixture>(
   refuse,
   (r) => r.check(),
   (r) => r.pass(hourMs),
 );
-const expireMeanwhile: Step<Room> = (r) => {
+const expireMeanwhile: Step<Fixture> = (r) => {
   r.hooks.whileReading = () => r.setCopy("s@a", { state: "expired" });
 };
 
 describe("after a check, a copy and its snapshot", () => {
-  it.each<[string, string, string, Step<Room>]>([
+  it.each<[string, string, string, Step<Fixture>]>([
     ["good", "verified", "it is intact", nothing],
     ["gone", "corrupt", "it is missing", removeFile],
     ["gone", "verified", "another one is good", inTurn(removeFile, (r) => r.addCopies({ "s@b": {} }))],
@@ -78,9 +78,9 @@ describe("after a check, a copy and its snapshot", () => {
     ["expired", "verified", "its destination deletes it while it is read", expireMeanwhile],
     ["expired", "verified", "its destination has just deleted it", inTurn(removeFile, expireMeanwhile)],
   ])("are %s and %s if %s", async (copy, snapshot, _, change) => {
-    const room = await openRoom();
-    await change(room);
-    await room.check();
-    expect([(await room.copy("s@a")).state, (await room.snapshots.get("s")).state]).toEqual([copy, snapshot]);
+    const fixture = await openFixture();
+    await change(fixture);
+    await fixture.check();
+    expect([(await fixture.copy("s@a")).state, (await fixture.snapshots.get("s")).state]).toEqual([copy, snapshot]);
   });
 });

@@ -7,35 +7,35 @@ import {
   type CopyChange,
   daysAgo,
   inTurn,
-  prepareDeletionRooms,
+  prepareDeletionFixtures,
   type Step,
   series,
-} from "../../testing/deletion-room.ts";
-import { withRetention } from "../../testing/retention-room.ts";
+} from "../../testing/deletion-fixture.ts";
+import { withRetention } from "../../testing/retention-fixture.ts";
 import { createCopyRetention } from "./copy-retention.ts";
 import { createLocks } from "./locks.ts";
 
-type Room = Awaited<ReturnType<typeof roomWith>>;
-type Row = [string, Step<Room>];
-const newRoom = prepareDeletionRooms();
+type Fixture = Awaited<ReturnType<typeof fixtureWith>>;
+type Row = [string, Step<Fixture>];
+const newFixture = prepareDeletionFixtures();
 const keepLast = (last: number) => ({ rulesJson: JSON.stringify({ ...noRules, last }) });
 const leftAgo = (ms: number) => ({ leftAt: ago(ms), leftSeenAt: ago(ms) });
 const outlived = leftAgo(30 * dayMs);
 
 /** The destination `a` has these copies, and that of the latest snapshot. */
-async function roomWith(others: Record<string, CopyChange>) {
-  const room = withRetention(await newRoom());
-  await room.addDestinations({ a: {}, b: {} });
-  await room.addSnapshots({ new: { takenAt: daysAgo(1) } });
-  await room.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
+async function fixtureWith(others: Record<string, CopyChange>) {
+  const fixture = withRetention(await newFixture());
+  await fixture.addDestinations({ a: {}, b: {} });
+  await fixture.addSnapshots({ new: { takenAt: daysAgo(1) } });
+  await fixture.addCopies({ ...others, "new@a": { takenAt: daysAgo(1) } });
   const drivers = {
     isEncrypted: ({ sealedKeys }: { sealedKeys: string | null }) => sealedKeys !== null,
     locksByRules: ({ kind }: { kind: string }) => kind === "s3",
   };
-  const store = room.copies;
-  const locks = createLocks({ ...room, store, drivers });
-  const readOther = async ({ id }: { id: string }) => void (await room.read(id));
-  const copyRetention = createCopyRetention({ ...room, store, drivers, locks, readOther });
+  const store = fixture.copies;
+  const locks = createLocks({ ...fixture, store, drivers });
+  const readOther = async ({ id }: { id: string }) => void (await fixture.read(id));
+  const copyRetention = createCopyRetention({ ...fixture, store, drivers, locks, readOther });
   /** Tests set these to let the destination fail, or something happen at the moment of a deletion. */
   const hooks: Pick<RemovableDriver, "readLock"> & { beforeDeletion?: (name: string) => unknown } = {};
   const around = (whole: RemovableDriver): RemovableDriver => ({
@@ -48,36 +48,36 @@ async function roomWith(others: Record<string, CopyChange>) {
     },
   });
   return {
-    ...room,
+    ...fixture,
     hooks,
     lookSoon: copyRetention.lookSoon,
-    plan: async () => copyRetention.planCopies(await room.destination("a")),
-    sweep: async () => copyRetention.deleteExpired(await room.destination("a"), await room.open("a", around)),
+    plan: async () => copyRetention.planCopies(await fixture.destination("a")),
+    sweep: async () => copyRetention.deleteExpired(await fixture.destination("a"), await fixture.open("a", around)),
   };
 }
 
-async function swept(others: Record<string, CopyChange>, change: Step<Room>) {
-  const room = await roomWith(others);
-  await change(room);
-  await room.sweep();
-  return room;
+async function swept(others: Record<string, CopyChange>, change: Step<Fixture>) {
+  const fixture = await fixtureWith(others);
+  await change(fixture);
+  await fixture.sweep();
+  return fixture;
 }
 
 const nothing = () => null;
 const old =
-  (change: CopyChange): Step<Room> =>
+  (change: CopyChange): Step<Fixture> =>
   (r) =>
     r.setCopy("old@a", change);
-const ownRules: Step<Room> = (r) => r.setDestination("a", keepLast(1));
+const ownRules: Step<Fixture> = (r) => r.setDestination("a", keepLast(1));
 const edit =
-  (ms: number): Step<Room> =>
+  (ms: number): Step<Fixture> =>
   (r) =>
     r.setDestination("a", { updatedAt: ago(ms), seenAt: ago(ms) });
-const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
-const outdate: Step<Room> = (r) => r.oldDatabase.note("rolled back");
-const fail: Step<Room> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
+const empty: Step<Fixture> = (r) => r.emptied.add("c/dc1");
+const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
+const fail: Step<Fixture> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
 const refuse =
-  (...names: string[]): Step<Room> =>
+  (...names: string[]): Step<Fixture> =>
   (r) => {
     r.hooks.beforeDeletion = (name) => (names.includes(name) ? Promise.reject(new Error("denied")) : null);
   };
@@ -85,9 +85,9 @@ const refuse =
 describe("the copy of a snapshot that was deleted 30 days ago", () => {
   const damaged = old({ state: "damaged" });
   const unreadable = old({ state: "unreadable" });
-  const keepTwo: Step<Room> = (r) => r.setDestination("a", keepLast(2));
+  const keepTwo: Step<Fixture> = (r) => r.setDestination("a", keepLast(2));
   const lookBefore = (ms: number) =>
-    inTurn<Room>(
+    inTurn<Fixture>(
       empty,
       (r) => r.sweep(),
       (r) => [r.emptied.clear(), r.pass(ms)],
@@ -119,9 +119,9 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
       ),
     ],
   ])("is deleted with its row if %s", async (_, change) => {
-    const room = await swept({ "old@a": outlived, "old@b": outlived }, change);
-    expect([room.filesIn("a"), room.filesIn("b")]).toEqual([["new@a"], ["old@b"]]);
-    expect(await room.copies.find("old@a")).toBeNull();
+    const fixture = await swept({ "old@a": outlived, "old@b": outlived }, change);
+    expect([fixture.filesIn("a"), fixture.filesIn("b")]).toEqual([["new@a"], ["old@b"]]);
+    expect(await fixture.copies.find("old@a")).toBeNull();
   });
 
   it.each<Row>([
@@ -167,17 +167,17 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["the last check was less than ten minutes ago", lookBefore(10 * minuteMs - 1)],
     ["Snapkeep stops", (r) => r.stop()],
   ])("stays if %s", async (_, change) => {
-    const room = await swept({ "old@a": outlived }, change);
-    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
-    expect((await room.copy("old@a")).state).not.toBe("expired");
+    const fixture = await swept({ "old@a": outlived }, change);
+    expect(fixture.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect((await fixture.copy("old@a")).state).not.toBe("expired");
   });
 });
 
 describe("a copy of a listed snapshot", () => {
-  const listed: Step<Room> = (r) => r.addSnapshots({ old: {} });
-  const away: Step<Room> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });
-  const second: Step<Room> = (r) => r.addCopies({ "old@b": {} });
-  const damageArchive: Step<Room> = (r) => r.damage(r.archiveFile("old"));
+  const listed: Step<Fixture> = (r) => r.addSnapshots({ old: {} });
+  const away: Step<Fixture> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });
+  const second: Step<Fixture> = (r) => r.addCopies({ "old@b": {} });
+  const damageArchive: Step<Fixture> = (r) => r.damage(r.archiveFile("old"));
   const interrupted = old({ state: "expired" });
 
   it.each<Row>([
@@ -185,9 +185,9 @@ describe("a copy of a listed snapshot", () => {
     ["they don't keep it, and only another destination has the archive", inTurn(away, second, ownRules)],
     ["its deletion was interrupted", inTurn(listed, interrupted)],
   ])("is deleted, and not created again, if %s", async (_, change) => {
-    const room = await swept({ "old@a": {} }, change);
-    expect(room.filesIn("a")).toEqual(["new@a"]);
-    expect(await room.copy("old@a")).toMatchObject({ state: "expired", copiedAt: null });
+    const fixture = await swept({ "old@a": {} }, change);
+    expect(fixture.filesIn("a")).toEqual(["new@a"]);
+    expect(await fixture.copy("old@a")).toMatchObject({ state: "expired", copiedAt: null });
   });
 
   it.each<Row>([
@@ -199,9 +199,9 @@ describe("a copy of a listed snapshot", () => {
     ["many records of its datacenter are gone", inTurn(listed, ownRules, empty)],
     ["the database may be outdated", inTurn(listed, ownRules, outdate)],
   ])("stays good if %s", async (_, change) => {
-    const room = await swept({ "old@a": {} }, change);
-    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
-    expect(await room.copy("old@a")).toMatchObject({ state: "good" });
+    const fixture = await swept({ "old@a": {} }, change);
+    expect(fixture.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect(await fixture.copy("old@a")).toMatchObject({ state: "good" });
   });
 
   it.each<Row>([
@@ -209,37 +209,37 @@ describe("a copy of a listed snapshot", () => {
     ["the archive was removed since", away],
     ["the database may be outdated", inTurn(listed, outdate)],
   ])("is read again after an interrupted deletion, because it may be gone, if %s", async (_, change) => {
-    const room = await swept({ "old@a": {} }, inTurn(change, interrupted));
-    expect(room.filesIn("a")).toEqual(["new@a", "old@a"]);
-    expect(await room.copies.nextWaiting("a", ago(0))).toMatchObject({ id: "old@a", copiedAt: daysAgo(30) });
+    const fixture = await swept({ "old@a": {} }, inTurn(change, interrupted));
+    expect(fixture.filesIn("a")).toEqual(["new@a", "old@a"]);
+    expect(await fixture.copies.nextWaiting("a", ago(0))).toMatchObject({ id: "old@a", copiedAt: daysAgo(30) });
   });
 
   it("isn't displaced by a script's saves of one hour, also if their snapshots are deleted", async () => {
     const saved = (ms: number) => ({ takenAt: ago(2 * dayMs - ms), isScripted: true, ...outlived });
     const copies = { "old@a": {}, "1@a": saved(1), "2@a": saved(2), "3@a": saved(3) };
-    const room = await swept(
+    const fixture = await swept(
       copies,
       inTurn(listed, (r) => r.setDestination("a", keepLast(3))),
     );
-    expect(room.filesIn("a")).toEqual(["2@a", "3@a", "new@a", "old@a"]);
+    expect(fixture.filesIn("a")).toEqual(["2@a", "3@a", "new@a", "old@a"]);
   });
 
   it("is locked for as long as the rules certainly keep it, even just after an edit", async () => {
     const rulesJson = JSON.stringify({ ...noRules, last: 1, leastDays: 40 });
-    const lockByRules: Step<Room> = (r) => r.setDestination("a", { kind: "s3", rulesJson });
-    const room = await swept({ "old@a": {} }, inTurn(listed, lockByRules, edit(0)));
-    expect(await room.copy("old@a")).toMatchObject({ lockedUntil: daysAgo(-10) });
+    const lockByRules: Step<Fixture> = (r) => r.setDestination("a", { kind: "s3", rulesJson });
+    const fixture = await swept({ "old@a": {} }, inTurn(listed, lockByRules, edit(0)));
+    expect(await fixture.copy("old@a")).toMatchObject({ lockedUntil: daysAgo(-10) });
   });
 
   it("loses its row when both it and its snapshot are deleted", async () => {
-    const room = await swept({ "old@a": { ...outlived, state: "expired", copiedAt: null } }, nothing);
-    expect(await room.copies.find("old@a")).toBeNull();
+    const fixture = await swept({ "old@a": { ...outlived, state: "expired", copiedAt: null } }, nothing);
+    expect(await fixture.copies.find("old@a")).toBeNull();
   });
 });
 
 describe("a copy that can't be deleted", () => {
   const lock =
-    (until: Date): Step<Room> =>
+    (until: Date): Step<Fixture> =>
     (r) =>
       Object.assign(r.hooks, { readLock: async () => ({ until, isFinal: false }) });
   const again = {
@@ -254,11 +254,11 @@ describe("a copy that can't be deleted", () => {
     nextTryAt: null,
     text: expect.stringMatching(/its lock/),
   };
-  const stopMeanwhile: Step<Room> = (r) => {
+  const stopMeanwhile: Step<Fixture> = (r) => {
     r.hooks.beforeDeletion = () => Promise.reject(r.stop());
   };
 
-  it.each<[string, Step<Room>, object]>([
+  it.each<[string, Step<Fixture>, object]>([
     ["is verified again before the next attempt", nothing, again],
     ["is verified again if its lock has ended", lock(ago(0)), again],
     ["waits for a lock that someone has extended", lock(ago(-1)), locked],
@@ -269,8 +269,8 @@ describe("a copy that can't be deleted", () => {
       { state: "expired", copiedAt: daysAgo(30) },
     ],
   ])("%s", async (_, change, row) => {
-    const room = await swept({ "old@a": outlived }, inTurn(refuse("old@a"), change));
-    expect(await room.copy("old@a")).toMatchObject(row);
+    const fixture = await swept({ "old@a": outlived }, inTurn(refuse("old@a"), change));
+    expect(await fixture.copy("old@a")).toMatchObject(row);
   });
 });
 
@@ -282,12 +282,12 @@ describe("a running sweep", () => {
         .map(([id, at]) => [id, { ...at, ...outlived }]),
     );
   const meanwhile =
-    (change: Step<Room>): Step<Room> =>
+    (change: Step<Fixture>): Step<Fixture> =>
     (r) => {
       r.hooks.beforeDeletion = (name) => name === "00@a" && change(r);
     };
 
-  it.each<[string, Step<Room>, string[]]>([
+  it.each<[string, Step<Fixture>, string[]]>([
     ["nothing happens", nothing, []],
     ["Snapkeep stops", (r) => r.stop(), ["01@a", "02@a"]],
     ["the destination is put on hold", (r) => r.setDestination("a", { heldFor: "shared" }), ["01@a", "02@a"]],
@@ -305,7 +305,7 @@ describe("a running sweep", () => {
 
   it("continues after 50 copies that must stay", async () => {
     const ids = Object.keys(series(50));
-    const awayAll: Step<Room> = (r) =>
+    const awayAll: Step<Fixture> = (r) =>
       r.addSnapshots(Object.fromEntries(ids.map((id) => [id, { state: "deleting" }])));
     expect((await swept(many(51), awayAll)).filesIn("a")).not.toContain("50@a");
   });
@@ -314,19 +314,19 @@ describe("a running sweep", () => {
     [4, false],
     [5, true],
   ])("after %i failed deletions leaves the next copy alone: %s", async (count, stays) => {
-    const room = await swept(many(6), refuse(...Object.keys(series(count, "@a"))));
-    expect(room.filesIn("a").includes("05@a")).toBe(stays);
+    const fixture = await swept(many(6), refuse(...Object.keys(series(count, "@a"))));
+    expect(fixture.filesIn("a").includes("05@a")).toBe(stays);
   });
 });
 
 describe("before copying, a missing copy", () => {
   const waiting = { state: "waiting", copiedAt: null } as const;
   const expired = { state: "expired", copiedAt: null } as const;
-  const keepTwo: Step<Room> = (r) => r.setDestination("a", keepLast(2));
-  const justChecked: Step<Room> = (r) => r.sweep();
-  const encrypt: Step<Room> = (r) => r.setDestination("a", { sealedKeys: "keys" });
+  const keepTwo: Step<Fixture> = (r) => r.setDestination("a", keepLast(2));
+  const justChecked: Step<Fixture> = (r) => r.sweep();
+  const encrypt: Step<Fixture> = (r) => r.setDestination("a", { sealedKeys: "keys" });
 
-  it.each<[string, CopyChange, Step<Room>, string]>([
+  it.each<[string, CopyChange, Step<Fixture>, string]>([
     ["is skipped if the destination's rules would delete it", waiting, ownRules, "expired"],
     ["is skipped also between two checks", waiting, inTurn(ownRules, justChecked), "expired"],
     ["is read if its file exists, whatever the rules say", { state: "waiting" }, ownRules, "waiting"],
@@ -340,10 +340,10 @@ describe("before copying, a missing copy", () => {
     ["is only planned in encrypted form at the next check", {}, inTurn(encrypt, justChecked), "good"],
     ["isn't planned if a good one exists", {}, nothing, "good"],
   ])("%s", async (_, copy, change, state) => {
-    const room = await roomWith({ "old@a": copy });
-    await room.addSnapshots({ old: {} });
-    await change(room);
-    await room.plan();
-    expect(await room.copy("old@a")).toMatchObject({ state });
+    const fixture = await fixtureWith({ "old@a": copy });
+    await fixture.addSnapshots({ old: {} });
+    await change(fixture);
+    await fixture.plan();
+    expect(await fixture.copy("old@a")).toMatchObject({ state });
   });
 });

@@ -86,7 +86,7 @@ const someRules = fc.record({
 const history = fc.array(
   fc.record({
     quarters: fc.oneof(fc.integer({ min: 1, max: 90 }), fc.integer({ min: 90, max: 3_000 })),
-    isAway: fc.boolean(),
+    isRemoteOnly: fc.boolean(),
   }),
   { minLength: 1, maxLength: 80 },
 );
@@ -97,12 +97,12 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
       let atMs = Date.parse("2026-01-01T00:07:00Z");
       const taken: Candidate[] = [];
       let copies: HeldCopy[] = [];
-      for (const { quarters, isAway } of steps) {
+      for (const { quarters, isRemoteOnly } of steps) {
         atMs += quarters * 900_000;
         const one = copyOf(atMs, { state: "waiting" });
         taken.push({ ...one, state: "verified", pinned: false });
         copies.push(one);
-        if (isAway) continue;
+        if (isRemoteOnly) continue;
         const { spared, wanted } = copiesToMake(copies, rules, atMs);
         expect(wanted).toEqual([]);
         copies = copies.map((copy) => {

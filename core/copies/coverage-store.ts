@@ -42,8 +42,8 @@ export const badCopiesSql = ({ indexedBy }: SqlWords, waiting: string): string =
 /** Counts archives and copies per datacenter. */
 export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
   return {
-    /** Good snapshots by datacenter. @param away the destinations that outlive this host. */
-    datacenters: (away: readonly string[], now: Date) =>
+    /** Good snapshots by datacenter. @param offHostIds the destinations that outlive this host. */
+    datacenters: (offHostIds: readonly string[], now: Date) =>
       prisma.$queryRawUnsafe<DatacenterRow[]>(
         `SELECT "clusterId", "datacenter", MAX("clusterName") AS "clusterName", COUNT(*) AS "snapshots",
           MAX(CASE WHEN "state" = 'verified' AND "takenAt" <= ? THEN "takenAt" END) AS "latestAt",
@@ -52,7 +52,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale')
         GROUP BY "clusterId", "datacenter" ORDER BY "datacenter" IS NULL, MAX("clusterName"), "datacenter"`,
         now,
-        JSON.stringify(away),
+        JSON.stringify(offHostIds),
       ),
     /** The latest good copy of each datacenter in each destination. */
     latest: (now: Date) =>

@@ -44,9 +44,9 @@ export function createCoverage(deps: {
     const destinations = await Promise.all(
       all.map(async (record) => ({ record, lostWith: await lostWith(record) })),
     );
-    const away = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
-    const awayIds = away.map(({ record }) => record.id);
-    const seen = (await store.datacenters(awayIds, now)).filter((scope) => touches(reach, scope));
+    const offHost = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
+    const remoteOnlyIds = offHost.map(({ record }) => record.id);
+    const seen = (await store.datacenters(remoteOnlyIds, now)).filter((scope) => touches(reach, scope));
     const latest = await store.latest(now);
 
     const latestIn = (scope: Somewhere, id: string): StoredTime | null =>
@@ -70,8 +70,8 @@ export function createCoverage(deps: {
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
       });
-    const latestAway = (scope: DatacenterRow): StoredTime | null =>
-      awayIds.reduce<StoredTime | null>((last, id) => {
+    const latestOffHost = (scope: DatacenterRow): StoredTime | null =>
+      remoteOnlyIds.reduce<StoredTime | null>((last, id) => {
         const its = latestIn(scope, id);
         return its !== null && (last === null || its > last) ? its : last;
       }, null);
@@ -83,7 +83,7 @@ export function createCoverage(deps: {
       snapshots: Number(scope.snapshots),
       onlyHere: Number(scope.onlyHere),
       latestAt: toIso(scope.latestAt),
-      latestAwayAt: toIso(latestAway(scope)),
+      latestAwayAt: toIso(latestOffHost(scope)),
       copies: copiesOf(scope),
     }));
     const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));

@@ -7,13 +7,13 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
-const room = makeTempFolder("snapkeep-sealed-");
+const fixture = makeTempFolder("snapkeep-sealed-");
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
 });
 afterAll(async () => {
   await consul?.stop();
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 let passedMs = 0;
@@ -28,7 +28,7 @@ async function encrypt(snapkeep: TestRuntime, id: string): Promise<void> {
 
 /** Two snapshots; the older one exists only as an encrypted copy. */
 async function withOneAway(name: string) {
-  const disk = path.join(room, name);
+  const disk = path.join(fixture, name);
   mkdirSync(disk);
   const config = { kind: "folder", path: disk } as const;
   const snapkeep = await start();

@@ -20,10 +20,10 @@ function namesIn(all: readonly Datacenter[]) {
 export function hostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
   const { datacenterName, namesOf } = namesIn(datacenters);
-  const away = destinations.filter(({ lostWith }) => lostWith === null);
+  const offHost = destinations.filter(({ lostWith }) => lostWith === null);
   const lost = datacenters.filter(({ latestAwayAt }) => latestAwayAt === null);
   const safe = datacenters.filter(({ latestAwayAt }) => latestAwayAt !== null);
-  const late = safe.filter((one) => isLate(one, away));
+  const late = safe.filter((one) => isLate(one, offHost));
   const [first] = lost;
   if (datacenters.length === 0)
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
@@ -50,30 +50,30 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
       help: null,
     };
   }
-  const encrypted = away.filter(({ isSealed }) => isSealed).map(({ name }) => name);
+  const encrypted = offHost.filter(({ isSealed }) => isSealed).map(({ name }) => name);
   const kits =
     encrypted.length === 0 ? "" : ` Keep the recovery kit of ${allOf(encrypted)} outside this host, too.`;
   return {
     tone: "good",
     title: `${namesOf(safe)} can be restored without this host`,
-    detail: `The latest copies are in ${allOf(away.map(({ name }) => name))}.${kits}`,
+    detail: `The latest copies are in ${allOf(offHost.map(({ name }) => name))}.${kits}`,
     help: null,
   };
 }
 
 /** A snapshot that is being copied isn't late. */
-function isLate({ latestAt, latestAwayAt, copies }: Datacenter, away: Coverage["destinations"]): boolean {
+function isLate({ latestAt, latestAwayAt, copies }: Datacenter, offHost: Coverage["destinations"]): boolean {
   if (latestAt === null || latestAwayAt === null || latestAwayAt >= latestAt) return false;
   return !copies.some(
-    ({ destinationId, state }) => state === "copying" && away.some(({ id }) => id === destinationId),
+    ({ destinationId, state }) => state === "copying" && offHost.some(({ id }) => id === destinationId),
   );
 }
 
 function helpFor({ copies }: Datacenter, { destinations, troubles }: Coverage): HostLoss["help"] {
-  const away = destinations.filter(({ lostWith }) => lostWith === null);
-  const its = copies.find(({ destinationId }) => away.some(({ id }) => id === destinationId));
+  const offHost = destinations.filter(({ lostWith }) => lostWith === null);
+  const its = copies.find(({ destinationId }) => offHost.some(({ id }) => id === destinationId));
   if (its === undefined) {
-    const [other] = away;
+    const [other] = offHost;
     return other === undefined ? null : { act: "edit", destinationId: other.id };
   }
   const { destinationId, state } = its;

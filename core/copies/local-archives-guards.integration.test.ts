@@ -2,56 +2,56 @@ import { createReadStream, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { ago, daysAgo, inTurn, prepareDeletionRooms, type Step } from "../../testing/deletion-room.ts";
+import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../testing/deletion-fixture.ts";
 import { refusal } from "../../testing/refusal.ts";
-import { withRetention } from "../../testing/retention-room.ts";
+import { withRetention } from "../../testing/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 
-type Room = Awaited<ReturnType<typeof openRoom>>;
-type Row = [string, Step<Room>];
-const newRoom = prepareDeletionRooms();
+type Fixture = Awaited<ReturnType<typeof openFixture>>;
+type Row = [string, Step<Fixture>];
+const newFixture = prepareDeletionFixtures();
 
 /** The destination `a` replaces local archives after 7 days, and has copies of all three snapshots. */
-async function openRoom() {
-  const room = withRetention(await newRoom());
+async function openFixture() {
+  const fixture = withRetention(await newFixture());
   const [old, next, latest] = [{ takenAt: daysAgo(30) }, { takenAt: daysAgo(20) }, { takenAt: daysAgo(10) }];
-  await room.addDestinations({ a: { giveUpDays: 7 } });
-  await room.addSnapshots({ old, next, latest });
-  await room.addCopies({ "old@a": old, "next@a": next, "latest@a": latest });
-  room.snapshots.fetchWith((id, take) => take(createReadStream(room.copyFile(`${id}@a`)), "a"));
+  await fixture.addDestinations({ a: { giveUpDays: 7 } });
+  await fixture.addSnapshots({ old, next, latest });
+  await fixture.addCopies({ "old@a": old, "next@a": next, "latest@a": latest });
+  fixture.snapshots.fetchWith((id, take) => take(createReadStream(fixture.copyFile(`${id}@a`)), "a"));
   const removal = createLocalArchiveRemoval({
-    ...room,
-    store: room.copies,
-    check: createChecks({ ...room, store: room.copies, locks: { read: async () => ({}) } }).vouch,
+    ...fixture,
+    store: fixture.copies,
+    check: createChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } }).vouch,
   });
   return {
-    ...room,
-    remove: async () => removal.removeLocalArchives(await room.destination("a"), await room.open("a")),
-    download: async () => removal.restoreLocalArchives("a", (await room.open("a")).signal),
+    ...fixture,
+    remove: async () => removal.removeLocalArchives(await fixture.destination("a"), await fixture.open("a")),
+    download: async () => removal.restoreLocalArchives("a", (await fixture.open("a")).signal),
   };
 }
 
 const nothing = () => null;
-const damageCopy: Step<Room> = (r) => r.damage(r.copyFile("old@a"));
-const readCopy: Step<Room> = (r) => r.read("old@a");
-const turnOff: Step<Room> = (r) => r.setDestination("a", { giveUpDays: null });
+const damageCopy: Step<Fixture> = (r) => r.damage(r.copyFile("old@a"));
+const readCopy: Step<Fixture> = (r) => r.read("old@a");
+const turnOff: Step<Fixture> = (r) => r.setDestination("a", { giveUpDays: null });
 const pin =
-  (pinned: boolean): Step<Room> =>
+  (pinned: boolean): Step<Fixture> =>
   (r) =>
     r.setSnapshot("old", { pinned });
 
 describe("an old local archive with a copy", () => {
-  const found: Step<Room> = async (r) => {
+  const found: Step<Fixture> = async (r) => {
     await r.setCopy("old@a", { isFound: true });
     for (const id of ["old", "next"]) await r.setSnapshot(id, { foundIn: "a" });
   };
 
-  async function leftAfter(change: Step<Room>) {
-    const room = await openRoom();
-    await change(room);
-    await room.remove();
-    return room.archives();
+  async function leftAfter(change: Step<Fixture>) {
+    const fixture = await openFixture();
+    await change(fixture);
+    await fixture.remove();
+    return fixture.archives();
   }
 
   it.each<Row>([
@@ -63,7 +63,7 @@ describe("an old local archive with a copy", () => {
     ["the copy is intact, and was last read a day ago", inTurn(readCopy, (r) => r.pass(dayMs))],
     [
       "it is just older than the setting",
-      inTurn<Room>(
+      inTurn<Fixture>(
         (r) => r.setDestination("a", { giveUpDays: 30 }),
         (r) => r.pass(1),
       ),
@@ -106,16 +106,16 @@ describe("an old local archive with a copy", () => {
     new AppError({ code: "storage_failed", userMessage: "Read-only." }),
     Object.assign(new Error("broken"), { code: "conflict" }),
   ])("ends the work with %s, and leaves the next one alone", async (error) => {
-    const room = await openRoom();
-    room.disk.remove = (id, part) => (id === "old" ? Promise.reject(error) : room.local.remove(id, part));
-    await expect(room.remove()).rejects.toBe(error);
-    expect(await room.archives()).toContain("next");
+    const fixture = await openFixture();
+    fixture.disk.remove = (id, part) => (id === "old" ? Promise.reject(error) : fixture.local.remove(id, part));
+    await expect(fixture.remove()).rejects.toBe(error);
+    expect(await fixture.archives()).toContain("next");
   });
 });
 
 describe("a removed archive", () => {
   const failOnce =
-    (thenMs: number): Step<Room> =>
+    (thenMs: number): Step<Fixture> =>
     async (r) => {
       r.damage(r.copyFile("old@a"));
       await refusal(r.download());
@@ -123,13 +123,13 @@ describe("a removed archive", () => {
       await r.addCopies({ "old@a": {} });
       r.pass(thenMs);
     };
-  const removeAgain = inTurn<Room>(
+  const removeAgain = inTurn<Fixture>(
     (r) => r.download(),
     (r) => r.setSnapshot("old", { pinned: false, fetchedAt: null }),
     (r) => r.remove(),
   );
 
-  it.each<[string, Step<Room>, boolean]>([
+  it.each<[string, Step<Fixture>, boolean]>([
     ["isn't downloaded without a reason", nothing, false],
     ["is downloaded if it was pinned since", pin(true), true],
     ["is downloaded if the setting was turned off", turnOff, true],
@@ -138,10 +138,10 @@ describe("a removed archive", () => {
     ["is downloaded an hour after a failure", inTurn(pin(true), failOnce(hourMs)), true],
     ["is downloaded at once if the last download succeeded", inTurn(pin(true), removeAgain, pin(true)), true],
   ])("%s", async (_, change, isBack) => {
-    const room = await openRoom();
-    await room.remove();
-    await change(room);
-    await room.download();
-    expect((await room.archives()).includes("old")).toBe(isBack);
+    const fixture = await openFixture();
+    await fixture.remove();
+    await change(fixture);
+    await fixture.download();
+    expect((await fixture.archives()).includes("old")).toBe(isBack);
   });
 });

@@ -30,8 +30,8 @@ export function createLocalArchiveRemoval(deps: {
 
   return {
     async restoreLocalArchives(destinationId: string, signal: AbortSignal): Promise<void> {
-      const awayAfter = deps.hasSeveralHosts ? new Date(0) : await store.archivesLostAt();
-      for (const { id } of await store.returning(destinationId, awayAfter)) {
+      const removedAfter = deps.hasSeveralHosts ? new Date(0) : await store.archivesLostAt();
+      for (const { id } of await store.returning(destinationId, removedAfter)) {
         const nowMs = clock.monotonicMs();
         if (signal.aborted) return;
         if (nowMs - (triedMs.get(id) ?? Number.NEGATIVE_INFINITY) < tryEveryMs) continue;

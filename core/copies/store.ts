@@ -189,11 +189,11 @@ export function createCopyStore({ prisma, words }: Database) {
      * Archives that exist only as copies although they are pinned, or although this destination no longer allows
      * removing local archives. The latter only if they went away after a time.
      */
-    returning: (destinationId: string, awayAfter: Date) =>
+    returning: (destinationId: string, removedAfter: Date) =>
       prisma.$queryRaw<{ id: string }[]>`
         SELECT "s"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy" AS "c"
         WHERE "s"."id" = "snapshotId" AND "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
-          AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${awayAfter} AND NOT EXISTS (
+          AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${removedAfter} AND NOT EXISTS (
             SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
         ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,

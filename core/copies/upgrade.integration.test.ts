@@ -7,18 +7,18 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder, startRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
-const room = makeTempFolder("snapkeep-upgrade-");
+const fixture = makeTempFolder("snapkeep-upgrade-");
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
 });
 afterAll(async () => {
   await consul?.stop();
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 it("a destination from before the markers that isn't mounted at the upgrade resumes once it is", async () => {
   const options = { consulAddress: consul.server.httpAddress, dataFolder: newDataFolder() };
-  const disk = path.join(room, "disk");
+  const disk = path.join(fixture, "disk");
   mkdirSync(disk);
   const former = await startRuntime(options);
   const config = { kind: "folder", path: disk } as const;

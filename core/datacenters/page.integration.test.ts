@@ -2,18 +2,18 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import type { DatacenterAction, TimelineInput } from "./contract.ts";
 import { textOf } from "./phrase.ts";
 
 // One story in its order.
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 let aheadMs = 0;
 const dc = { clusterId, datacenter: "dc1" };
-const snapkeep = () => room.snapkeep();
-const remove = (prefix: string) => callConsul(room.target, "DELETE", `/v1/kv/${prefix}?recurse`);
+const snapkeep = () => fixture.snapkeep();
+const remove = (prefix: string) => callConsul(fixture.target, "DELETE", `/v1/kv/${prefix}?recurse`);
 const pick = (snapshotId: string, key?: string) =>
   snapkeep().execute("datacenters.pick", { ...dc, snapshotId, key });
 const timeline = (more: Partial<TimelineInput> = {}) =>
@@ -36,7 +36,7 @@ async function restore(action: DatacenterAction | undefined): Promise<void> {
 }
 
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(
+  fixture = await openPartialRestoreFixture(
     async (target) => {
       for (const [folder, count] of [
         ["payments/routes/", 30],
@@ -52,7 +52,7 @@ beforeAll(async () => {
     { clock: { ...systemClock, nowMs: () => Date.now() + aheadMs } },
   );
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 describe("the page of a datacenter", () => {
   it("isn't green after the setup, and every list has the same verdict", async () => {
@@ -63,7 +63,7 @@ describe("the page of a datacenter", () => {
       headline: expect.stringContaining("but only from this host"),
     });
     expect(facts.map(({ state }) => state)).toEqual(Array(5).fill("gap"));
-    expect([now.title, pickedId]).toEqual([expect.stringMatching(/^No losses since/), room.snapshotId]);
+    expect([now.title, pickedId]).toEqual([expect.stringMatching(/^No losses since/), fixture.snapshotId]);
     expect((await snapkeep().execute("clusters.datacenters", {})).datacenters).toMatchObject([
       { state: "ok", verdict: "gap" },
     ]);
@@ -96,16 +96,16 @@ describe("the page of a datacenter", () => {
     ]);
     expect((await timeline({ key: "payments/routes/" })).key).toMatchObject({
       existsNow: false,
-      snapshotId: room.snapshotId,
+      snapshotId: fixture.snapshotId,
     });
   });
 
   it("keeps the loss and its snapshot after the next one, in one row", async () => {
-    await writeKey(room.target, "checkout/flags/k1", "overwritten");
+    await writeKey(fixture.target, "checkout/flags/k1", "overwritten");
     await snapkeep().take();
-    expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: room.snapshotId });
+    expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: fixture.snapshotId });
     expect(await titles()).toEqual(["Snapshot", "Removed payments/routes/", "Snapshot"]);
-    expect((await pick(room.snapshotId)).reverted).toMatchObject([
+    expect((await pick(fixture.snapshotId)).reverted).toMatchObject([
       { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
     ]);
   });
@@ -113,17 +113,17 @@ describe("the page of a datacenter", () => {
   it("restores only the loss with the verdict's action, and is green at once", async () => {
     await restore((await look()).verdict.actions[0]);
     expect((await look()).verdict.kind).toBe("protected");
-    expect(await readKey(room.target, "checkout/flags/k1")).toBe("overwritten");
+    expect(await readKey(fixture.target, "checkout/flags/k1")).toBe("overwritten");
     expect(await titles()).toEqual([
       "ada restored 30 records: payments/routes/*",
       "Snapshot",
       "30 keys removed from payments/routes/",
       "Snapshot",
     ]);
-    expect((await pick(room.snapshotId)).comesBack).toEqual([]);
-    await writeKey(room.target, "newer", "1");
+    expect((await pick(fixture.snapshotId)).comesBack).toEqual([]);
+    await writeKey(fixture.target, "newer", "1");
     await look();
-    expect((await pick(room.snapshotId)).everythingText).toMatch(/ and removes 1 newer key\.$/);
+    expect((await pick(fixture.snapshotId)).everythingText).toMatch(/ and removes 1 newer key\.$/);
     await remove("newer");
     await look();
   });
@@ -134,7 +134,7 @@ describe("the page of a datacenter", () => {
       expect.stringMatching(/^Changed between/),
       "Present in the oldest snapshot",
     ]);
-    expect((await pick(room.snapshotId, key)).reverted).toMatchObject([
+    expect((await pick(fixture.snapshotId, key)).reverted).toMatchObject([
       { isPreselected: true, selections: [{ keyId: Buffer.from(key).toString("base64url") }] },
     ]);
     await remove("search/synonyms/k1");
@@ -143,12 +143,12 @@ describe("the page of a datacenter", () => {
       existsNow: true,
       text: expect.stringContaining("11 of 60 keys in search/ are missing now."),
     });
-    const { comesBack } = await pick(room.snapshotId, "search/");
+    const { comesBack } = await pick(fixture.snapshotId, "search/");
     expect(comesBack).toMatchObject([{ countText: "11 keys", isPreselected: true }]);
     await restore({
       kind: "restorePart",
       label: "",
-      snapshotId: room.snapshotId,
+      snapshotId: fixture.snapshotId,
       selections: comesBack[0]?.selections ?? [],
     });
     expect((await timeline({ key: "synon" })).key).toMatchObject({
@@ -174,7 +174,7 @@ describe("the page of a datacenter", () => {
   it("shows a user of another cluster nothing of it", async () => {
     const other = await snapkeep().execute("clusters.create", {
       name: "other",
-      addresses: [room.target.httpAddress],
+      addresses: [fixture.target.httpAddress],
     });
     await expect
       .poll(() => snapkeep().execute("datacenters.list", { limit: 1 }), { timeout: 30_000 })
@@ -188,7 +188,7 @@ describe("the page of a datacenter", () => {
     const notFound = { code: "not_found" };
     for (const name of ["datacenters.get", "datacenters.check", "datacenters.timeline"] as const)
       await expect(snapkeep().execute(name, dc, caller)).rejects.toMatchObject(notFound);
-    const own = { clusterId: other.id, datacenter: "dc1", snapshotId: room.snapshotId };
+    const own = { clusterId: other.id, datacenter: "dc1", snapshotId: fixture.snapshotId };
     await expect(snapkeep().execute("datacenters.pick", own, caller)).rejects.toMatchObject(notFound);
   });
 });

@@ -7,7 +7,7 @@ import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consu
 import { createToken } from "#testing/consul-token.ts";
 import { readPage } from "#testing/manual.ts";
 import { lookUp, newAddress, oldAddress } from "#testing/rebuilt-cluster.ts";
-import { quickRestores, restoreWords } from "#testing/restore-room.ts";
+import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DatacenterPage, OutageStep } from "./contract.ts";

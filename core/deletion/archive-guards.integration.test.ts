@@ -3,39 +3,39 @@ import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
   ago,
-  type DeletionRoom,
-  prepareDeletionRooms,
+  type DeletionFixture,
+  prepareDeletionFixtures,
   type SnapshotChange,
-} from "../../testing/deletion-room.ts";
+} from "../../testing/deletion-fixture.ts";
 import { refusal } from "../../testing/refusal.ts";
 
-type Row = [string, (room: DeletionRoom) => unknown];
-const newRoom = prepareDeletionRooms();
-const rowsOf = async ({ db }: DeletionRoom, where: { awayAt?: null } = {}) =>
+type Row = [string, (fixture: DeletionFixture) => unknown];
+const newFixture = prepareDeletionFixtures();
+const rowsOf = async ({ db }: DeletionFixture, where: { awayAt?: null } = {}) =>
   (await db.prisma.snapshot.findMany({ where, orderBy: { id: "asc" } })).map(({ id }) => id);
 
 describe("a local archive with a copy that was read", () => {
   async function leave(change: Row[1]) {
-    const room = await newRoom();
-    await room.addSnapshots({ s: {}, t: {} });
-    await room.addDestinations({ a: {}, b: {} });
-    await room.addCopies({ "s@a": {}, "s@b": {} });
-    writeFileSync(room.archiveFile("s", "contents"), "its index");
-    await room.read("s@a");
-    await change(room);
-    const isDone = await room.deletion.leaveTo({ id: "s@a", snapshotId: "s" });
-    return { room, isDone };
+    const fixture = await newFixture();
+    await fixture.addSnapshots({ s: {}, t: {} });
+    await fixture.addDestinations({ a: {}, b: {} });
+    await fixture.addCopies({ "s@a": {}, "s@b": {} });
+    writeFileSync(fixture.archiveFile("s", "contents"), "its index");
+    await fixture.read("s@a");
+    await change(fixture);
+    const isDone = await fixture.deletion.leaveTo({ id: "s@a", snapshotId: "s" });
+    return { fixture, isDone };
   }
-  const found = (foundIn: string | null) => async (r: DeletionRoom) => {
+  const found = (foundIn: string | null) => async (r: DeletionFixture) => {
     await r.setCopy("s@a", { isFound: true });
     await r.setSnapshot("s", { foundIn });
   };
-  const encrypted = (later: string | null) => async (r: DeletionRoom) => {
+  const encrypted = (later: string | null) => async (r: DeletionFixture) => {
     await r.setDestination("a", { sealedKeys: "keys" });
     await r.read("s@a");
     await r.setDestination("a", { sealedKeys: later });
   };
-  const readAgain = (fault: Row[1]) => async (r: DeletionRoom) => {
+  const readAgain = (fault: Row[1]) => async (r: DeletionFixture) => {
     fault(r);
     await r.read("s@a");
   };
@@ -49,11 +49,11 @@ describe("a local archive with a copy that was read", () => {
     ["it came from this file of another tool", found("a")],
     ["another destination is on hold", (r) => r.setDestination("b", { heldFor: "missing" })],
   ])("is removed, but not its snapshot or index, if %s", async (_, change) => {
-    const { room, isDone } = await leave(change);
-    expect(await room.archives()).toEqual(["t"]);
-    expect(await rowsOf(room)).toEqual(["s", "t"]);
-    expect(await rowsOf(room, { awayAt: null })).toEqual(["t"]);
-    expect(existsSync(room.archiveFile("s", "contents"))).toBe(true);
+    const { fixture, isDone } = await leave(change);
+    expect(await fixture.archives()).toEqual(["t"]);
+    expect(await rowsOf(fixture)).toEqual(["s", "t"]);
+    expect(await rowsOf(fixture, { awayAt: null })).toEqual(["t"]);
+    expect(existsSync(fixture.archiveFile("s", "contents"))).toBe(true);
     expect(isDone).toBe(true);
   });
 
@@ -80,28 +80,28 @@ describe("a local archive with a copy that was read", () => {
     ["the snapshot is being deleted", (r) => r.setSnapshot("s", { state: "deleting" })],
     ["it was just downloaded, which isn't saved yet", (r) => r.setSnapshot("s", { awayAt: ago(0) })],
   ])("stays if %s", async (_, change) => {
-    const { room, isDone } = await leave(change);
-    expect(await room.archives()).toEqual(["s", "t"]);
-    expect(await rowsOf(room, { awayAt: null })).toContain("t");
+    const { fixture, isDone } = await leave(change);
+    expect(await fixture.archives()).toEqual(["s", "t"]);
+    expect(await rowsOf(fixture, { awayAt: null })).toContain("t");
     expect(isDone).toBe(false);
   });
 });
 
 describe("the deletion of a snapshot", () => {
-  async function roomWith(s: SnapshotChange | null) {
-    const room = await newRoom();
-    await room.addSnapshots({ ...(s === null ? {} : { s }), t: { state: "deleting" }, u: {} });
-    for (const suffix of ["snap", "contents"]) writeFileSync(room.archiveFile("s", suffix), "bytes");
-    return room;
+  async function fixtureWith(s: SnapshotChange | null) {
+    const fixture = await newFixture();
+    await fixture.addSnapshots({ ...(s === null ? {} : { s }), t: { state: "deleting" }, u: {} });
+    for (const suffix of ["snap", "contents"]) writeFileSync(fixture.archiveFile("s", suffix), "bytes");
+    return fixture;
   }
 
   it("removes its archive, its index and its row, and nothing else", async () => {
-    const room = await roomWith({ state: "deleting" });
-    await room.deletion.removeSnapshot("s");
-    expect(await room.archives()).toEqual(["t", "u"]);
-    expect(await rowsOf(room)).toEqual(["t", "u"]);
-    expect(existsSync(room.archiveFile("s", "contents"))).toBe(false);
-    expect(await room.db.prisma.deletion.findMany()).toEqual([{ id: "s", at: ago(0) }]);
+    const fixture = await fixtureWith({ state: "deleting" });
+    await fixture.deletion.removeSnapshot("s");
+    expect(await fixture.archives()).toEqual(["t", "u"]);
+    expect(await rowsOf(fixture)).toEqual(["t", "u"]);
+    expect(existsSync(fixture.archiveFile("s", "contents"))).toBe(false);
+    expect(await fixture.db.prisma.deletion.findMany()).toEqual([{ id: "s", at: ago(0) }]);
   });
 
   it.each<SnapshotChange | null>([
@@ -111,24 +111,24 @@ describe("the deletion of a snapshot", () => {
     { state: "taking" },
     null,
   ])("removes no archive if nobody has started it, and the row is %o", async (row) => {
-    const room = await roomWith(row);
-    expect(await refusal(room.deletion.removeSnapshot("s"))).toMatch(/^conflict/);
-    expect(await room.archives()).toContain("s");
+    const fixture = await fixtureWith(row);
+    expect(await refusal(fixture.deletion.removeSnapshot("s"))).toMatch(/^conflict/);
+    expect(await fixture.archives()).toContain("s");
   });
 
   it("keeps the row if the archive can't be removed, so that the next start finishes it", async () => {
-    const room = await roomWith({ state: "deleting" });
-    room.disk.remove = () => Promise.reject(new Error("read-only"));
-    await expect(room.deletion.removeSnapshot("s")).rejects.toThrow("read-only");
-    expect(await rowsOf(room)).toContain("s");
+    const fixture = await fixtureWith({ state: "deleting" });
+    fixture.disk.remove = () => Promise.reject(new Error("read-only"));
+    await expect(fixture.deletion.removeSnapshot("s")).rejects.toThrow("read-only");
+    expect(await rowsOf(fixture)).toContain("s");
   });
 
   it("keeps a row that is listed again in the meantime", async () => {
-    const room = await roomWith({ state: "deleting" });
-    room.disk.remove = async () => void (await room.setSnapshot("s", { state: "verified" }));
-    await room.deletion.removeSnapshot("s");
-    expect(await rowsOf(room)).toContain("s");
-    expect(await room.db.prisma.deletion.count()).toBe(0);
+    const fixture = await fixtureWith({ state: "deleting" });
+    fixture.disk.remove = async () => void (await fixture.setSnapshot("s", { state: "verified" }));
+    await fixture.deletion.removeSnapshot("s");
+    expect(await rowsOf(fixture)).toContain("s");
+    expect(await fixture.db.prisma.deletion.count()).toBe(0);
   });
 
   it.each<[SnapshotChange | null, boolean]>([
@@ -138,9 +138,9 @@ describe("the deletion of a snapshot", () => {
     [{ state: "stale" }, true],
     [{ state: "corrupt" }, true],
   ])("as a leftover, with the row %o, keeps the archive: %s", async (row, stays) => {
-    const room = await roomWith(row);
-    expect((await refusal(room.deletion.removeStray("s"))) !== "ok").toBe(stays);
-    expect((await room.archives()).includes("s")).toBe(stays);
+    const fixture = await fixtureWith(row);
+    expect((await refusal(fixture.deletion.removeStray("s"))) !== "ok").toBe(stays);
+    expect((await fixture.archives()).includes("s")).toBe(stays);
   });
 });
 
@@ -150,20 +150,20 @@ it.each<[string, { deletedMs: number | null; row?: SnapshotChange }, boolean]>([
   ["stays if it was put back after the deletion", { deletedMs: 0 }, true],
   ["stays if its snapshot is in the history again", { deletedMs: 1, row: {} }, true],
 ])("an archive that this host finds %s", async (_, { deletedMs, row }, stays) => {
-  const room = await newRoom();
-  await room.addSnapshots(row === undefined ? {} : { s: row });
-  writeFileSync(room.archiveFile("s"), "bytes");
-  room.disk.stat = async () => ({ bytes: 5, changedAtMs: ago(0).getTime() });
-  if (deletedMs !== null) await room.db.prisma.deletion.create({ data: { id: "s", at: ago(-deletedMs) } });
-  expect([await room.deletion.removeDeleted(), await room.archives()]).toEqual(
+  const fixture = await newFixture();
+  await fixture.addSnapshots(row === undefined ? {} : { s: row });
+  writeFileSync(fixture.archiveFile("s"), "bytes");
+  fixture.disk.stat = async () => ({ bytes: 5, changedAtMs: ago(0).getTime() });
+  if (deletedMs !== null) await fixture.db.prisma.deletion.create({ data: { id: "s", at: ago(-deletedMs) } });
+  expect([await fixture.deletion.removeDeleted(), await fixture.archives()]).toEqual(
     stays ? [[], ["s"]] : [["s"], []],
   );
 });
 
 it("other code gets archives and destinations without the functions that delete", async () => {
-  const room = await newRoom();
-  await room.addDestinations({ a: {} });
-  const driver = await room.open("a", (whole) => ({ ...whole, endTrial: (name) => whole.remove(name) }));
-  expect(room.deletion.archives).not.toHaveProperty("remove");
+  const fixture = await newFixture();
+  await fixture.addDestinations({ a: {} });
+  const driver = await fixture.open("a", (whole) => ({ ...whole, endTrial: (name) => whole.remove(name) }));
+  expect(fixture.deletion.archives).not.toHaveProperty("remove");
   for (const name of ["remove", "endTrial", "tidyUp"]) expect(driver).not.toHaveProperty(name);
 });

@@ -3,16 +3,16 @@ import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
   ago,
-  type DeletionRoom,
+  type DeletionFixture,
   inTurn,
-  prepareDeletionRooms,
+  prepareDeletionFixtures,
   type Step,
-} from "../../testing/deletion-room.ts";
+} from "../../testing/deletion-fixture.ts";
 import { refusal } from "../../testing/refusal.ts";
 import { createDeletionStore } from "./store.ts";
 
 type Row = [string, Step];
-const newRoom = prepareDeletionRooms();
+const newFixture = prepareDeletionFixtures();
 const nothing = () => null;
 
 /**
@@ -20,19 +20,19 @@ const nothing = () => null;
  * have copies, so that a condition about the wrong row finds one.
  */
 async function tryToDelete(start: Step, change: Step, afterOtherWasRead: Step = nothing) {
-  const room = await newRoom();
-  await room.addSnapshots({ t: {} });
-  await room.addDestinations({ a: {}, b: {}, c: {} });
-  await room.addCopies({ "s@a": {}, "t@a": {}, "t@b": {}, "u@b": {} });
-  const copy = await room.copy("s@a");
-  await inTurn(start, change)(room);
-  const isClaimed = await room.deletion.claimCopy(copy, async ({ id }) => {
-    if (!room.deletion.isFresh(id)) await room.read(id);
-    await afterOtherWasRead(room);
+  const fixture = await newFixture();
+  await fixture.addSnapshots({ t: {} });
+  await fixture.addDestinations({ a: {}, b: {}, c: {} });
+  await fixture.addCopies({ "s@a": {}, "t@a": {}, "t@b": {}, "u@b": {} });
+  const copy = await fixture.copy("s@a");
+  await inTurn(start, change)(fixture);
+  const isClaimed = await fixture.deletion.claimCopy(copy, async ({ id }) => {
+    if (!fixture.deletion.isFresh(id)) await fixture.read(id);
+    await afterOtherWasRead(fixture);
   });
-  await refusal(room.deletion.removeCopy(await room.open("a"), copy));
-  expect(await room.db.prisma.copy.count({ where: { NOT: { snapshotId: "s" }, state: "good" } })).toBe(3);
-  expect(room.filesIn("a")).toEqual(isClaimed ? ["t@a"] : ["s@a", "t@a"]);
+  await refusal(fixture.deletion.removeCopy(await fixture.open("a"), copy));
+  expect(await fixture.db.prisma.copy.count({ where: { NOT: { snapshotId: "s" }, state: "good" } })).toBe(3);
+  expect(fixture.filesIn("a")).toEqual(isClaimed ? ["t@a"] : ["s@a", "t@a"]);
   return isClaimed ? "deleted" : "kept";
 }
 
@@ -65,7 +65,7 @@ describe("the only copy of a local archive", () => {
   const start: Step = (r) => r.addSnapshots({ s: {} });
   const damage: Step = (r) => r.damage(r.archiveFile("s"));
   const failToRead: Step = (r) => Object.assign(r.disk, { open: () => Promise.reject(new Error("EIO")) });
-  const whileRead = (change: Step) => (r: DeletionRoom) => {
+  const whileRead = (change: Step) => (r: DeletionFixture) => {
     r.disk.open = (id) => Promise.resolve(change(r)).then(() => r.local.open(id));
   };
   /** The deletion of another copy reads the archive. */
@@ -200,28 +200,28 @@ describe("one of two copies without a local archive", () => {
     ["s@a", "good"],
     ["t@b", "good"],
   ])("with %s as the other one is %s afterwards, whatever the caller has checked", async (otherId, state) => {
-    const room = await newRoom();
-    await room.addDestinations({ a: {}, b: {} });
-    await room.addCopies({ "s@a": {}, "s@b": {}, "t@b": {} });
-    await createDeletionStore(room.db).claimBesideCopy(
-      await room.copy("s@a"),
+    const fixture = await newFixture();
+    await fixture.addDestinations({ a: {}, b: {} });
+    await fixture.addCopies({ "s@a": {}, "s@b": {}, "t@b": {} });
+    await createDeletionStore(fixture.db).claimBesideCopy(
+      await fixture.copy("s@a"),
       otherId,
-      await room.destination("b"),
+      await fixture.destination("b"),
     );
-    expect(await room.copy("s@a")).toMatchObject({ state });
+    expect(await fixture.copy("s@a")).toMatchObject({ state });
   });
 
   it("is only compared with Snapkeep's other good copies of the same snapshot", async () => {
-    const room = await newRoom();
-    await room.addDestinations({ a: {}, b: {}, c: {}, d: {} });
-    await room.addCopies({
+    const fixture = await newFixture();
+    await fixture.addDestinations({ a: {}, b: {}, c: {}, d: {} });
+    await fixture.addCopies({
       "s@a": {},
       "s@b": {},
       "s@c": { isFound: true },
       "s@d": { state: "damaged" },
       "t@b": {},
     });
-    const others = await createDeletionStore(room.db).others(await room.copy("s@a"));
+    const others = await createDeletionStore(fixture.db).others(await fixture.copy("s@a"));
     expect(others.map(({ id }) => id)).toEqual(["s@b"]);
   });
 });

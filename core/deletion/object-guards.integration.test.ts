@@ -5,30 +5,30 @@ import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import type { Driver, RemovableDriver } from "#core/storage/index.ts";
-import { content, type DeletionRoom, daysAgo, prepareDeletionRooms } from "../../testing/deletion-room.ts";
+import { content, type DeletionFixture, daysAgo, prepareDeletionFixtures } from "../../testing/deletion-fixture.ts";
 import { refusal } from "../../testing/refusal.ts";
 import { createFresh } from "./fresh.ts";
 
-const newRoom = prepareDeletionRooms();
+const newFixture = prepareDeletionFixtures();
 const stored = { version: null, lockedUntil: null };
 
 /** A destination with the copy `s@a` and another object. */
-async function roomWith(name: string, around?: (driver: RemovableDriver) => RemovableDriver) {
-  const room = await newRoom();
-  await room.addDestinations({ a: {} });
-  await room.addCopies({ "s@a": {} });
-  const file = path.join(room.folder, "copies", "a", name);
+async function fixtureWith(name: string, around?: (driver: RemovableDriver) => RemovableDriver) {
+  const fixture = await newFixture();
+  await fixture.addDestinations({ a: {} });
+  await fixture.addCopies({ "s@a": {} });
+  const file = path.join(fixture.folder, "copies", "a", name);
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, content);
-  return { room, file, driver: await room.open("a", around) };
+  return { fixture, file, driver: await fixture.open("a", around) };
 }
 
 describe("an object in a destination", () => {
-  type Removal = (room: DeletionRoom, driver: Driver, name: string) => Promise<unknown>;
+  type Removal = (fixture: DeletionFixture, driver: Driver, name: string) => Promise<unknown>;
   const asTrial: Removal = (r, driver, name) => r.deletion.removeTrial(driver, name, stored);
   const asBackup: Removal = (r, driver, name) => r.deletion.removeBackup(driver, name);
   const asReplaced =
-    (before: (room: DeletionRoom) => unknown): Removal =>
+    (before: (fixture: DeletionFixture) => unknown): Removal =>
     async (r, driver, objectName) => {
       await before(r);
       await r.deletion.removeReplaced(driver, "s@a", { objectName });
@@ -43,10 +43,10 @@ describe("an object in a destination", () => {
     ["a database backup", "snapkeep-database/1", asBackup],
     ["replaced by a copy that was read", "old", asReplaced((r) => r.read("s@a"))],
   ])("is deleted if it is %s", async (_, name, remove) => {
-    const { room, file, driver } = await roomWith(name);
-    await remove(room, driver, name);
+    const { fixture, file, driver } = await fixtureWith(name);
+    await remove(fixture, driver, name);
     expect(existsSync(file)).toBe(false);
-    expect(room.filesIn("a")).toContain("s@a");
+    expect(fixture.filesIn("a")).toContain("s@a");
   });
 
   it.each<[string, string, Removal]>([
@@ -72,8 +72,8 @@ describe("an object in a destination", () => {
       (r, driver, name) => asTrial(r, { ...driver }, name),
     ],
   ])("stays if it %s", async (_, name, remove) => {
-    const { room, file, driver } = await roomWith(name);
-    expect(await refusal(remove(room, driver, name))).not.toBe("ok");
+    const { fixture, file, driver } = await fixtureWith(name);
+    expect(await refusal(remove(fixture, driver, name))).not.toBe("ok");
     expect(existsSync(file)).toBe(true);
   });
 
@@ -84,25 +84,25 @@ describe("an object in a destination", () => {
     ["foreign.partial", 3, true],
     ["own", 3, true],
   ])("named %s and %i days old survives the removal of leftovers: %s", async (name, days, stays) => {
-    const { room, file, driver } = await roomWith(name);
+    const { fixture, file, driver } = await fixtureWith(name);
     utimesSync(file, daysAgo(days), daysAgo(days));
-    await room.deletion.removeLeftovers(driver, { isOwn: (one) => one === "own", before: daysAgo(2) });
+    await fixture.deletion.removeLeftovers(driver, { isOwn: (one) => one === "own", before: daysAgo(2) });
     expect(existsSync(file)).toBe(stays);
   });
 
   it("is read and deleted in the version that Snapkeep wrote", async () => {
-    const { room, driver } = await roomWith("s@a.1", (whole) => ({
+    const { fixture, driver } = await fixtureWith("s@a.1", (whole) => ({
       ...whole,
       open: (name, version) => whole.open(`${name}.${version}`),
       remove: (name, version) => whole.remove(`${name}.${version}`),
     }));
-    for (const version of [2, 3]) writeFileSync(`${room.copyFile("s@a")}.${version}`, "other bytes");
-    const copy = await room.setCopy("s@a", { version: "1", state: "expired" });
-    expect(await room.deletion.readCopy(driver, copy)).toBe("good");
-    await room.deletion.removeReplaced(driver, copy.id, { ...copy, version: "2" });
-    expect(room.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
-    await room.deletion.removeCopy(driver, copy);
-    expect(room.filesIn("a")).toEqual(["s@a", "s@a.3"]);
+    for (const version of [2, 3]) writeFileSync(`${fixture.copyFile("s@a")}.${version}`, "other bytes");
+    const copy = await fixture.setCopy("s@a", { version: "1", state: "expired" });
+    expect(await fixture.deletion.readCopy(driver, copy)).toBe("good");
+    await fixture.deletion.removeReplaced(driver, copy.id, { ...copy, version: "2" });
+    expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
+    await fixture.deletion.removeCopy(driver, copy);
+    expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.3"]);
   });
 
   it.each([
@@ -111,8 +111,8 @@ describe("an object in a destination", () => {
     [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
   ])("of a test that can't be deleted (%s) ends it with: %s", async (error, result) => {
     const endTrial = () => Promise.reject(error);
-    const { room, driver } = await roomWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
-    expect(await refusal(asTrial(room, driver, "snapkeep-test-1"))).toBe(result);
+    const { fixture, driver } = await fixtureWith("snapkeep-test-1", (whole) => ({ ...whole, endTrial }));
+    expect(await refusal(asTrial(fixture, driver, "snapkeep-test-1"))).toBe(result);
   });
 });
 
@@ -129,16 +129,16 @@ describe("reading a copy", () => {
   });
   const failure = (code: AppError["code"]) => failing(new AppError({ code, userMessage: "Failed." }));
 
-  it.each<[string, (room: DeletionRoom) => unknown, string]>([
+  it.each<[string, (fixture: DeletionFixture) => unknown, string]>([
     ["is intact", () => null, "good"],
     ["has other bytes", (r) => r.damage(r.copyFile("s@a")), "damaged"],
     ["is cut off", (r) => writeFileSync(r.copyFile("s@a"), content.subarray(0, -1)), "damaged"],
     ["is missing", (r) => rmSync(r.copyFile("s@a")), "gone"],
   ])("that %s only counts if it is good", async (_, change, found) => {
-    const { room } = await roomWith("other");
-    change(room);
-    expect(await room.read("s@a")).toBe(found);
-    expect(room.deletion.isFresh("s@a")).toBe(found === "good");
+    const { fixture } = await fixtureWith("other");
+    change(fixture);
+    expect(await fixture.read("s@a")).toBe(found);
+    expect(fixture.deletion.isFresh("s@a")).toBe(found === "good");
   });
 
   it.each([
@@ -147,22 +147,22 @@ describe("reading a copy", () => {
     ["is refused by the destination", failure("forbidden"), "forbidden"],
     ["loses its connection after the last byte", failing(new Error("reset")), "storage_failed"],
   ])("that %s doesn't count, and only blames the copy for its own faults", async (_, around, result) => {
-    const { room, driver } = await roomWith("other", around);
-    const reading = room.deletion.readCopy(driver, await room.copy("s@a"));
+    const { fixture, driver } = await fixtureWith("other", around);
+    const reading = fixture.deletion.readCopy(driver, await fixture.copy("s@a"));
     expect(await reading.catch((error: AppError) => error.code)).toBe(result);
-    expect(room.deletion.isFresh("s@a")).toBe(false);
+    expect(fixture.deletion.isFresh("s@a")).toBe(false);
   });
 
   it("ends when Snapkeep stops, and doesn't count", async () => {
-    const { room } = await roomWith("other");
-    room.stop();
-    expect(await refusal(room.read("s@a"))).toMatch(/^storage_failed/);
-    expect(room.deletion.isFresh("s@a")).toBe(false);
+    const { fixture } = await fixtureWith("other");
+    fixture.stop();
+    expect(await refusal(fixture.read("s@a"))).toMatch(/^storage_failed/);
+    expect(fixture.deletion.isFresh("s@a")).toBe(false);
   });
 
   it("counts for a day, however many others are read", async () => {
-    const room = await newRoom();
-    const fresh = createFresh<number>(room.clock);
+    const fixture = await newFixture();
+    const fresh = createFresh<number>(fixture.clock);
     for (let count = 0; count <= 10_000; count += 1) fresh.set(String(count), count);
     expect(fresh.get("0")).toBe(0);
   });

@@ -15,15 +15,15 @@ const subject: ActSubject = {
 type Progress = { phase: string };
 
 /** Jobs with a database that fails a given number of transactions. */
-function openRoom(options: Partial<JobsDeps<Progress>> = {}) {
+function openFixture(options: Partial<JobsDeps<Progress>> = {}) {
   const written: string[] = [];
-  const room = { refusals: 0 };
+  const fixture = { refusals: 0 };
   const jobs = createJobs<Progress>({
     noun: "drill",
     db: {
       transaction: async (work) => {
-        if (room.refusals > 0) {
-          room.refusals -= 1;
+        if (fixture.refusals > 0) {
+          fixture.refusals -= 1;
           throw new Error("database or disk is full");
         }
         // These tests don't use the transaction.
@@ -36,7 +36,7 @@ function openRoom(options: Partial<JobsDeps<Progress>> = {}) {
     log: createLogger("silent"),
     ...options,
   });
-  return { jobs, written, room };
+  return { jobs, written, fixture };
 }
 
 const end = (text: string) => ({ subject, outcome: "ok" as const, text });
@@ -48,7 +48,7 @@ const untilAborted = (job: Job<Progress>) =>
 
 describe("a job", () => {
   it("is known with its progress until its end is written", async () => {
-    const { jobs, written } = openRoom();
+    const { jobs, written } = openFixture();
     const job = jobs.start("d-1", { progress: { phase: "starting" }, run: (job) => job.end(end("passed")) });
     expect(jobs.get("d-1")?.progress.phase).toBe("starting");
     await job.done;
@@ -57,15 +57,15 @@ describe("a job", () => {
   });
 
   it("repeats writing its result until it succeeds", async () => {
-    const { jobs, written, room } = openRoom();
-    room.refusals = 2;
+    const { jobs, written, fixture } = openFixture();
+    fixture.refusals = 2;
     await jobs.start("d-1", { progress: { phase: "" }, run: (job) => job.end(end("passed")) }).done;
     expect(written).toEqual(["ok: passed"]);
   });
 
   it("still writes its end after a cancel", async () => {
-    const { jobs, written, room } = openRoom();
-    room.refusals = 1;
+    const { jobs, written, fixture } = openFixture();
+    fixture.refusals = 1;
     const run = async (job: Job<Progress>) => {
       await untilAborted(job).catch(() => undefined);
       expect(job.stopping.aborted).toBe(false);
@@ -78,7 +78,7 @@ describe("a job", () => {
   });
 
   it("that breaks off is taken up until that works", async () => {
-    const { jobs, written } = openRoom();
+    const { jobs, written } = openFixture();
     let tries = 0;
     const job = jobs.start("d-1", {
       progress: { phase: "" },
@@ -98,7 +98,7 @@ describe("a job", () => {
 
 describe("a stop", () => {
   it("ends every job with its reason, waits for it, and lets none begin", async () => {
-    const { jobs, written } = openRoom({ stoppedText: "Nothing was stored." });
+    const { jobs, written } = openFixture({ stoppedText: "Nothing was stored." });
     const run = (job: Job<Progress>) =>
       untilAborted(job).catch((error: { userMessage: string }) => job.end(end(error.userMessage)));
     jobs.start("d-1", { progress: { phase: "" }, run });
@@ -111,7 +111,7 @@ describe("a stop", () => {
   });
 
   it("leaves time to those that may finish, and ends them when it is over", async () => {
-    const { jobs, written } = openRoom({ mayFinish: ({ phase }) => phase === "sending" });
+    const { jobs, written } = openFixture({ mayFinish: ({ phase }) => phase === "sending" });
     const finishes = async (job: Job<Progress>) => {
       await new Promise((resolve) => setTimeout(resolve, 20));
       expect(job.signal.aborted).toBe(false);
@@ -121,7 +121,7 @@ describe("a stop", () => {
     jobs.start("d-1", { progress: { phase: "sending" }, run: finishes });
     await jobs.stop(10_000);
     expect(written).toEqual(["ok: finished"]);
-    const { jobs: others, written: ends } = openRoom({ mayFinish: () => true });
+    const { jobs: others, written: ends } = openFixture({ mayFinish: () => true });
     const hangs = (job: Job<Progress>) => untilAborted(job).catch(() => job.end(end("cut off")));
     others.start("d-1", { progress: { phase: "sending" }, run: hangs });
     await others.stop(60);

@@ -290,14 +290,14 @@ export const conditions = {
     worst: "critical",
     isShared: true,
     find: ({ own: { store } }) => {
-      const room = store.freeBytes === null ? "" : `${bytesText(store.freeBytes)} left.`;
+      const diskSpace = store.freeBytes === null ? "" : `${bytesText(store.freeBytes)} left.`;
       const words = {
         ok: null,
-        low: ["warning", "The archive disk is almost full.", room, "Free up space…"],
+        low: ["warning", "The archive disk is almost full.", diskSpace, "Free up space…"],
         full: [
           "critical",
           "The archive disk is full.",
-          `${room} The next snapshot won't fit.`,
+          `${diskSpace} The next snapshot won't fit.`,
           "Free up space…",
         ],
         missing: [

@@ -11,7 +11,7 @@ import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { openRestoreRoom, quickRestores, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, quickRestores, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { administrator, clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -100,20 +100,20 @@ describe("a datacenter that loses its leader", () => {
 });
 
 describe("of restores and drills", () => {
-  let room: RestoreRoom;
+  let fixture: RestoreFixture;
   let laterMs = 0;
   beforeAll(async () => {
     const { path: program } = await findConsul({ fetch: true });
-    room = await openRestoreRoom(async () => undefined, {
+    fixture = await openRestoreFixture(async () => undefined, {
       env: { ...quickRestores, CONSUL_BIN: program },
       clock: { nowMs: () => Date.now() + laterMs, monotonicMs: () => performance.now() + laterMs },
     });
-    await tellMe(room.snapkeep());
+    await tellMe(fixture.snapkeep());
   });
-  afterAll(() => room?.close());
+  afterAll(() => fixture?.close());
 
   it("a failed drill is alerted", async () => {
-    const snapkeep = room.snapkeep();
+    const snapkeep = fixture.snapkeep();
     const archive = writeArchive({ records: [{ type: 60, value: { A: 1 } }] });
     const snapshotId = await uploadArchive(snapkeep, archive, { clusterId, datacenter: "dc1" });
     const { id } = await snapkeep.execute("drills.start", { snapshotId });
@@ -133,15 +133,15 @@ describe("of restores and drills", () => {
   });
 
   it("a restore with an unknown outcome causes an alert for users who may see restores there", async () => {
-    const snapkeep = room.snapkeep();
-    const input = await room.inputWithoutSafety();
-    await room.mark("kept");
-    await room.proxy.use(
+    const snapkeep = fixture.snapkeep();
+    const input = await fixture.inputWithoutSafety();
+    await fixture.mark("kept");
+    await fixture.proxy.use(
       { kind: "cut-request", when: "before-body" },
       { method: "PUT", path: "/v1/snapshot" },
     );
-    expect(await room.restore(input)).toMatchObject({ state: "unknown" });
-    await room.proxy.clear();
+    expect(await fixture.restore(input)).toMatchObject({ state: "unknown" });
+    await fixture.proxy.clear();
     await snapkeep.runtime.watch();
     expect(received).toContain(`alarm.raised ${clusterId}/dc1/restore`);
     expect(await shown(snapkeep)).toContain("critical restore");
@@ -149,14 +149,14 @@ describe("of restores and drills", () => {
       "critical restore",
     );
     received = [];
-    expect(await room.restore()).toMatchObject({ state: "succeeded" });
+    expect(await fixture.restore()).toMatchObject({ state: "succeeded" });
     await snapkeep.runtime.watch();
     expect(received).toContain(`alarm.resolved ${clusterId}/dc1/restore`);
   });
 
   it("an expiring token, an unusual size and copies on hold are in the overview, too", async () => {
-    const snapkeep = room.snapkeep();
-    const dc1 = room.consul.primary.target();
+    const snapkeep = fixture.snapkeep();
+    const dc1 = fixture.consul.primary.target();
     const { SecretID: token } = await callConsul<{ SecretID: string }>(dc1, "PUT", "/v1/acl/token", {
       Policies: [{ Name: "global-management" }],
       ExpirationTTL: "12h",
@@ -192,7 +192,7 @@ describe("of restores and drills", () => {
   });
 
   it("every user sees problems that concern all archives, and only administrators an untrusted proxy", async () => {
-    const snapkeep = room.snapkeep();
+    const snapkeep = fixture.snapkeep();
     const [{ id } = { id: "" }] = await snapkeep.listRows();
     copyFileSync(snapkeep.archivePath(id), snapkeep.archivePath("s-00000000tody"));
     snapkeep.runtime.web.noteProxy();

@@ -5,7 +5,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { driverConfig } from "#core/storage/contract.ts";
-import { type ApprovalRoom, at, dc1, openApprovalRoom } from "#testing/approval-room.ts";
+import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/approval-fixture.ts";
 import { createProtectionService, type ProtectionService } from "./service.ts";
 import { createSettingsReader } from "./settings.ts";
 import { createProtectionStore } from "./store.ts";
@@ -20,21 +20,21 @@ const drivers = createDrivers({
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };
 const status = { ...dc1, lastGood: { id: "s-1", takenAt: at(-hourMs).toISOString() }, lastProven: null };
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 let protection: ProtectionService;
 beforeAll(async () => {
-  room = await openApprovalRoom();
-  await room.reset();
-  await room.addSnapshot("s-1", { takenAt: at(-hourMs) });
-  await room.addSnapshot("s-2");
-  const { db } = room;
+  fixture = await openApprovalFixture();
+  await fixture.reset();
+  await fixture.addSnapshot("s-1", { takenAt: at(-hourMs) });
+  await fixture.addSnapshot("s-2");
+  const { db } = fixture;
   protection = createProtectionService({
-    ...{ store: createProtectionStore(db), copies: createCopyStore(db), drivers, archivesFolder: room.folder },
-    readSettings: createSettingsReader({ db, box, drivers, clusters: room.services.clusters }),
+    ...{ store: createProtectionStore(db), copies: createCopyStore(db), drivers, archivesFolder: fixture.folder },
+    readSettings: createSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });
 });
-afterAll(() => room.close());
+afterAll(() => fixture.close());
 
 const factOf = async (name: string) =>
   (await protection.factsOf([status]))[0]?.find((one) => one.name === name);
@@ -43,20 +43,20 @@ it("a new cluster has five gaps, and a mark accepts only its own", async () => {
   const states = async () => (await protection.factsOf([status])).flat().map(({ state }) => state);
   expect(await states()).toEqual(Array(5).fill("gap"));
   const by = { byName: "ada", reason: "a lab" };
-  await protection.mark({ ...dc1, fact: "drill" }, by, room.prisma);
-  await protection.mark({ clusterId: "c-other", fact: "copy" }, by, room.prisma);
+  await protection.mark({ ...dc1, fact: "drill" }, by, fixture.prisma);
+  await protection.mark({ clusterId: "c-other", fact: "copy" }, by, fixture.prisma);
   expect(await states()).toEqual(["gap", "gap", "gap", "not_needed", "gap"]);
   expect(await factOf("drill")).toMatchObject({
     notNeeded: by,
     action: { kind: "drill", snapshotId: "s-1" },
   });
-  await protection.mark({ ...dc1, fact: "drill" }, null, room.prisma);
+  await protection.mark({ ...dc1, fact: "drill" }, null, fixture.prisma);
   expect(await states()).toEqual(Array(5).fill("gap"));
 });
 
 it("a failed run counts until a later one of this datacenter succeeds", async () => {
   const times = { cron: "0 * * * *", timeZone: "UTC", spreadSeconds: 0, maxStaleMs: 0 };
-  await room.prisma.schedule.create({
+  await fixture.prisma.schedule.create({
     data: {
       id: "p",
       clusterId: dc1.clusterId,
@@ -76,7 +76,7 @@ it("a failed run counts until a later one of this datacenter succeeds", async ()
   ];
   for (const [state, hours, datacenter, expected] of runs) {
     const where = { scheduleId: "p", ...dc1, clusterName: "prod", datacenter };
-    await room.prisma.scheduleRun.create({
+    await fixture.prisma.scheduleRun.create({
       data: { id: `${hours}`, state, dueAt: at(hours * hourMs), ...where },
     });
     expect([hours, (await factOf("schedule"))?.state]).toEqual([hours, expected]);
@@ -85,7 +85,7 @@ it("a failed run counts until a later one of this datacenter succeeds", async ()
 
 it("a failed delivery counts from its first attempt until a later one arrives", async () => {
   const sealedConfig = box.encrypt(JSON.stringify({ kind: "slack", url: "https://chat.invalid" }), "channel:n");
-  await room.prisma.channel.create({
+  await fixture.prisma.channel.create({
     data: {
       id: "n",
       name: "ops",
@@ -105,7 +105,7 @@ it("a failed delivery counts from its first attempt until a later one arrives", 
   ] as const;
   for (const [order, [state, attempts, expected]] of deliveries.entries()) {
     const message = { channelId: "n", channelName: "ops", kind: "raised", messageJson: "{}" } as const;
-    await room.prisma.delivery.create({
+    await fixture.prisma.delivery.create({
       data: { id: `${order}`, state, attempts, at: at(order), ...message },
     });
     expect([order, (await factOf("notified"))?.state]).toEqual([order, expected]);
@@ -118,15 +118,15 @@ it.each([
   ["in a destination on hold doesn't", { kind: "s3", bucket: "far" }, "missing", "good", "gap"],
   ["in a folder of this host doesn't", { kind: "folder" }, null, "good", "gap"],
 ] as const)("a copy %s", async (_, config, heldFor, state, expected) => {
-  await room.prisma.copy.deleteMany();
-  await room.prisma.destination.deleteMany();
-  const sealedConfig = drivers.encrypt("e", driverConfig.parse({ path: room.folder, ...config }));
+  await fixture.prisma.copy.deleteMany();
+  await fixture.prisma.destination.deleteMany();
+  const sealedConfig = drivers.encrypt("e", driverConfig.parse({ path: fixture.folder, ...config }));
   const kept = { checkDays: 7, outliveDays: 30, since: at(0), heldFor };
-  await room.prisma.destination.create({
+  await fixture.prisma.destination.create({
     data: { id: "e", name: "far", kind: config.kind, sealedConfig, ...kept, ...made },
   });
   const file = { objectName: "s-1.snap", bytes: 1, sha256: "checksum", takenAt: at(-hourMs) };
-  await room.prisma.copy.create({
+  await fixture.prisma.copy.create({
     data: { id: "e/s-1", destinationId: "e", snapshotId: "s-1", ...dc1, clusterName: "prod", state, ...file },
   });
   expect((await factOf("copy"))?.state).toBe(expected);

@@ -13,7 +13,7 @@ import type { Protection } from "./protection.ts";
 
 const nowMs = Date.parse("2027-03-01T12:00:00Z");
 const ago = (ms: number) => new Date(nowMs - ms);
-const copied = (ms: number) => ({ latestAway: { takenAt: ago(ms), destinationName: "far" } });
+const copied = (ms: number) => ({ latestOffHost: { takenAt: ago(ms), destinationName: "far" } });
 const protection: Protection = {
   ...{ cluster: cluster(), schedule: schedule(), retention: retention() },
   ...{ destinations: [destination()], channels: [channel()] },
@@ -21,7 +21,7 @@ const protection: Protection = {
 const state: State = {
   ...{ nowMs, lastGood: { id: "s-1", takenAt: ago(0).toISOString() }, ...copied(hourMs) },
   ...{ lastProven: { at: ago(35 * dayMs).toISOString() }, latestRun: null },
-  ...{ awayIds: new Set(["e"]), lastDeliveries: new Map() },
+  ...{ offHostIds: new Set(["e"]), lastDeliveries: new Map() },
 };
 const failed = { lastDeliveries: new Map([["n", { hasFailed: true, at: ago(0) }]]) };
 const getting = (id: string, alerts: string[]) => channel({ id, alerts: new Set(alerts) });
@@ -53,7 +53,7 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     { ...copied(dayMs), lastGood: { id: "s-1", takenAt: ago(dayMs).toISOString() } },
     [],
   ],
-  ["a destination has no copy", {}, { latestAway: null }, ["No copy off this host"]],
+  ["a destination has no copy", {}, { latestOffHost: null }, ["No copy off this host"]],
   ["retention is disabled", { retention: retention({ enabled: false }) }, {}, ["Retention is off"]],
   ["the proof is too old", {}, { nowMs: nowMs + 1, ...copied(0) }, ["No restore proven for over 35 days"]],
   [

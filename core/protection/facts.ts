@@ -17,9 +17,9 @@ export type State = {
   lastProven: { at: string } | null;
   latestRun: LatestRun | null;
   /** The latest snapshot with a good copy that would outlive the Snapkeep host. */
-  latestAway: { takenAt: Date; destinationName: string } | null;
+  latestOffHost: { takenAt: Date; destinationName: string } | null;
   /** The destinations that would outlive the Snapkeep host. */
-  awayIds: ReadonlySet<string>;
+  offHostIds: ReadonlySet<string>;
   /** By channel ID. */
   lastDeliveries: ReadonlyMap<string, { hasFailed: boolean; at: Date }>;
 };
@@ -75,9 +75,9 @@ function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
 }
 
 function copyFact({ cluster, destinations }: Protection, state: State): Found {
-  const { latestAway, lastGood, awayIds, nowMs } = state;
-  if (latestAway !== null) {
-    const { takenAt, destinationName } = latestAway;
+  const { latestOffHost, lastGood, offHostIds, nowMs } = state;
+  if (latestOffHost !== null) {
+    const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
     return isLatest || nowMs - takenAt.getTime() <= cluster.objectiveMinutes * minuteMs
@@ -90,10 +90,10 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
         };
   }
   const used = destinations.filter(({ enabled }) => enabled);
-  const away = used.filter(({ id }) => awayIds.has(id));
+  const offHost = used.filter(({ id }) => offHostIds.has(id));
   const title = "No copy off this host";
-  if (away.length > 0) {
-    const detail = `No good copy in ${someOf(away.map(({ name }) => name))}`;
+  if (offHost.length > 0) {
+    const detail = `No good copy in ${someOf(offHost.map(({ name }) => name))}`;
     return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
   }
   const detail = used.length === 0 ? "" : "Its destinations would be lost with the Snapkeep host";

@@ -27,8 +27,8 @@ export function createProtectionService(deps: {
   async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
     const all = await copies.destinations();
     const lost = await Promise.all(all.map((one) => lostWith(one.kind, drivers.knownConfigOf(one))));
-    const away = all.filter((_, at) => lost[at] === null);
-    const names = new Map(away.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
+    const offHost = all.filter((_, at) => lost[at] === null);
+    const names = new Map(offHost.filter((one) => !isOnHold(one)).map(({ id, name }) => [id, name]));
     const copied = wanted.filter(({ protection }) =>
       protection?.destinations.some(({ id }) => names.has(id)),
     );
@@ -43,7 +43,7 @@ export function createProtectionService(deps: {
         { takenAt: row.takenAt, destinationName: names.get(row.destinationId) ?? "" },
       ]),
     );
-    return { awayIds: new Set(away.map(({ id }) => id)), latest };
+    return { offHostIds: new Set(offHost.map(({ id }) => id)), latest };
   }
 
   return {
@@ -60,14 +60,14 @@ export function createProtectionService(deps: {
       );
       const runs = new Map((await store.latestRuns(scheduled, now)).map((run) => [keyOf(run), run]));
       const lastDeliveries = await store.lastDeliveries(settings.channels.map(({ id }) => id));
-      const { awayIds, latest } = await readCopies(all, now);
+      const { offHostIds, latest } = await readCopies(all, now);
       const marks = await store.marks();
       return all.map(({ status, protection }) => {
         const its = {
           latestRun: runs.get(keyOf(status)) ?? null,
-          latestAway: latest.get(keyOf(status)) ?? null,
+          latestOffHost: latest.get(keyOf(status)) ?? null,
         };
-        const state = { ...status, ...its, nowMs: now.getTime(), awayIds, lastDeliveries };
+        const state = { ...status, ...its, nowMs: now.getTime(), offHostIds, lastDeliveries };
         return protection === null ? [] : factsOf(protection, state, marks[status.clusterId] ?? {});
       });
     },

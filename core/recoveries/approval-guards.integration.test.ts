@@ -2,15 +2,15 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import {
-  type ApprovalRoom,
+  type ApprovalFixture,
   at,
-  openApprovalRoom,
+  openApprovalFixture,
   partialRestoreRow,
   request,
   restoreRow,
   user,
   writes,
-} from "#testing/approval-room.ts";
+} from "#testing/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createPartialRestoreOperations } from "./operations.ts";
 
@@ -19,15 +19,15 @@ const [ada, bob] = [user("ada"), user("bob")];
 const input = { id: "v-1", reason: "a test of approvals" };
 const needsApproval = "someone else must approve";
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 beforeAll(async () => {
-  room = await openApprovalRoom();
+  fixture = await openApprovalFixture();
 });
-beforeEach(() => room.reset());
-afterAll(() => room.close());
+beforeEach(() => fixture.reset());
+afterAll(() => fixture.close());
 
 const approvals = () =>
-  room.createApprovals({
+  fixture.createApprovals({
     users: async () => [],
     permissionOf: () => "restore.run",
     perform: (_name, caller, _input, { cause }) => run("recoveries.apply", caller, cause),
@@ -37,14 +37,14 @@ function run(
   caller: Caller,
   cause?: RequestContext["cause"],
 ): Promise<unknown> {
-  const operation = createPartialRestoreOperations({ ...room.services, approvals: approvals() })[name];
-  return room.act(
+  const operation = createPartialRestoreOperations({ ...fixture.services, approvals: approvals() })[name];
+  return fixture.act(
     caller,
     async (context) => operation.run(context, { ...input, accepted: [], strict: false }),
     cause,
   );
 }
-const plan = (more: Row, id = input.id) => room.prisma.recovery.create({ data: partialRestoreRow(id, more) });
+const plan = (more: Row, id = input.id) => fixture.prisma.recovery.create({ data: partialRestoreRow(id, more) });
 const selecting = (...kinds: string[]) => ({
   selectionJson: JSON.stringify([{ prefix: "" }, ...kinds.map((kind) => ({ kind, identity: "one" }))]),
 });
@@ -52,7 +52,7 @@ const selecting = (...kinds: string[]) => ({
 /** @param refused a part of the reason, or null if the plan is applied. */
 async function expectOutcome(work: Promise<unknown>, refused: string | null): Promise<void> {
   expect(await refusal(work)).toMatch(refused ?? /^ok$/);
-  const { state } = await room.prisma.recovery.findUniqueOrThrow({ where: { id: input.id } });
+  const { state } = await fixture.prisma.recovery.findUniqueOrThrow({ where: { id: input.id } });
   expect(state).toBe(refused === null ? "applying" : "planned");
 }
 
@@ -73,7 +73,7 @@ describe("a partial restore without approval", () => {
   });
 
   it("can write everything in a cluster that requires none", async () => {
-    await room.changeCluster({ restoreApproval: "none" });
+    await fixture.changeCluster({ restoreApproval: "none" });
     await plan({ ...selecting("acl-policy"), ...writes(100) });
     await expectOutcome(run("recoveries.apply", ada), null);
   });
@@ -110,7 +110,7 @@ describe("a partial restore without approval", () => {
   ])("%s", async (_, latest, own, refused) => {
     const record = (name: string, count: number) => ({ type: 0, name, count, bytes: 1 });
     const records = [record("Register", 1_000), ...(latest === null ? [] : [record("KVS", latest)])];
-    await room.addSnapshot("s-latest", { recordsJson: JSON.stringify(records) });
+    await fixture.addSnapshot("s-latest", { recordsJson: JSON.stringify(records) });
     await plan(writes(20, own));
     await expectOutcome(run("recoveries.apply", ada), refused);
   });
@@ -127,13 +127,13 @@ describe("a partial restore that needs approval", () => {
   });
 
   const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
-    room.prisma.restore.create({ data: restoreRow("r-1", more) });
+    fixture.prisma.restore.create({ data: restoreRow("r-1", more) });
   it.each<[string, () => unknown, string | null]>([
-    ["is applied when another user approves the request", () => room.setTime(dayMs - 1), null],
-    ["isn't applied if its plan has expired since the request", () => room.setTime(dayMs), "has expired"],
+    ["is applied when another user approves the request", () => fixture.setTime(dayMs - 1), null],
+    ["isn't applied if its plan has expired since the request", () => fixture.setTime(dayMs), "has expired"],
     [
       "isn't applied if the cluster was changed since",
-      () => room.changeCluster({ updatedAt: at(1) }),
+      () => fixture.changeCluster({ updatedAt: at(1) }),
       "settings have changed",
     ],
     [
@@ -151,7 +151,7 @@ describe("a partial restore that needs approval", () => {
       () => plan({ state: "applying", clusterId: "c-other" }, "v-2"),
       null,
     ],
-    ["isn't applied while Snapkeep stops", () => room.services.partialRestores.stop(), "stopping"],
+    ["isn't applied while Snapkeep stops", () => fixture.services.partialRestores.stop(), "stopping"],
     ["isn't applied during a restore", () => addRestore({ state: "running" }), "A restore of dc1"],
     [
       "isn't applied during another partial restore",
@@ -162,7 +162,7 @@ describe("a partial restore that needs approval", () => {
     await plan(writes(100));
     await run("recoveries.request", ada);
     await meanwhile();
-    const { id } = await room.prisma.approval.findFirstOrThrow();
+    const { id } = await fixture.prisma.approval.findFirstOrThrow();
     await expectOutcome(approvals().approve(id, { caller: bob, request }), refused);
   });
 
@@ -176,7 +176,7 @@ describe("a partial restore that needs approval", () => {
     };
     await plan({ ...selecting("acl-token"), countsJson: JSON.stringify({ create: 2, warnings: [warning] }) });
     await run("recoveries.request", ada);
-    expect((await room.prisma.approval.findFirstOrThrow()).text).toBe(
+    expect((await fixture.prisma.approval.findFirstOrThrow()).text).toBe(
       'restore 2 keys and records from s-1, including ACL records, despite "1 token is valid again" (dc1 in prod)',
     );
   });
@@ -188,6 +188,6 @@ describe("a partial restore that needs approval", () => {
   ])("can't be requested if %s", async (_, more, refused) => {
     await plan(more);
     expect(await refusal(run("recoveries.request", ada))).toContain(refused);
-    expect(await room.prisma.approval.count()).toBe(0);
+    expect(await fixture.prisma.approval.count()).toBe(0);
   });
 });

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { openPartialRestoreRoom, type PartialRestoreRoom, readTree, writeKeys } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, writeKeys } from "#testing/partial-restore-fixture.ts";
 import { refuseWrites } from "#testing/refuse-writes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -11,17 +11,17 @@ const names = Array.from({ length: 100 }, (_, at) => `part/${String(at).padStart
 const asSnapshot = names.map((key) => ({ key, value: `snapshot ${key}` }));
 const writes = { path: /^\/v1\/txn\?dc=dc1$/ };
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 let allow: () => Promise<void> = async () => undefined;
 
 beforeAll(async () => {
-  room = await openPartialRestoreRoom((target) => writeKeys(target, asSnapshot));
+  fixture = await openPartialRestoreFixture((target) => writeKeys(target, asSnapshot));
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 beforeEach(async () => {
-  await room.proxy.clear();
+  await fixture.proxy.clear();
   await writeKeys(
-    room.target,
+    fixture.target,
     names.map((key) => ({ key, value: "changed" })),
   );
 });
@@ -31,42 +31,42 @@ afterEach(async () => {
 });
 
 const refuse = async (when: string) => {
-  allow = await refuseWrites(room.snapkeep().dataFolder, { act: "UPDATE", table: "Recovery", when });
+  allow = await refuseWrites(fixture.snapkeep().dataFolder, { act: "UPDATE", table: "Recovery", when });
 };
 const logged = (id: string, message: string, times = 1) =>
   waitFor(`the log to say "${message}"`, async () => {
-    const lines = room.snapkeep().logLines.filter((line) => line.includes(message) && line.includes(id));
+    const lines = fixture.snapkeep().logLines.filter((line) => line.includes(message) && line.includes(id));
     return lines.length >= times ? true : null;
   });
 const tryingAgain = "could not be saved; retrying";
-const apply = (id: string) => room.snapkeep().execute("recoveries.apply", { id, reason: "a test" });
+const apply = (id: string) => fixture.snapkeep().execute("recoveries.apply", { id, reason: "a test" });
 const valuesNow = async () =>
-  [...(await readTree(room.target, "part/"))].map(([key, { value }]) => ({ key, value: value.toString() }));
+  [...(await readTree(fixture.target, "part/"))].map(([key, { value }]) => ({ key, value: value.toString() }));
 
 describe("a recovery whose end can't be written down", () => {
   it("gets its state as soon as possible: planned, applied, undone", async () => {
     await refuse("NEW.state = 'planned'");
-    const id = await room.beginPlan([{ prefix: "part/" }]);
+    const id = await fixture.beginPlan([{ prefix: "part/" }]);
     await logged(id, tryingAgain, 2);
-    expect((await room.get(id)).state).toBe("planning");
+    expect((await fixture.get(id)).state).toBe("planning");
     await allow();
-    expect(await room.settled(id)).toMatchObject({ state: "planned", counts: { update: 100 } });
+    expect(await fixture.settled(id)).toMatchObject({ state: "planned", counts: { update: 100 } });
 
     await refuse("OLD.state = 'applying' AND NEW.state <> 'applying'");
     await apply(id);
     await logged(id, tryingAgain, 4);
-    expect((await room.get(id)).state).toBe("applying");
+    expect((await fixture.get(id)).state).toBe("applying");
     await allow();
-    expect(await room.settled(id)).toMatchObject({ state: "applied", counts: { applied: 100 } });
+    expect(await fixture.settled(id)).toMatchObject({ state: "applied", counts: { applied: 100 } });
     expect(await valuesNow()).toEqual(asSnapshot);
 
     await refuse("OLD.state = 'undoing' AND NEW.state <> 'undoing'");
-    await room.snapkeep().execute("recoveries.undo", { id, reason: "a test" });
+    await fixture.snapkeep().execute("recoveries.undo", { id, reason: "a test" });
     await logged(id, tryingAgain, 6);
-    expect((await room.get(id)).state).toBe("undoing");
+    expect((await fixture.get(id)).state).toBe("undoing");
     await allow();
-    expect(await room.settled(id)).toMatchObject({ state: "undone", counts: { undone: 100 } });
-    const rows = (await room.snapkeep().auditRows()).filter((row) => row.action.startsWith("recovery."));
+    expect(await fixture.settled(id)).toMatchObject({ state: "undone", counts: { undone: 100 } });
+    const rows = (await fixture.snapkeep().auditRows()).filter((row) => row.action.startsWith("recovery."));
     expect(rows.map(({ action, outcome }) => `${action} ${outcome}`)).toEqual([
       "recovery.plan intent",
       "recovery.plan ok",
@@ -80,9 +80,9 @@ describe("a recovery whose end can't be written down", () => {
 
 describe("a recovery that broke off on a fault of Snapkeep's own", () => {
   it("gets its results as soon as they can be read, without a restart", async () => {
-    const { id } = await room.plan([{ prefix: "part/" }]);
-    const results = path.join(room.snapkeep().dataFolder, "recoveries", `${id}.results`);
-    await room.proxy.use(
+    const { id } = await fixture.plan([{ prefix: "part/" }]);
+    const results = path.join(fixture.snapkeep().dataFolder, "recoveries", `${id}.results`);
+    await fixture.proxy.use(
       {
         kind: "at-response-byte",
         atByte: 0,
@@ -96,13 +96,13 @@ describe("a recovery that broke off on a fault of Snapkeep's own", () => {
     );
     await apply(id);
     await logged(id, "recovery interrupted; resuming", 2);
-    expect((await room.get(id)).state).toBe("applying");
+    expect((await fixture.get(id)).state).toBe("applying");
     rmdirSync(results);
     renameSync(`${results}-away`, results);
-    const row = await room.settled(id);
+    const row = await fixture.settled(id);
     expect(row).toMatchObject({ state: "applied", counts: { applied: 100, unknown: 0 }, canUndo: true });
     expect(row.outcomeText).toBe("100 of 100 restored. Interrupted by an internal error in Snapkeep.");
     expect(await valuesNow()).toEqual(asSnapshot);
-    expect((await room.plan([{ prefix: "part/" }])).counts.unchanged).toBe(100);
+    expect((await fixture.plan([{ prefix: "part/" }])).counts.unchanged).toBe(100);
   });
 });

@@ -2,12 +2,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { type KillableServer, startKillableServer } from "#testing/killable-server.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import {
-  openPartialRestoreRoom,
-  type PartialRestoreRoom,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
   readTree,
   partialRestoreWords,
   writeKeys,
-} from "#testing/partial-restore-room.ts";
+} from "#testing/partial-restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -18,111 +18,111 @@ const changed = names.filter((_, at) => at % 2 === 0).map((key) => ({ key, value
 /** Matches transactions that write. Those that read have a consistency parameter. */
 const writes = { path: /^\/v1\/txn\?dc=dc1$/ };
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom((target) => writeKeys(target, asSnapshot));
+  fixture = await openPartialRestoreFixture((target) => writeKeys(target, asSnapshot));
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 async function damage(): Promise<void> {
   for (let from = 0; from < names.length; from += 64) {
     const ops = names.slice(from, from + 64).map((key) => ({ KV: { Verb: "delete", Key: key } }));
-    const response = await fetch(`${room.target.httpAddress}/v1/txn`, {
+    const response = await fetch(`${fixture.target.httpAddress}/v1/txn`, {
       method: "PUT",
-      headers: { "X-Consul-Token": room.target.token ?? "" },
+      headers: { "X-Consul-Token": fixture.target.token ?? "" },
       body: JSON.stringify(ops),
     });
     expect(response.status).toBe(200);
   }
-  await writeKeys(room.target, changed);
+  await writeKeys(fixture.target, changed);
 }
 
 async function valuesNow(): Promise<Map<string, string>> {
-  const found = await readTree(room.target, "cut/");
+  const found = await readTree(fixture.target, "cut/");
   return new Map([...found].map(([key, { value }]) => [key, value.toString()]));
 }
 const toMap = (keys: readonly { key: string; value: string }[]) =>
   new Map(keys.map(({ key, value }) => [key, value]));
-const writesSeen = () => room.proxy.requests.filter(({ url }) => writes.path.test(url));
+const writesSeen = () => fixture.proxy.requests.filter(({ url }) => writes.path.test(url));
 
 describe("a connection that is cut", () => {
   it("after Consul has executed the request: the keys show the result, and nothing is written twice", async () => {
     await damage();
-    const plan = await room.plan([{ prefix: "cut/" }]);
-    await room.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 2 });
-    expect(await room.apply(plan.id)).toMatchObject({
+    const plan = await fixture.plan([{ prefix: "cut/" }]);
+    await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 2 });
+    expect(await fixture.apply(plan.id)).toMatchObject({
       state: "applied",
       counts: { applied: 200, unknown: 0 },
     });
     expect(await valuesNow()).toEqual(toMap(asSnapshot));
     // 200 keys are four transactions, each sent once.
     expect(writesSeen()).toHaveLength(4);
-    await room.proxy.use(
+    await fixture.proxy.use(
       { kind: "cut-response", at: { afterBytes: 20 }, ending: "close" },
       { ...writes, times: 3 },
     );
-    expect(await room.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200 } });
+    expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200 } });
     expect(await valuesNow()).toEqual(toMap(changed));
   });
 
   it("before Consul heard anything: it is sent again", async () => {
     await damage();
-    const plan = await room.plan([{ prefix: "cut/" }]);
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, { ...writes, times: 1 });
-    expect(await room.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 200 } });
+    const plan = await fixture.plan([{ prefix: "cut/" }]);
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { ...writes, times: 1 });
+    expect(await fixture.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: 200 } });
     expect(writesSeen()).toHaveLength(5);
-    await room.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 1 });
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, { ...writes, times: 1 });
-    expect(await room.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200 } });
+    await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 1 });
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { ...writes, times: 1 });
+    expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200 } });
     expect(await valuesNow()).toEqual(toMap(changed));
   });
 
   it("so that the keys can't be read either: unknown results are shown as unknown, and resolved before the undo", async () => {
     await damage();
-    const plan = await room.plan([{ prefix: "cut/" }]);
+    const plan = await fixture.plan([{ prefix: "cut/" }]);
     // The first transaction is answered; of the second only Consul hears, and from then on no key can be read.
-    await room.proxy.use(
+    await fixture.proxy.use(
       {
         kind: "at-response-byte",
         atByte: 0,
         run: async () => {
-          await room.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 1 });
-          await room.proxy.use({ kind: "cut-request", when: "before-body" }, { path: /consistent/ });
+          await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, { ...writes, times: 1 });
+          await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { path: /consistent/ });
         },
       },
       { ...writes, times: 1 },
     );
-    const applied = await room.apply(plan.id);
+    const applied = await fixture.apply(plan.id);
     expect(applied).toMatchObject({
       state: "interrupted",
       counts: { applied: 136, unknown: 64, conflict: 0 },
       canUndo: true,
     });
-    expect((await room.items(plan.id, "unknown"))[0]?.resultText).toBe(
+    expect((await fixture.items(plan.id, "unknown"))[0]?.resultText).toBe(
       "Consul's response was lost. The key could not be read afterwards.",
     );
     expect(await valuesNow()).toEqual(toMap(asSnapshot));
-    await room.proxy.clear();
-    expect(await room.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200, unknown: 0 } });
+    await fixture.proxy.clear();
+    expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200, unknown: 0 } });
     expect(await valuesNow()).toEqual(toMap(changed));
   });
 
   it("to an address without a server: the results written before stay", async () => {
     await damage();
-    const plan = await room.plan([{ prefix: "cut/" }]);
-    await room.proxy.use(
+    const plan = await fixture.plan([{ prefix: "cut/" }]);
+    await fixture.proxy.use(
       {
         kind: "at-response-byte",
         atByte: 0,
-        run: () => void room.proxy.use({ kind: "refuse-connections" }),
+        run: () => void fixture.proxy.use({ kind: "refuse-connections" }),
       },
       { ...writes, times: 1 },
     );
-    const applied = await room.apply(plan.id);
-    await room.proxy.clear();
+    const applied = await fixture.apply(plan.id);
+    await fixture.proxy.clear();
     const now = await valuesNow();
-    const items = await room.items(plan.id);
+    const items = await fixture.items(plan.id);
     for (const { label, result } of items) {
       const isThere = now.get(label) === `snapshot ${label}`;
       // Unknown results may be either, the others must be right.
@@ -130,7 +130,7 @@ describe("a connection that is cut", () => {
       if (result === null) expect(isThere, label).toBe(false);
     }
     expect(applied.counts.applied + applied.counts.unknown).toBe(64);
-    const undone = await room.undo(plan.id);
+    const undone = await fixture.undo(plan.id);
     expect(undone.counts).toMatchObject({ applied: 0, unknown: 0, undoConflict: 0 });
     expect(await valuesNow()).toEqual(toMap(changed));
   });
@@ -147,15 +147,15 @@ describe("a lost response, while another client writes the same values", () => {
       await damage();
       const chosen = asSnapshot.slice(0, count);
       const selections = chosen.map(({ key }) => ({ keyId: Buffer.from(key).toString("base64url") }));
-      const plan = await room.plan(selections);
+      const plan = await fixture.plan(selections);
       // Consul doesn't receive the request, but Snapkeep can't know that.
-      await room.proxy.use(lost, { ...writes, times: 1 });
-      for (const one of chosen) await writeKeys(room.target, [one]);
+      await fixture.proxy.use(lost, { ...writes, times: 1 });
+      for (const one of chosen) await writeKeys(fixture.target, [one]);
       const theirs = await valuesNow();
-      expect(await room.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: count } });
-      const items = await room.items(plan.id);
+      expect(await fixture.apply(plan.id)).toMatchObject({ state: "applied", counts: { applied: count } });
+      const items = await fixture.items(plan.id);
       expect(items.map(({ resultText }) => resultText)).toEqual(chosen.map(() => unknownText));
-      expect(await room.undo(plan.id)).toMatchObject({
+      expect(await fixture.undo(plan.id)).toMatchObject({
         state: "undone-partial",
         counts: { undone: 0, undoConflict: count },
       });
@@ -169,8 +169,8 @@ describe("Snapkeep killed with SIGKILL", () => {
   let after: TestRuntime | null = null;
 
   async function begin() {
-    victim = await startKillableServer({ consulAddress: room.proxy.address, token: room.target.token });
-    await writeKeys(room.target, asSnapshot);
+    victim = await startKillableServer({ consulAddress: fixture.proxy.address, token: fixture.target.token });
+    await writeKeys(fixture.target, asSnapshot);
     const { id: snapshotId } = await victim.take();
     await damage();
     const server = victim;
@@ -179,10 +179,10 @@ describe("Snapkeep killed with SIGKILL", () => {
 
   async function restart(server: KillableServer): Promise<TestRuntime> {
     await server.kill();
-    await room.proxy.clear();
+    await fixture.proxy.clear();
     after = await startRuntime({
-      consulAddress: room.proxy.address,
-      token: room.target.token,
+      consulAddress: fixture.proxy.address,
+      token: fixture.target.token,
       dataFolder: server.dataFolder,
     });
     return after;
@@ -208,7 +208,7 @@ describe("Snapkeep killed with SIGKILL", () => {
   it("before its first transaction reached Consul: failed, and nothing was written", async () => {
     const { server, words } = await begin();
     const plan = await words.plan([{ prefix: "cut/" }]);
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, { path: "/v1/txn" });
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { path: "/v1/txn" });
     await server.execute("recoveries.apply", { id: plan.id, reason: "a test" });
     await seen(1);
     const snapkeep = await restart(server);
@@ -229,8 +229,8 @@ describe("Snapkeep killed with SIGKILL", () => {
   it("between transactions: interrupted, every item is right, and written keys can be undone", async () => {
     const { server, words } = await begin();
     const plan = await words.plan([{ prefix: "cut/" }]);
-    const run = () => room.proxy.use({ kind: "cut-request", when: "before-body" }, { path: "/v1/txn" });
-    await room.proxy.use({ kind: "at-response-byte", atByte: 0, run }, { ...writes, times: 1 });
+    const run = () => fixture.proxy.use({ kind: "cut-request", when: "before-body" }, { path: "/v1/txn" });
+    await fixture.proxy.use({ kind: "at-response-byte", atByte: 0, run }, { ...writes, times: 1 });
     await server.execute("recoveries.apply", { id: plan.id, reason: "a test" });
     await seen(2);
     await restart(server);
@@ -250,8 +250,8 @@ describe("Snapkeep killed with SIGKILL", () => {
   it("after a transaction was sent and before its response: the keys show that it was written", async () => {
     const { server, words } = await begin();
     const plan = await words.plan([{ prefix: "cut/" }]);
-    const run = async () => void (await room.proxy.hold("answer", writes));
-    await room.proxy.use({ kind: "at-response-byte", atByte: 0, run }, { ...writes, times: 1 });
+    const run = async () => void (await fixture.proxy.hold("answer", writes));
+    await fixture.proxy.use({ kind: "at-response-byte", atByte: 0, run }, { ...writes, times: 1 });
     await server.execute("recoveries.apply", { id: plan.id, reason: "a test" });
     const last = names[127] ?? "";
     await waitFor("the second transaction to be applied", async () =>
@@ -271,7 +271,7 @@ describe("Snapkeep killed with SIGKILL", () => {
     const { server, words } = await begin();
     const plan = await words.plan([{ prefix: "cut/" }]);
     await words.apply(plan.id);
-    await room.proxy.hold("answer", writes);
+    await fixture.proxy.hold("answer", writes);
     await server.execute("recoveries.undo", { id: plan.id, reason: "a test" });
     const last = names[62] ?? "";
     await waitFor("the transaction to be applied", async () =>
@@ -290,7 +290,7 @@ describe("Snapkeep killed with SIGKILL", () => {
 
   it("while it plans: failed, and no file of it is left", async () => {
     const { server, words } = await begin();
-    const held = await room.proxy.hold("answer", { path: "/v1/kv/" });
+    const held = await fixture.proxy.hold("answer", { path: "/v1/kv/" });
     const id = await words.beginPlan([{ prefix: "cut/" }]);
     await held.reached;
     await restart(server);

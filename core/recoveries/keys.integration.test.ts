@@ -4,11 +4,11 @@ import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
 import {
   deleteTree,
-  openPartialRestoreRoom,
-  type PartialRestoreRoom,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
   readTree,
   writeKeys,
-} from "#testing/partial-restore-room.ts";
+} from "#testing/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 
 const allFlags = "18446744073709551615";
@@ -26,9 +26,9 @@ const odd = [
 ];
 const large = Buffer.alloc(512 * 1024, 7);
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async (target) => {
+  fixture = await openPartialRestoreFixture(async (target) => {
     await writeKeys(target, odd);
     await writeKey(target, "large/one", large);
     await callConsul(target, "PUT", `/v1/kv/large/flags?flags=${allFlags}`, large.subarray(1));
@@ -42,8 +42,8 @@ beforeAll(async () => {
     ]);
   });
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 const refusal = (work: Promise<unknown>): Promise<string> =>
   work.then(
@@ -52,62 +52,62 @@ const refusal = (work: Promise<unknown>): Promise<string> =>
   );
 const contents = async (prefix: string) =>
   new Map(
-    [...(await readTree(room.target, prefix))].map(([key, { value, flags }]) => [key, { value, flags }]),
+    [...(await readTree(fixture.target, prefix))].map(([key, { value, flags }]) => [key, { value, flags }]),
   );
 
 describe("exact bytes", () => {
   it("restores every name, value and flag exactly", async () => {
     const before = await contents("");
-    for (const prefix of ["odd", "large/", "raw/"]) await deleteTree(room.target, prefix);
-    const plan = await room.plan([{ prefix: "odd" }, { prefix: "large/" }, { prefix: "raw/" }]);
+    for (const prefix of ["odd", "large/", "raw/"]) await deleteTree(fixture.target, prefix);
+    const plan = await fixture.plan([{ prefix: "odd" }, { prefix: "large/" }, { prefix: "raw/" }]);
     expect(plan).toMatchObject({ state: "planned", notes: [], canApply: true, canUndo: false });
     expect(plan.counts).toMatchObject({ create: 13, update: 0, unchanged: 0 });
-    expect(await room.apply(plan.id)).toMatchObject({
+    expect(await fixture.apply(plan.id)).toMatchObject({
       state: "applied",
       outcomeText: "13 of 13 restored.",
       counts: { applied: 13 },
     });
     expect(await contents("")).toEqual(before);
     for (const last of ["%FF%FE", "%C3%28"]) {
-      const [found] = await callConsul<{ Value: string }[]>(room.target, "GET", `/v1/kv/raw/${last}`);
+      const [found] = await callConsul<{ Value: string }[]>(fixture.target, "GET", `/v1/kv/raw/${last}`);
       expect(found?.Value).toBe(allBytes.toString("base64"));
     }
-    const again = await room.plan([{ prefix: "" }]);
+    const again = await fixture.plan([{ prefix: "" }]);
     expect(again.counts).toMatchObject({ create: 0, update: 0, unchanged: 18 });
   });
 
   it("leaves existing keys unchanged if only missing ones are restored", async () => {
-    await writeKeys(room.target, [{ key: "app/b", value: "newer" }]);
-    await deleteTree(room.target, "app/c");
-    const plan = await room.plan([{ prefix: "app/", onlyMissing: true }]);
+    await writeKeys(fixture.target, [{ key: "app/b", value: "newer" }]);
+    await deleteTree(fixture.target, "app/c");
+    const plan = await fixture.plan([{ prefix: "app/", onlyMissing: true }]);
     expect(plan.counts).toMatchObject({ create: 1, update: 0, unchanged: 0 });
     expect(plan.notes).toEqual(["3 keys aren't missing in the live data and won't be changed."]);
-    await room.apply(plan.id);
+    await fixture.apply(plan.id);
     expect(String((await contents("app/c")).get("app/c")?.value)).toBe("3");
     expect(String((await contents("app/b")).get("app/b")?.value)).toBe("newer");
     // Selected twice, it is restored in both cases.
-    const both = await room.plan([
+    const both = await fixture.plan([
       { prefix: "app/", onlyMissing: true },
       { keyId: Buffer.from("app/b").toString("base64url") },
     ]);
     expect(both.counts).toMatchObject({ create: 0, update: 1 });
-    await room.apply(both.id);
+    await fixture.apply(both.id);
   });
 
   it("selects single keys by their bytes", async () => {
     const keys = ["odd/a//b/./c", "odd/replaced\ufffd", "app/a"];
-    await writeKeys(room.target, [{ key: "odd/a//b/./c", value: "other" }]);
-    await deleteTree(room.target, "odd/replaced\ufffd");
+    await writeKeys(fixture.target, [{ key: "odd/a//b/./c", value: "other" }]);
+    await deleteTree(fixture.target, "odd/replaced\ufffd");
     const selections = [...keys, "no/such"].map((key) => ({ keyId: Buffer.from(key).toString("base64url") }));
-    const plan = await room.plan(selections);
+    const plan = await fixture.plan(selections);
     expect(plan.notes).toEqual(["1 key you selected isn't in the snapshot."]);
-    const items = await room.items(plan.id);
+    const items = await fixture.items(plan.id);
     expect(items.map(({ label, action, parts }) => [label, action, parts])).toEqual([
       ["app/a", "unchanged", []],
       ["odd/a//b/./c", "update", ["value"]],
       ["odd/replaced\ufffd", "create", []],
     ]);
-    await room.apply(plan.id);
+    await fixture.apply(plan.id);
     const now = await contents("odd");
     expect(now.get("odd/a//b/./c")?.value.toString()).toBe("d");
     expect(now.get("odd/replaced\ufffd")?.value.toString()).toBe("g");
@@ -116,21 +116,21 @@ describe("exact bytes", () => {
 
 describe("plan, apply, undo", () => {
   it("shows a plan, applies only that, and undoes it", async () => {
-    await writeKeys(room.target, [
+    await writeKeys(fixture.target, [
       { key: "app/a", value: "changed" },
       { key: "app/b", value: "2", flags: "8" },
       { key: "app/new", value: "stays" },
     ]);
-    await deleteTree(room.target, "app/db_password");
+    await deleteTree(fixture.target, "app/db_password");
     const before = await contents("");
-    const plan = await room.plan([{ prefix: "app/" }, { prefix: "app/a" }, { prefix: "nothing/" }]);
+    const plan = await fixture.plan([{ prefix: "app/" }, { prefix: "app/a" }, { prefix: "nothing/" }]);
     expect(plan.counts).toMatchObject({ create: 1, update: 2, unchanged: 1 });
     expect(plan.notes).toEqual([
       "1 key exists only in the live data. A partial restore doesn't delete or change them.",
       'The snapshot has no keys that start with "nothing/".',
     ]);
     expect(await contents("")).toEqual(before);
-    const items = await room.items(plan.id, "create,update");
+    const items = await fixture.items(plan.id, "create,update");
     expect(
       items.map(({ label, action, parts, closed, liveBytes, snapshotBytes, result }) => ({
         label,
@@ -171,7 +171,7 @@ describe("plan, apply, undo", () => {
       },
     ]);
 
-    const applied = await room.apply(plan.id);
+    const applied = await fixture.apply(plan.id);
     expect(applied).toMatchObject({ state: "applied", reason: "a test", canUndo: true, canApply: false });
     expect(
       Object.fromEntries(
@@ -184,16 +184,16 @@ describe("plan, apply, undo", () => {
       "app/db_password": "never-to-be-told 0",
       "app/new": "stays 0",
     });
-    expect(await refusal(room.apply(plan.id))).toMatch(/^conflict: This plan was already used/);
+    expect(await refusal(fixture.apply(plan.id))).toMatch(/^conflict: This plan was already used/);
 
-    expect(await room.undo(plan.id)).toMatchObject({
+    expect(await fixture.undo(plan.id)).toMatchObject({
       state: "undone",
       outcomeText: "3 undone.",
       canUndo: false,
     });
     expect(await contents("")).toEqual(before);
-    expect(await refusal(room.undo(plan.id))).toBe("conflict: There is nothing to undo.");
-    const rows = await room.snapkeep().auditRows();
+    expect(await refusal(fixture.undo(plan.id))).toBe("conflict: There is nothing to undo.");
+    const rows = await fixture.snapkeep().auditRows();
     expect(
       rows
         .filter((row) => row.action.startsWith("recovery.") && row.outcome !== "failed")
@@ -208,31 +208,31 @@ describe("plan, apply, undo", () => {
       "recovery.undo ok a test",
     ]);
     for (const text of ["never-to-be-told", Buffer.from("never-to-be-told").toString("base64")])
-      expect(room.told().includes(text)).toBe(false);
+      expect(fixture.told().includes(text)).toBe(false);
   });
 
   it("ignores keys changed after the plan, when applying and when undoing", async () => {
-    await writeKeys(room.target, [
+    await writeKeys(fixture.target, [
       { key: "app/a", value: "x" },
       { key: "app/b", value: "y" },
       { key: "app/c", value: "z" },
     ]);
-    await deleteTree(room.target, "apple");
-    const plan = await room.plan([{ prefix: "app" }]);
-    await writeKeys(room.target, [
+    await deleteTree(fixture.target, "apple");
+    const plan = await fixture.plan([{ prefix: "app" }]);
+    await writeKeys(fixture.target, [
       { key: "app/a", value: "somebody's" },
       { key: "apple", value: "somebody's" },
     ]);
-    const applied = await room.apply(plan.id);
+    const applied = await fixture.apply(plan.id);
     expect(applied).toMatchObject({ state: "partial", counts: { applied: 3, conflict: 2 } });
     expect(
-      (await room.items(plan.id, "conflict")).map(({ label, resultText }) => [label, resultText]),
+      (await fixture.items(plan.id, "conflict")).map(({ label, resultText }) => [label, resultText]),
     ).toEqual([
       ["app/a", "Skipped. Changed since the plan was created."],
       ["apple", "Skipped. Changed since the plan was created."],
     ]);
-    await writeKeys(room.target, [{ key: "app/b", value: "later" }]);
-    expect(await room.undo(plan.id)).toMatchObject({
+    await writeKeys(fixture.target, [{ key: "app/b", value: "later" }]);
+    expect(await fixture.undo(plan.id)).toMatchObject({
       state: "undone-partial",
       counts: { undone: 2, undoConflict: 1 },
     });
@@ -246,19 +246,19 @@ describe("plan, apply, undo", () => {
 
   it("also works by path, for values too large for a transaction and names that aren't UTF-8", async () => {
     const small = Buffer.from("small");
-    const putRaw = (value: Uint8Array) => callConsul(room.target, "PUT", "/v1/kv/raw/%FF%FE", value);
+    const putRaw = (value: Uint8Array) => callConsul(fixture.target, "PUT", "/v1/kv/raw/%FF%FE", value);
     const raw = async () => {
-      const [found] = await callConsul<{ Value: string }[]>(room.target, "GET", "/v1/kv/raw/%FF%FE");
+      const [found] = await callConsul<{ Value: string }[]>(fixture.target, "GET", "/v1/kv/raw/%FF%FE");
       return Buffer.from(found?.Value ?? "", "base64");
     };
-    await writeKey(room.target, "large/one", large.subarray(2));
-    await writeKey(room.target, "large/flags", small);
+    await writeKey(fixture.target, "large/one", large.subarray(2));
+    await writeKey(fixture.target, "large/flags", small);
     await putRaw(small);
     const before = await contents("large/");
-    const plan = await room.plan([{ prefix: "large/" }, { prefix: "raw/" }]);
+    const plan = await fixture.plan([{ prefix: "large/" }, { prefix: "raw/" }]);
     expect(plan.counts).toMatchObject({ update: 3, unchanged: 1 });
-    await writeKey(room.target, "large/flags", "somebody's");
-    expect(await room.apply(plan.id)).toMatchObject({
+    await writeKey(fixture.target, "large/flags", "somebody's");
+    expect(await fixture.apply(plan.id)).toMatchObject({
       state: "partial",
       counts: { applied: 2, conflict: 1 },
     });
@@ -267,7 +267,7 @@ describe("plan, apply, undo", () => {
     expect(now.get("large/flags")?.value.toString()).toBe("somebody's");
     expect((await raw()).equals(allBytes)).toBe(true);
     await putRaw(Buffer.from("later"));
-    expect(await room.undo(plan.id)).toMatchObject({
+    expect(await fixture.undo(plan.id)).toMatchObject({
       state: "undone-partial",
       counts: { undone: 1, undoConflict: 1 },
     });
@@ -277,14 +277,14 @@ describe("plan, apply, undo", () => {
 
   it("writes the other keys if the token can't write one that needs its own request", async () => {
     const rules = 'key_prefix "" { policy = "write" } key "large/flags" { policy = "read" }';
-    const token = await createToken(room.target, "one-large-key", rules);
-    for (const prefix of ["large/", "raw/"]) await deleteTree(room.target, prefix);
-    const plan = await room.plan([{ prefix: "large/" }, { prefix: "raw/" }], token);
-    expect(await room.apply(plan.id, token)).toMatchObject({
+    const token = await createToken(fixture.target, "one-large-key", rules);
+    for (const prefix of ["large/", "raw/"]) await deleteTree(fixture.target, prefix);
+    const plan = await fixture.plan([{ prefix: "large/" }, { prefix: "raw/" }], token);
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
       state: "partial",
       counts: { create: 4, applied: 3, refused: 1 },
     });
-    const [refused] = await room.items(plan.id, "refused");
+    const [refused] = await fixture.items(plan.id, "refused");
     expect(refused).toMatchObject({ label: "large/flags" });
     // From 1.12 on, the message includes the missing permission.
     expect(refused?.resultText).toMatch(
@@ -296,18 +296,18 @@ describe("plan, apply, undo", () => {
 it("loses no write of another writer, who changes keys while they are recovered", async () => {
   const name = (at: number) => `many/${String(at).padStart(4, "0")}`;
   const all = Array.from({ length: 1_000 }, (_, at) => ({ key: name(at), value: `snapshot ${at}` }));
-  await writeKeys(room.target, all);
-  const taken = await room.snapkeep().take();
+  await writeKeys(fixture.target, all);
+  const taken = await fixture.snapkeep().take();
   await writeKeys(
-    room.target,
+    fixture.target,
     all.filter((_, at) => at % 2 === 0).map(({ key }) => ({ key, value: "before" })),
   );
   for (const { key } of all.filter((_, at) => at % 4 === 1))
-    await callConsul(room.target, "DELETE", `/v1/kv/${key}`);
+    await callConsul(fixture.target, "DELETE", `/v1/kv/${key}`);
   const selections = [{ prefix: "many/" }];
   const input = { snapshotId: taken.id, clusterId, datacenter: "dc1", selections };
-  const { id } = await room.snapkeep().execute("recoveries.plan", input);
-  expect((await room.settled(id)).counts).toMatchObject({ create: 250, update: 500, unchanged: 250 });
+  const { id } = await fixture.snapkeep().execute("recoveries.plan", input);
+  expect((await fixture.settled(id)).counts).toMatchObject({ create: 250, update: 500, unchanged: 250 });
 
   const written = new Map<string, string>();
   let stop = false;
@@ -315,17 +315,17 @@ it("loses no write of another writer, who changes keys while they are recovered"
     for (let round = 0; !stop; round += 1) {
       const key = name((round * 37) % 1_000);
       const value = `writer ${round}`;
-      await writeKey(room.target, key, value);
+      await writeKey(fixture.target, key, value);
       written.set(key, value);
     }
   })();
-  const applied = await room.apply(id);
+  const applied = await fixture.apply(id);
   stop = true;
   await writer;
 
-  const now = await readTree(room.target, "many/");
+  const now = await readTree(fixture.target, "many/");
   for (const [key, value] of written) expect(now.get(key)?.value.toString(), key).toBe(value);
-  const items = await room.items(id);
+  const items = await fixture.items(id);
   expect(applied.counts.applied + applied.counts.conflict).toBe(750);
   // Both must occur for a meaningful test.
   expect(applied.counts.conflict).toBeGreaterThan(0);
@@ -335,34 +335,34 @@ it("loses no write of another writer, who changes keys while they are recovered"
     expect(result, label).toBe(action === "unchanged" ? null : "applied");
     expect(now.get(label)?.value.toString()).toBe(`snapshot ${Number(label.slice(-4))}`);
   }
-  const undone = await room.undo(id);
+  const undone = await fixture.undo(id);
   expect(undone.counts.applied + undone.counts.unknown).toBe(0);
-  const after = await readTree(room.target, "many/");
+  const after = await readTree(fixture.target, "many/");
   for (const [key, value] of written) expect(after.get(key)?.value.toString(), key).toBe(value);
 });
 
 describe("refused", () => {
   it("a plan with an unknown token, or one without write permission", async () => {
-    const wrong = await room.plan([{ prefix: "app" }], "11111111-2222-3333-4444-555555555555");
+    const wrong = await fixture.plan([{ prefix: "app" }], "11111111-2222-3333-4444-555555555555");
     expect(wrong).toMatchObject({ state: "failed", canApply: false });
     expect(wrong.outcomeText).toMatch(/^ACL not found\..*No data was changed\.$/);
-    await writeKeys(room.target, [{ key: "app/a", value: "again" }]);
-    const plan = await room.plan([{ prefix: "app/a" }]);
-    const failed = await room.apply(plan.id, "11111111-2222-3333-4444-555555555555");
+    await writeKeys(fixture.target, [{ key: "app/a", value: "again" }]);
+    const plan = await fixture.plan([{ prefix: "app/a" }]);
+    const failed = await fixture.apply(plan.id, "11111111-2222-3333-4444-555555555555");
     expect(failed).toMatchObject({
       state: "failed",
       counts: { applied: 0, refused: 1 },
       outcomeText: "Nothing was written. 0 of 1 restored. 1 rejected by Consul. ACL not found.",
     });
-    expect(room.told()).not.toContain("11111111-2222-3333-4444-555555555555");
-    expect((await askConsul(room.target, "GET", "/v1/kv/app/a?raw")).text).toBe("again");
+    expect(fixture.told()).not.toContain("11111111-2222-3333-4444-555555555555");
+    expect((await askConsul(fixture.target, "GET", "/v1/kv/app/a?raw")).text).toBe("again");
   });
 
   it("an undo with a wrong token changes nothing, and works with a valid one", async () => {
-    const plan = await room.plan([{ prefix: "app/a" }]);
-    expect(await room.apply(plan.id)).toMatchObject({ state: "applied" });
-    const refused = await room.undo(plan.id, "11111111-2222-3333-4444-555555555555");
+    const plan = await fixture.plan([{ prefix: "app/a" }]);
+    expect(await fixture.apply(plan.id)).toMatchObject({ state: "applied" });
+    const refused = await fixture.undo(plan.id, "11111111-2222-3333-4444-555555555555");
     expect(refused).toMatchObject({ state: "undone-partial", counts: { applied: 1 }, canUndo: true });
-    expect(await room.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 1 } });
+    expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 1 } });
   });
 });

@@ -4,29 +4,29 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom, readTree, partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import type { Selection } from "./contract.ts";
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 /** Consul 2.0 and later checks the names of keys in transactions, too. */
 let checksNames: boolean;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async () => undefined);
-  checksNames = isAtLeast(room.consul.server.version, 2, 0);
+  fixture = await openPartialRestoreFixture(async () => undefined);
+  checksNames = isAtLeast(fixture.consul.server.version, 2, 0);
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 /** Consul rejects deleting under an invalid name, but deletes everything below the root. */
 const deleteAll = () =>
-  fetch(`${room.target.httpAddress}/v1/kv/?recurse=`, {
+  fetch(`${fixture.target.httpAddress}/v1/kv/?recurse=`, {
     method: "DELETE",
-    headers: { "X-Consul-Token": room.target.token ?? "" },
+    headers: { "X-Consul-Token": fixture.target.token ?? "" },
   }).then(({ status }) => expect(status).toBe(200));
 
 /** A snapshot with keys that an older Consul accepted. The value of each key is its name. */
-async function snapshotOf(names: readonly string[], snapkeep = room.snapkeep()) {
+async function snapshotOf(names: readonly string[], snapkeep = fixture.snapkeep()) {
   const keys = names.map((one) => Buffer.from(one)).sort(Buffer.compare);
   const records = keys.map((key, at) => ({ type: 2, value: kvsEntry(key.toString(), key, at + 1) }));
   const archive = writeArchive({ lastIndex: names.length, records });
@@ -41,7 +41,7 @@ async function cleanUpAfterCrash(names: readonly string[], selections: Selection
   expect(plan.state).toBe("planned");
   const applied = await words.apply(plan.id);
   const items = await words.items(plan.id);
-  const live = await readTree(room.target, "");
+  const live = await readTree(fixture.target, "");
   return { words, plan, applied, items, live };
 }
 
@@ -86,7 +86,7 @@ it("any name is restored exactly or listed as left out, and no other key is writ
     expect(wrong).toEqual([]);
     expect((await words.plan([{ prefix: "" }])).counts).toMatchObject({ create: 0, unchanged: items.length });
     expect(await words.undo(plan.id)).toMatchObject({ counts: { undone: items.length, applied: 0 } });
-    expect((await readTree(room.target, "")).size).toBe(0);
+    expect((await readTree(fixture.target, "")).size).toBe(0);
   });
   await fc.assert(property, { numRuns: 4, endOnFailure: true });
 });

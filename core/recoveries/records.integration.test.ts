@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture } from "#testing/partial-restore-fixture.ts";
 import type { RestorableKind, Selection } from "./contract.ts";
 
 type Fields = Record<string, unknown>;
@@ -60,14 +60,14 @@ async function makeRecords(target: ConsulTarget): Promise<void> {
   });
 }
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 /** From 1.9 on, all intentions of a destination are one config entry. */
 let isOneEntry: boolean;
 let before: Record<string, unknown>;
 let selections: Selection[];
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(makeRecords);
-  isOneEntry = isAtLeast(room.consul.server.version, 1, 9);
+  fixture = await openPartialRestoreFixture(makeRecords);
+  isOneEntry = isAtLeast(fixture.consul.server.version, 1, 9);
   before = await all();
   const kinds: [RestorableKind, string][] = [
     ["config-entry", "service-splitter/web"],
@@ -81,7 +81,7 @@ beforeAll(async () => {
   ];
   selections = kinds.map(([kind, identity]) => ({ kind, identity }));
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 const intentionLabel = () => (isOneEntry ? "Config entry service-intentions/db" : "Intention web to db");
 
@@ -98,13 +98,13 @@ function bare(record: Fields): Fields {
 }
 
 async function one(path: string): Promise<Fields | null> {
-  const { status, text } = await askConsul(room.target, "GET", path);
+  const { status, text } = await askConsul(fixture.target, "GET", path);
   return status === 200 ? bare(JSON.parse(text) as Fields) : null;
 }
 
 /** The item with this name in a list. */
 async function named(path: string, name: string): Promise<Fields | null> {
-  const list = (await callConsul<Fields[] | null>(room.target, "GET", path)) ?? [];
+  const list = (await callConsul<Fields[] | null>(fixture.target, "GET", path)) ?? [];
   const found = list.find((record) => [record.Name, record.SourceName].includes(name));
   return found === undefined ? null : bare(found);
 }
@@ -123,23 +123,23 @@ async function all() {
 }
 
 async function removeAll(): Promise<void> {
-  const remove = (path: string) => callConsul(room.target, "DELETE", path);
+  const remove = (path: string) => callConsul(fixture.target, "DELETE", path);
   for (const kind of ["service-splitter", "service-resolver", "service-defaults"])
     await remove(`/v1/config/${kind}/web`);
   await remove("/v1/config/proxy-defaults/global");
   await remove(`/v1/acl/role/${made.role}`);
   await remove(`/v1/acl/policy/${made.policy}`);
-  const { status } = await askConsul(room.target, "DELETE", `/v1/query/${made.query}`);
+  const { status } = await askConsul(fixture.target, "DELETE", `/v1/query/${made.query}`);
   expect(status).toBe(200);
   await remove(`/v1/connect/intentions/${made.intention}`);
 }
 
 it("finds everything in place, with every field the same", async () => {
-  const plan = await room.plan(selections);
+  const plan = await fixture.plan(selections);
   expect(plan.notes).toEqual([]);
-  expect((await room.items(plan.id)).filter(({ action }) => action !== "unchanged")).toEqual([]);
+  expect((await fixture.items(plan.id)).filter(({ action }) => action !== "unchanged")).toEqual([]);
   expect(plan.counts).toMatchObject({ unchanged: 8, create: 0, update: 0 });
-  expect(await room.apply(plan.id)).toMatchObject({
+  expect(await fixture.apply(plan.id)).toMatchObject({
     state: "applied",
     outcomeText: "Everything already matched.",
   });
@@ -149,10 +149,10 @@ it("restores deleted records of every type exactly, and undoes it", async () => 
   await removeAll();
   const gone = await all();
   expect(Object.values(gone)).toEqual(Object.values(gone).map(() => null));
-  const plan = await room.plan(selections);
+  const plan = await fixture.plan(selections);
   expect(plan.counts).toMatchObject({ create: 8 });
-  const applied = await room.apply(plan.id);
-  const items = await room.items(plan.id);
+  const applied = await fixture.apply(plan.id);
+  const items = await fixture.items(plan.id);
   expect(items.filter(({ result }) => result !== "applied")).toEqual([]);
   expect(applied).toMatchObject({ state: "applied", counts: { applied: 8 } });
   expect(await all()).toEqual(before);
@@ -174,11 +174,11 @@ it("restores deleted records of every type exactly, and undoes it", async () => 
     "Prepared query nearest-web",
     ...(isOneEntry ? [] : [intentionLabel()]),
   ]);
-  expect(room.told().includes("shop/")).toBe(false);
+  expect(fixture.told().includes("shop/")).toBe(false);
   // The splitter needs the resolver's subsets, so an undo uses the opposite order.
-  const undone = await room.undo(plan.id);
+  const undone = await fixture.undo(plan.id);
   expect(
-    (await room.items(plan.id))
+    (await fixture.items(plan.id))
       .map(({ result, resultText }) => [result, resultText])
       .filter(([result]) => result !== "undone"),
   ).toEqual([]);
@@ -188,11 +188,11 @@ it("restores deleted records of every type exactly, and undoes it", async () => 
 
 it("reverts changes, leaves later changes alone, and restores the previous fields on undo", async () => {
   // Their IDs have changed since the last test, so they are found by their properties.
-  await room.apply((await room.plan(selections)).id);
+  await fixture.apply((await fixture.plan(selections)).id);
   expect(await all()).toEqual(before);
   const idOf = async (path: string, name: string) =>
     String(
-      (await callConsul<Fields[]>(room.target, "GET", path)).find((r) =>
+      (await callConsul<Fields[]>(fixture.target, "GET", path)).find((r) =>
         [r.Name, r.SourceName].includes(name),
       )?.ID,
     );
@@ -201,7 +201,7 @@ it("reverts changes, leaves later changes alone, and restores the previous field
   const policy = await idOf("/v1/acl/policies", "shop-read");
   const role = await idOf("/v1/acl/roles", "shop");
   const put = (path: string, body: Fields) =>
-    askConsul(room.target, "PUT", path, body).then(({ status }) => expect(status).toBe(200));
+    askConsul(fixture.target, "PUT", path, body).then(({ status }) => expect(status).toBe(200));
   await put(`/v1/query/${query}`, { Name: "nearest-web", Service: { Service: "other" } });
   const denied = { SourceName: "web", DestinationName: "db", SourceType: "consul", Action: "deny" };
   if (isOneEntry)
@@ -222,8 +222,8 @@ it("reverts changes, leaves later changes alone, and restores the previous field
   });
   const changed = await all();
 
-  const plan = await room.plan(selections);
-  const updates = (await room.items(plan.id, "update")).map(({ label, parts }) => [label, parts]);
+  const plan = await fixture.plan(selections);
+  const updates = (await fixture.items(plan.id, "update")).map(({ label, parts }) => [label, parts]);
   const ofIntention = isOneEntry ? ["Meta", "Sources"] : ["Action", "Description", "Meta"];
   expect(updates).toHaveLength(6);
   expect(updates).toEqual(
@@ -238,7 +238,7 @@ it("reverts changes, leaves later changes alone, and restores the previous field
   );
   await put(`/v1/acl/role/${role}`, { ID: role, Name: "shop", Description: "Somebody's" });
   await put("/v1/config", { Kind: "proxy-defaults", Name: "global", Config: { protocol: "grpc" } });
-  const applied = await room.apply(plan.id);
+  const applied = await fixture.apply(plan.id);
   expect(applied).toMatchObject({ state: "partial", counts: { applied: 4, conflict: 2 } });
   const now = await all();
   expect(now).toMatchObject({
@@ -248,7 +248,7 @@ it("reverts changes, leaves later changes alone, and restores the previous field
   });
 
   await put(`/v1/acl/policy/${policy}`, { ID: policy, Name: "shop-read", Description: "Later", Rules: "" });
-  expect(await room.undo(plan.id)).toMatchObject({
+  expect(await fixture.undo(plan.id)).toMatchObject({
     state: "undone-partial",
     counts: { undone: 3, undoConflict: 1 },
   });
@@ -262,13 +262,13 @@ it("reverts changes, leaves later changes alone, and restores the previous field
 
 it("shows Consul's message for rejected records, and leaves out records that a token can't see", async () => {
   const reader = await createToken(
-    room.target,
+    fixture.target,
     "records-reader",
     'key_prefix "" { policy = "read" } query_prefix "" { policy = "read" }',
   );
-  await room.apply((await room.plan(selections)).id);
+  await fixture.apply((await fixture.plan(selections)).id);
   expect(await all()).toEqual(before);
-  const hidden = await room.plan(
+  const hidden = await fixture.plan(
     [
       { kind: "acl-policy", identity: made.policy ?? "" },
       { kind: "prepared-query", identity: made.query ?? "" },
@@ -280,12 +280,12 @@ it("shows Consul's message for rejected records, and leaves out records that a t
   expect(hidden.notes[1]).toBe(
     "Prepared query nearest-web is not included: Only a management token can read the token of a prepared query.",
   );
-  await askConsul(room.target, "DELETE", "/v1/config/service-splitter/web");
-  await askConsul(room.target, "DELETE", "/v1/config/service-resolver/web");
-  const plan = await room.plan([{ kind: "config-entry", identity: "service-splitter/web" }]);
-  const failed = await room.apply(plan.id);
+  await askConsul(fixture.target, "DELETE", "/v1/config/service-splitter/web");
+  await askConsul(fixture.target, "DELETE", "/v1/config/service-resolver/web");
+  const plan = await fixture.plan([{ kind: "config-entry", identity: "service-splitter/web" }]);
+  const failed = await fixture.apply(plan.id);
   expect(failed).toMatchObject({ state: "failed", counts: { refused: 1, applied: 0 } });
-  expect((await room.items(plan.id))[0]?.resultText).toMatch(/subset/);
-  const missing = await room.plan([{ kind: "acl-role", identity: "nobody" }]);
+  expect((await fixture.items(plan.id))[0]?.resultText).toMatch(/subset/);
+  const missing = await fixture.plan([{ kind: "acl-role", identity: "nobody" }]);
   expect(missing.notes).toEqual(["1 record you selected isn't in the snapshot."]);
 });

@@ -4,8 +4,8 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { preflightNames } from "#core/restore/contract.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { deleteTree, openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
-import { quickRestores } from "#testing/restore-room.ts";
+import { deleteTree, openPartialRestoreFixture, type PartialRestoreFixture, writeKeys } from "#testing/partial-restore-fixture.ts";
+import { quickRestores } from "#testing/restore-fixture.ts";
 import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -16,10 +16,10 @@ const selections: Selection[] = [{ prefix: "held/" }];
 const others = Array.from({ length: 10 }, (_, at) => ({ key: `other/${at}`, value: "from the snapshot" }));
 const muchText = "This plan changes more than 20% of the keys in dc1, so someone else must approve it.";
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 let policyId: string;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(
+  fixture = await openPartialRestoreFixture(
     async (target) => {
       await writeKeys(target, [...keys, ...others]);
       const body = { Name: "held", Rules: 'key_prefix "held/" { policy = "read" }' };
@@ -28,8 +28,8 @@ beforeAll(async () => {
     { env: quickRestores },
   );
 });
-afterAll(() => room?.close());
-beforeEach(() => deleteTree(room.target, "held/"));
+afterAll(() => fixture?.close());
+beforeEach(() => deleteTree(fixture.target, "held/"));
 
 const wordsOf = (work: Promise<unknown>): Promise<string> =>
   work.then(
@@ -39,14 +39,14 @@ const wordsOf = (work: Promise<unknown>): Promise<string> =>
 
 /** Restores the whole first snapshot. `during` runs while its safety snapshot is being taken. */
 async function restoreAll(during: () => Promise<void>): Promise<void> {
-  const { execute } = room.snapkeep();
-  const target = { snapshotId: room.snapshotId, clusterId, datacenter: "dc1" };
+  const { execute } = fixture.snapkeep();
+  const target = { snapshotId: fixture.snapshotId, clusterId, datacenter: "dc1" };
   const { id: preflightId } = await execute("restores.startPreflight", target);
   await waitFor("the preflight", async () =>
     (await execute("restores.preflight", { id: preflightId })).state === "ready" ? true : null,
   );
   const hold = { kind: "at-response-byte" as const, atByte: 0, run: during };
-  await room.proxy.use(hold, { method: "GET", path: "/v1/snapshot", times: 1 });
+  await fixture.proxy.use(hold, { method: "GET", path: "/v1/snapshot", times: 1 });
   const given = { accepted: [...preflightNames], confirmDatacenter: "dc1", reason: "a test" };
   const { id } = await execute("restores.start", { ...target, preflightId, ...given });
   const row = await waitFor("the restore to end", async () => {
@@ -61,15 +61,15 @@ async function addCluster(name: string, restoreApproval: "none" | "second-person
   const own = `${name}-${randomUUID().slice(0, 8)}`;
   const input = {
     name: own,
-    addresses: [room.proxy.address],
-    token: room.target.token ?? "",
+    addresses: [fixture.proxy.address],
+    token: fixture.target.token ?? "",
     restoreApproval,
   };
-  const { id } = await room.snapkeep().execute("clusters.create", input);
+  const { id } = await fixture.snapkeep().execute("clusters.create", input);
   const plan = async (chosen: Selection[]): Promise<string> => {
-    const wanted = { snapshotId: room.snapshotId, clusterId: id, datacenter: "dc1", selections: chosen };
-    const made = await room.snapkeep().execute("recoveries.plan", wanted);
-    expect(await room.settled(made.id)).toMatchObject({ state: "planned" });
+    const wanted = { snapshotId: fixture.snapshotId, clusterId: id, datacenter: "dc1", selections: chosen };
+    const made = await fixture.snapkeep().execute("recoveries.plan", wanted);
+    expect(await fixture.settled(made.id)).toMatchObject({ state: "planned" });
     return made.id;
   };
   return { id, input, plan };
@@ -77,30 +77,30 @@ async function addCluster(name: string, restoreApproval: "none" | "second-person
 
 describe("a restore of the same place", () => {
   it("keeps a recovery from starting while it runs, and makes plans and ways back of before worthless", async () => {
-    const applied = await room.plan(selections);
-    await room.apply(applied.id);
-    await deleteTree(room.target, "held/");
-    const planned = await room.plan(selections);
+    const applied = await fixture.plan(selections);
+    await fixture.apply(applied.id);
+    await deleteTree(fixture.target, "held/");
+    const planned = await fixture.plan(selections);
     const during: string[] = [];
     await restoreAll(async () => {
-      during.push(await wordsOf(room.apply(planned.id)), await wordsOf(room.undo(applied.id)));
+      during.push(await wordsOf(fixture.apply(planned.id)), await wordsOf(fixture.undo(applied.id)));
     });
     const running = "conflict: A restore of dc1 is running. Wait until it finishes.";
     expect(during).toEqual([running, running]);
-    expect(await wordsOf(room.apply(planned.id))).toBe(
+    expect(await wordsOf(fixture.apply(planned.id))).toBe(
       "conflict: dc1 has been restored since this plan was created. Create a new plan.",
     );
-    expect(await wordsOf(room.undo(applied.id))).toBe(
+    expect(await wordsOf(fixture.undo(applied.id))).toBe(
       "conflict: dc1 has been fully restored since then, so there is nothing to undo.",
     );
-    expect([await room.get(planned.id), await room.get(applied.id)]).toMatchObject([
+    expect([await fixture.get(planned.id), await fixture.get(applied.id)]).toMatchObject([
       { state: "planned" },
       { state: "applied" },
     ]);
-    await deleteTree(room.target, "held/");
-    const anew = await room.plan(selections);
-    expect(await room.apply(anew.id)).toMatchObject({ state: "applied", counts: { applied: 2 } });
-    expect(await room.undo(anew.id)).toMatchObject({ state: "undone", counts: { undone: 2 } });
+    await deleteTree(fixture.target, "held/");
+    const anew = await fixture.plan(selections);
+    expect(await fixture.apply(anew.id)).toMatchObject({ state: "applied", counts: { applied: 2 } });
+    expect(await fixture.undo(anew.id)).toMatchObject({ state: "undone", counts: { undone: 2 } });
   });
 });
 
@@ -112,35 +112,35 @@ describe("a cluster", () => {
       { kind: "acl-policy" as const, identity: policyId },
       { kind: "acl-role" as const, identity: "any" },
     ])
-      expect(await wordsOf(room.apply(await guarded.plan([...selections, one])))).toMatch(rights);
+      expect(await wordsOf(fixture.apply(await guarded.plan([...selections, one])))).toMatch(rights);
     // Each of these prefixes matches all keys.
-    await deleteTree(room.target, "");
+    await deleteTree(fixture.target, "");
     for (const prefix of ["", "h", "held"]) {
       const id = await guarded.plan([{ prefix }, { prefix: "other/" }]);
-      expect(await wordsOf(room.apply(id))).toBe(`conflict: ${muchText}`);
-      expect(await room.get(id)).toMatchObject({ state: "planned", approvalText: muchText });
+      expect(await wordsOf(fixture.apply(id))).toBe(`conflict: ${muchText}`);
+      expect(await fixture.get(id)).toMatchObject({ state: "planned", approvalText: muchText });
     }
     const few = await guarded.plan(selections);
-    expect(await room.get(few)).toMatchObject({ approvalText: null });
-    expect(await room.apply(few)).toMatchObject({ state: "applied", counts: { applied: 2 } });
+    expect(await fixture.get(few)).toMatchObject({ approvalText: null });
+    expect(await fixture.apply(few)).toMatchObject({ state: "applied", counts: { applied: 2 } });
   });
 
   it("with approvals adds up a user's partial restores there, when one is applied", async () => {
     const guarded = await addCluster("in-parts", "second-person");
-    await deleteTree(room.target, "");
+    await deleteTree(fixture.target, "");
     const [first, second] = [await guarded.plan(selections), await guarded.plan([{ prefix: "other/1" }])];
-    expect(await room.get(second)).toMatchObject({ approvalText: null });
-    await room.apply(first);
-    expect(await wordsOf(room.apply(second))).toBe(
+    expect(await fixture.get(second)).toMatchObject({ approvalText: null });
+    await fixture.apply(first);
+    expect(await wordsOf(fixture.apply(second))).toBe(
       "conflict: This plan changes more than 20% of the keys in dc1, together with what you restored there in the last 24 hours, so someone else must approve it.",
     );
   });
 
   it("with approvals applies such a plan when another user approves it", async () => {
     const guarded = await addCluster("approved", "second-person");
-    await deleteTree(room.target, "");
+    await deleteTree(fixture.target, "");
     const id = await guarded.plan([{ prefix: "" }]);
-    const { execute } = room.snapkeep();
+    const { execute } = fixture.snapkeep();
     const asked = await execute("recoveries.request", { id, reason: "a test" });
     expect(asked.waiting).toBe(true);
     expect(await wordsOf(execute("approvals.agree", { id: asked.id }))).toMatch(
@@ -148,7 +148,7 @@ describe("a cluster", () => {
     );
     const bob: Caller = { ...userWith("restorer"), userId: "u-bob", name: "bob" };
     await execute("approvals.agree", { id: asked.id }, bob);
-    expect(await room.settled(id)).toMatchObject({ state: "applied", byName: "bob" });
+    expect(await fixture.settled(id)).toMatchObject({ state: "applied", byName: "bob" });
     const small = await guarded.plan(selections);
     expect(await wordsOf(execute("recoveries.request", { id: small, reason: "a test" }))).toBe(
       "conflict: This partial restore needs no approval.",
@@ -159,20 +159,20 @@ describe("a cluster", () => {
     const later = await addCluster("later", "none");
     const id = await later.plan([{ kind: "acl-policy", identity: policyId }]);
     const change = { ...later.input, id: later.id, restoreApproval: "second-person" as const };
-    await room.snapkeep().execute("clusters.update", change);
-    expect(await wordsOf(room.apply(id))).toMatch(/^conflict: This plan can change ACL records/);
+    await fixture.snapkeep().execute("clusters.update", change);
+    expect(await wordsOf(fixture.apply(id))).toMatch(/^conflict: This plan can change ACL records/);
   });
 
   it("that was changed since the plan was made may be another one: the plan is refused", async () => {
     const moved = await addCluster("moved", "none");
     const id = await moved.plan(selections);
-    await room
+    await fixture
       .snapkeep()
       .execute("clusters.update", { ...moved.input, id: moved.id, name: `${moved.input.name}-away` });
-    expect(await wordsOf(room.apply(id))).toBe(
+    expect(await wordsOf(fixture.apply(id))).toBe(
       "conflict: The cluster settings have changed since this plan was created. Create a new plan.",
     );
-    expect(await room.apply(await moved.plan(selections))).toMatchObject({ state: "applied" });
+    expect(await fixture.apply(await moved.plan(selections))).toMatchObject({ state: "applied" });
   });
 });
 
@@ -184,8 +184,8 @@ describe("permission to see a plan", () => {
     const one: Caller = { ...userWith("viewer"), grants: [there] };
     const both: Caller = { ...one, grants: [there, { ...there, clusterId }] };
     for (const name of ["recoveries.get", "recoveries.items"] as const) {
-      expect(await wordsOf(room.snapkeep().execute(name, { id }, one))).toMatch(/^not_found/);
-      expect(await wordsOf(room.snapkeep().execute(name, { id }, both))).toBe("done");
+      expect(await wordsOf(fixture.snapkeep().execute(name, { id }, one))).toMatch(/^not_found/);
+      expect(await wordsOf(fixture.snapkeep().execute(name, { id }, both))).toBe("done");
     }
   });
 });
@@ -194,11 +194,11 @@ it("a plan created with a token belongs to the token's creator", async () => {
   const { grants } = administrator;
   const rights = { role: "administrator", grants, within: grants };
   const token: Caller = { kind: "token", tokenId: "t-1", name: "robot", makerId: "u-maker", ...rights };
-  const input = { snapshotId: room.snapshotId, clusterId, datacenter: "dc1", selections };
-  const { id } = await room.snapkeep().execute("recoveries.plan", input, token);
-  await room.settled(id);
+  const input = { snapshotId: fixture.snapshotId, clusterId, datacenter: "dc1", selections };
+  const { id } = await fixture.snapkeep().execute("recoveries.plan", input, token);
+  await fixture.settled(id);
   const [row] = await askRecords(
-    room.snapkeep().dataFolder,
+    fixture.snapkeep().dataFolder,
     'SELECT "byUserId" FROM "Recovery" WHERE "id" = ?',
     id,
   );
@@ -207,11 +207,11 @@ it("a plan created with a token belongs to the token's creator", async () => {
 
 it("a plan warns about writes without check-and-set, but not for config entries and keys", async () => {
   const wanted: Selection[] = [{ kind: "acl-policy", identity: policyId }];
-  expect((await room.plan(wanted)).notes).toEqual([]);
+  expect((await fixture.plan(wanted)).notes).toEqual([]);
   const body = { ID: policyId, Name: "held", Rules: "" };
-  await callConsul(room.target, "PUT", `/v1/acl/policy/${policyId}`, body);
-  expect((await room.plan([...wanted, ...selections])).notes).toEqual([
+  await callConsul(fixture.target, "PUT", `/v1/acl/policy/${policyId}`, body);
+  expect((await fixture.plan([...wanted, ...selections])).notes).toEqual([
     "Consul has no check-and-set for ACL records, prepared queries and intentions. A change made at the same moment could be overwritten.",
   ]);
-  expect((await room.plan(selections)).notes).toEqual([]);
+  expect((await fixture.plan(selections)).notes).toEqual([]);
 });

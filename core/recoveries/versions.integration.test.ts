@@ -2,16 +2,16 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { restorableKinds, type Selection } from "./contract.ts";
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async () => undefined);
+  fixture = await openPartialRestoreFixture(async () => undefined);
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 /** Every Consul has this token. */
 const anonymousId = "00000000-0000-0000-0000-000000000002";
@@ -19,16 +19,16 @@ const anonymousId = "00000000-0000-0000-0000-000000000002";
 async function snapshotOf(version: string) {
   const file = fileURLToPath(new URL(`../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
   const dc = { clusterId, datacenter: "dc1" };
-  const id = await uploadArchive(room.snapkeep(), readFileSync(file), dc);
-  await room.snapkeep().waitForSnapshot(id);
+  const id = await uploadArchive(fixture.snapkeep(), readFileSync(file), dc);
+  await fixture.snapkeep().waitForSnapshot(id);
   const chosen: Selection[] = [];
   for (const kind of restorableKinds) {
-    const { rows } = await room.snapkeep().execute("contents.records", { id, kind, limit: 500 });
+    const { rows } = await fixture.snapkeep().execute("contents.records", { id, kind, limit: 500 });
     chosen.push(
       ...rows.filter(({ identity }) => identity !== anonymousId).map(({ identity }) => ({ kind, identity })),
     );
   }
-  return { chosen, ...partialRestoreWords(() => room.snapkeep(), id) };
+  return { chosen, ...partialRestoreWords(() => fixture.snapkeep(), id) };
 }
 
 /** Consul rejects these in every version: its own records, a query of a deleted session, and some tokens. */
@@ -51,7 +51,7 @@ it.each([
     await words.apply(plan.id);
     const items = await words.items(plan.id);
     const applied = items.filter(({ result }) => result === "applied");
-    if (isAtLeast(room.consul.server.version, major, minor)) {
+    if (isAtLeast(fixture.consul.server.version, major, minor)) {
       expect(leftOut.filter((note) => !neverBack.test(note))).toEqual([]);
       expect(items.filter(({ result }) => result !== "applied")).toEqual([]);
     } else {

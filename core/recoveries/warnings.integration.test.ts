@@ -2,11 +2,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import {
   deleteTree,
-  openPartialRestoreRoom,
-  type PartialRestoreRoom,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
   readTree,
   writeKeys,
-} from "#testing/partial-restore-room.ts";
+} from "#testing/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
@@ -18,9 +18,9 @@ async function lock(target: ConsulTarget, key: string, value: string): Promise<s
 }
 const named = (key: string) => ({ keyId: Buffer.from(key).toString("base64url") });
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async (target) => {
+  fixture = await openPartialRestoreFixture(async (target) => {
     await writeKeys(target, [
       ...["db/config", "db/later", "late/key"].map((key) => ({ key, value: "old" })),
       { key: "db/.lock", value: "old", flags: String(0x2ddccbc058a50c18n) },
@@ -33,38 +33,38 @@ beforeAll(async () => {
     for (const key of ["db/leader", "db/member"]) await lock(target, key, "old");
   });
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 describe("locks", () => {
   it("are left out of a folder: those of the snapshot, current ones, and Consul's own", async () => {
-    await deleteTree(room.target, "db/");
-    for (const key of ["db/leader", "db/later"]) await lock(room.target, key, "new");
-    const plan = await room.plan([{ prefix: "db/" }]);
+    await deleteTree(fixture.target, "db/");
+    for (const key of ["db/leader", "db/later"]) await lock(fixture.target, key, "new");
+    const plan = await fixture.plan([{ prefix: "db/" }]);
     expect(plan).toMatchObject({ counts: { create: 1, update: 0, unchanged: 0 }, warnings: [] });
     expect(plan.notes).toEqual([
       expect.stringContaining(
         `5 keys are not included, because locks aren't data: "db/.lock", "db/.semaphore", "db/later", "db/leader", "db/member".`,
       ),
     ]);
-    await room.apply(plan.id);
-    const now = [...(await readTree(room.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
+    await fixture.apply(plan.id);
+    const now = [...(await readTree(fixture.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
     expect(now).toEqual(["db/config old", "db/later new", "db/leader new"]);
-    const missing = await room.plan([{ prefix: "db/", onlyMissing: true }]);
-    expect((await room.apply(missing.id)).outcomeText).toBe("There was nothing to restore.");
+    const missing = await fixture.plan([{ prefix: "db/", onlyMissing: true }]);
+    expect((await fixture.apply(missing.id)).outcomeText).toBe("There was nothing to restore.");
   });
 
   it("are skipped if they are taken after the plan, also with the same value", async () => {
-    await writeKey(room.target, "late/key", "new");
-    const plan = await room.plan([{ prefix: "late/" }]);
-    await lock(room.target, "late/key", "new");
-    expect((await room.apply(plan.id)).counts).toMatchObject({ applied: 0, conflict: 1 });
-    expect(await readKey(room.target, "late/key")).toBe("new");
+    await writeKey(fixture.target, "late/key", "new");
+    const plan = await fixture.plan([{ prefix: "late/" }]);
+    await lock(fixture.target, "late/key", "new");
+    expect((await fixture.apply(plan.id)).counts).toMatchObject({ applied: 0, conflict: 1 });
+    expect(await readKey(fixture.target, "late/key")).toBe("new");
   });
 
   it("are left out when the plan of an older version is applied", async () => {
-    await writeKey(room.target, "db/config", "new");
+    await writeKey(fixture.target, "db/config", "new");
     // Such a plan has the locks among its items, and none of the later facts.
-    const { id, counts } = await room.plan(
+    const { id, counts } = await fixture.plan(
       ["config", "later", "leader", "member"].map((key) => named(`db/${key}`)),
     );
     expect(counts).toMatchObject({ create: 1, update: 3 });
@@ -73,39 +73,39 @@ describe("locks", () => {
     ];
     const older = [JSON.stringify([{ prefix: "db/" }]), JSON.stringify({ ...counts, notes }), id];
     const change = 'UPDATE "Recovery" SET "selectionJson" = ?, "countsJson" = ? WHERE "id" = ?';
-    await askRecords(room.snapkeep().dataFolder, change, ...older);
-    expect(await room.apply(id)).toMatchObject({
+    await askRecords(fixture.snapkeep().dataFolder, change, ...older);
+    expect(await fixture.apply(id)).toMatchObject({
       state: "applied",
       outcomeText: "1 of 1 restored.",
       notes: [expect.stringContaining(`locks aren't data: "db/later", "db/leader", "db/member".`)],
     });
-    const now = [...(await readTree(room.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
+    const now = [...(await readTree(fixture.target, "db/"))].map(([key, { value }]) => `${key} ${value}`);
     expect(now).toEqual(["db/config old", "db/later new", "db/leader new"]);
-    expect(await room.undo(id)).toMatchObject({ state: "undone", outcomeText: "1 undone." });
-    await writeKey(room.target, "db/config", "old");
+    expect(await fixture.undo(id)).toMatchObject({ state: "undone", outcomeText: "1 undone." });
+    await writeKey(fixture.target, "db/config", "old");
   });
 
   it("are restored after a warning if they are selected by their full name", async () => {
-    const plan = await room.plan([{ prefix: "db/" }, named("db/leader")]);
+    const plan = await fixture.plan([{ prefix: "db/" }, named("db/leader")]);
     expect(plan.warnings).toMatchObject([
       { name: "sessions", detail: expect.stringMatching(/^"db\/leader"\./) },
     ]);
-    expect((await room.apply(plan.id)).counts).toMatchObject({ applied: 1 });
-    expect(await readKey(room.target, "db/leader")).toBe("old");
-    expect(await readKey(room.target, "db/later")).toBe("new");
+    expect((await fixture.apply(plan.id)).counts).toMatchObject({ applied: 1 });
+    expect(await readKey(fixture.target, "db/leader")).toBe("old");
+    expect(await readKey(fixture.target, "db/later")).toBe("new");
   });
 });
 
 describe("Vault's storage", () => {
   const planVault = async () => {
-    await writeKey(room.target, "safe/logical/a", "new");
-    return room.plan([{ prefix: "safe/logical/" }]);
+    await writeKey(fixture.target, "safe/logical/a", "new");
+    return fixture.plan([{ prefix: "safe/logical/" }]);
   };
-  const lastEntry = async () => (await room.snapkeep().auditRows()).at(-1);
+  const lastEntry = async () => (await fixture.snapkeep().auditRows()).at(-1);
 
   it("is named if the plan writes into it, and only stops a strict caller", async () => {
-    await lock(room.target, "safe/core/lock", "active");
-    expect((await room.plan([{ prefix: "safe/" }])).warnings).toEqual([]);
+    await lock(fixture.target, "safe/core/lock", "active");
+    expect((await fixture.plan([{ prefix: "safe/" }])).warnings).toEqual([]);
     const { id, warnings } = await planVault();
     expect(warnings).toMatchObject([
       {
@@ -115,42 +115,42 @@ describe("Vault's storage", () => {
       },
     ]);
     const strictly = { id, reason: "a test", strict: true };
-    await expect(room.snapkeep().execute("recoveries.apply", strictly)).rejects.toMatchObject({
+    await expect(fixture.snapkeep().execute("recoveries.apply", strictly)).rejects.toMatchObject({
       code: "conflict",
       userMessage: expect.stringContaining('"vault"'),
     });
-    expect(await room.apply(id)).toMatchObject({ state: "applied" });
+    expect(await fixture.apply(id)).toMatchObject({ state: "applied" });
     expect((await lastEntry())?.detail).toMatch(/^1 of 1 restored\. Warnings that weren't accepted: "vault"/);
   });
 
   it("is written for a strict caller who accepts the warning", async () => {
     const { id } = await planVault();
-    await room
+    await fixture
       .snapkeep()
       .execute("recoveries.apply", { id, reason: "a test", strict: true, accepted: ["vault"] });
-    expect(await room.settled(id)).toMatchObject({ state: "applied" });
+    expect(await fixture.settled(id)).toMatchObject({ state: "applied" });
     expect((await lastEntry())?.detail).toBe("1 of 1 restored.");
   });
 });
 
 it("the audit log finds each selected folder, also beyond those in the target of its entries", async () => {
-  await deleteTree(room.target, "db/config");
+  await deleteTree(fixture.target, "db/config");
   const prefixes = ["db/", "payments/", "c/", "d/", "billing/"];
-  await room.apply((await room.plan(prefixes.map((prefix) => ({ prefix })))).id);
+  await fixture.apply((await fixture.plan(prefixes.map((prefix) => ({ prefix })))).id);
   const actions = async (q: string) =>
-    (await room.snapkeep().execute("audit.list", { q })).rows.map(({ action }) => action);
+    (await fixture.snapkeep().execute("audit.list", { q })).rows.map(({ action }) => action);
   expect(await actions("payments")).toEqual(expect.arrayContaining(["recovery.plan", "recovery.apply"]));
   expect(await actions("billing")).toEqual(["recovery.apply.names"]);
 });
 
 it("a snapshot of another cluster gets a warning", async () => {
-  const { httpAddress, token } = room.target;
-  const other = await room
+  const { httpAddress, token } = fixture.target;
+  const other = await fixture
     .snapkeep()
     .execute("clusters.create", { name: "other", addresses: [httpAddress], token });
-  const { id: snapshotId } = await room.snapkeep().take({ clusterId: other.id, datacenter: "dc1" });
-  await deleteTree(room.target, "db/config");
+  const { id: snapshotId } = await fixture.snapkeep().take({ clusterId: other.id, datacenter: "dc1" });
+  await deleteTree(fixture.target, "db/config");
   const input = { snapshotId, clusterId, datacenter: "dc1", selections: [{ prefix: "db/" }] };
-  const plan = await room.settled((await room.snapkeep().execute("recoveries.plan", input)).id);
+  const plan = await fixture.settled((await fixture.snapkeep().execute("recoveries.plan", input)).id);
   expect(plan.warnings.map(({ name }) => name)).toEqual(["same_cluster"]);
 });

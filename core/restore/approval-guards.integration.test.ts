@@ -3,16 +3,16 @@ import { startedBy } from "#core/jobs/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import {
-  type ApprovalRoom,
+  type ApprovalFixture,
   at,
   dc1,
-  openApprovalRoom,
+  openApprovalFixture,
   partialRestoreRow,
   restoreRow,
   system,
   tokenOf,
   user,
-} from "#testing/approval-room.ts";
+} from "#testing/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { startRestoreInput } from "./contract.ts";
@@ -25,20 +25,20 @@ const dc2 = { datacenter: "dc2" };
 const otherCluster = { clusterId: "c-other" };
 const confirmed = { confirmDatacenter: "dc1", reason: "a test of approvals" };
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 beforeAll(async () => {
-  room = await openApprovalRoom();
+  fixture = await openApprovalFixture();
 });
 beforeEach(async () => {
-  await room.reset();
-  await room.addSnapshot("s-1");
+  await fixture.reset();
+  await fixture.addSnapshot("s-1");
   const about = { ...dc1, clusterName: "prod", snapshotId: "s-1", archiveSha256: "checksum", byName: "ada" };
   const times = { clusterUpdatedAt: at(0), startedAt: at(0), finishedAt: at(0) };
-  await room.prisma.restorePreflight.create({
+  await fixture.prisma.restorePreflight.create({
     data: { id: "p-1", state: "ready", ...about, ...times, correlationId: "p-1" },
   });
 });
-afterAll(() => room.close());
+afterAll(() => fixture.close());
 
 async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}): Promise<string> {
   const input = startRestoreInput.parse({
@@ -48,18 +48,18 @@ async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}
     preflightId: "p-1",
     ...more,
   });
-  return (await room.act(caller, (act) => room.services.restores[how](input, startedBy(act), act.tx))).id;
+  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, startedBy(act), act.tx))).id;
 }
 const approve = (id: string, caller: Caller = bob) =>
-  refusal(room.act(caller, ({ tx }) => room.services.restores.approve(id, caller, tx)));
-const decline = (id: string) => room.act(bob, ({ tx }) => room.services.restores.decline(id, bob, "no", tx));
-const cancel = (id: string) => room.services.restores.cancel(id, "ada");
-const stored = (id: string) => room.services.restores.row(id);
-const changeRow = (data: object) => (id: string) => room.prisma.restore.update({ where: { id }, data });
+  refusal(fixture.act(caller, ({ tx }) => fixture.services.restores.approve(id, caller, tx)));
+const decline = (id: string) => fixture.act(bob, ({ tx }) => fixture.services.restores.decline(id, bob, "no", tx));
+const cancel = (id: string) => fixture.services.restores.cancel(id, "ada");
+const stored = (id: string) => fixture.services.restores.row(id);
+const changeRow = (data: object) => (id: string) => fixture.prisma.restore.update({ where: { id }, data });
 const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
-  room.prisma.restore.create({ data: restoreRow("r-other", more) });
+  fixture.prisma.restore.create({ data: restoreRow("r-other", more) });
 const addPartialRestore = (more: Parameters<typeof partialRestoreRow>[1]) =>
-  room.prisma.recovery.create({ data: partialRestoreRow("v-other", more) });
+  fixture.prisma.recovery.create({ data: partialRestoreRow("v-other", more) });
 
 describe("a new restore", () => {
   it.each([
@@ -68,11 +68,11 @@ describe("a new restore", () => {
     ["starts directly in another cluster", "none", "prepare", "ok", ["running/checking"]],
     ["can't be requested there", "none", "request", "Start the restore directly", []],
   ] as const)("%s", async (_, restoreApproval, how, outcome, states) => {
-    await room.changeCluster({ restoreApproval });
+    await fixture.changeCluster({ restoreApproval });
     expect(await refusal(begin(how, ada, { confirmDatacenter: "prod/dc1" }))).toMatch(
       outcome === "ok" ? /^ok$/ : outcome,
     );
-    expect((await room.prisma.restore.findMany()).map(({ state, phase }) => `${state}/${phase}`)).toEqual(
+    expect((await fixture.prisma.restore.findMany()).map(({ state, phase }) => `${state}/${phase}`)).toEqual(
       states,
     );
   });
@@ -86,11 +86,11 @@ describe("a new restore", () => {
       "is required",
     ],
     ["during another restore", {}, () => addRestore({ state: "running" }), "Another restore"],
-    ["while Snapkeep stops", {}, () => room.services.restores.stop(0), "stopping"],
+    ["while Snapkeep stops", {}, () => fixture.services.restores.stop(0), "stopping"],
   ])("can't be requested %s", async (_, more, before, refused) => {
     await before();
     expect(await refusal(begin("request", ada, more))).toContain(refused);
-    expect(await room.prisma.restore.count({ where: { state: "waiting" } })).toBe(0);
+    expect(await fixture.prisma.restore.count({ where: { state: "waiting" } })).toBe(0);
   });
 });
 
@@ -101,9 +101,9 @@ describe("a requested restore", () => {
     expect(await approve(id, approver)).toMatch(refused ?? /^ok$/);
     const approved = { state: "running", phase: "checking", approvedByUserId: "bob", approvedByName: "bob" };
     expect(await stored(id)).toMatchObject(
-      refused === null ? { ...approved, runner: room.services.runner } : before,
+      refused === null ? { ...approved, runner: fixture.services.runner } : before,
     );
-    const steps = await room.prisma.restoreEvent.count({ where: { restoreId: id, step: "approval" } });
+    const steps = await fixture.prisma.restoreEvent.count({ where: { restoreId: id, step: "approval" } });
     expect(steps).toBe(refused === null ? 1 : 0);
   }
 
@@ -126,22 +126,22 @@ describe("a requested restore", () => {
   });
 
   it.each<[string, (id: string) => unknown, string | null]>([
-    ["starts just before an hour has passed", () => room.setTime(hourMs - 1), null],
-    ["expires after an hour", () => room.setTime(hourMs), "expired"],
-    ["starts if the clock was set back a minute", () => room.setTime(-minuteMs), null],
-    ["expires if the clock was set back further", () => room.setTime(-minuteMs - 1), "expired"],
+    ["starts just before an hour has passed", () => fixture.setTime(hourMs - 1), null],
+    ["expires after an hour", () => fixture.setTime(hourMs), "expired"],
+    ["starts if the clock was set back a minute", () => fixture.setTime(-minuteMs), null],
+    ["expires if the clock was set back further", () => fixture.setTime(-minuteMs - 1), "expired"],
     ["without an expiry has expired", changeRow({ approvalExpiresAt: null }), "expired"],
     ["doesn't start after it was declined", decline, "no longer waiting"],
     ["doesn't start after it was cancelled", cancel, "no longer waiting"],
     ["doesn't start again after it has run", changeRow({ state: "succeeded" }), "no longer waiting"],
     [
       "says that it was declined, not that it expired later",
-      (id) => decline(id).then(() => room.setTime(hourMs)),
+      (id) => decline(id).then(() => fixture.setTime(hourMs)),
       "no longer waiting",
     ],
     [
       "doesn't start after the cluster was changed",
-      () => room.changeCluster({ updatedAt: at(1) }),
+      () => fixture.changeCluster({ updatedAt: at(1) }),
       "settings have changed",
     ],
     ["doesn't start after another restore", () => addRestore({ sendNumber: 1 }), "has been restored"],
@@ -149,10 +149,10 @@ describe("a requested restore", () => {
     ["starts without a preflight", changeRow({ preflightId: null }), null],
     [
       "doesn't start with another archive",
-      () => room.prisma.snapshot.updateMany({ data: { archiveSha256: "other" } }),
+      () => fixture.prisma.snapshot.updateMany({ data: { archiveSha256: "other" } }),
       "archive has changed",
     ],
-    ["doesn't start without its snapshot", () => room.prisma.snapshot.deleteMany(), "not_found"],
+    ["doesn't start without its snapshot", () => fixture.prisma.snapshot.deleteMany(), "not_found"],
     ["doesn't start during another restore", () => addRestore({ state: "running" }), "Another restore"],
     [
       "doesn't start during an interrupted restore",
@@ -167,7 +167,7 @@ describe("a requested restore", () => {
       null,
     ],
     ["doesn't start during a partial restore", () => addPartialRestore({ state: "applying" }), "A partial restore"],
-    ["doesn't start while Snapkeep stops", () => room.services.restores.stop(0), "stopping"],
+    ["doesn't start while Snapkeep stops", () => fixture.services.restores.stop(0), "stopping"],
   ])("%s", async (_, meanwhile, refused) => {
     const id = await begin("request");
     await meanwhile(id);
@@ -187,7 +187,7 @@ describe("a requested restore", () => {
     ["with empty token fields starts after a restart", { token: "", tokenAfter: "" }, true, null],
   ])("%s", async (_, tokens, isRestarted, refused) => {
     const id = await begin("request", ada, tokens);
-    if (isRestarted) room.restart();
+    if (isRestarted) fixture.restart();
     await expectApproval(id, bob, refused);
   });
 
@@ -206,8 +206,8 @@ describe("a requested restore", () => {
 
 describe("a request that was read earlier", () => {
   /** The approvals of the service, whose methods get rows that were read earlier. */
-  function createApprovals(waiting = room.services.store.waiting) {
-    const deps = { ...room.services, store: { ...room.services.store, waiting } };
+  function createApprovals(waiting = fixture.services.store.waiting) {
+    const deps = { ...fixture.services, store: { ...fixture.services.store, waiting } };
     const jobs = createRestoreJobs({
       ...deps,
       checkRepairs: async () => undefined,
@@ -216,12 +216,12 @@ describe("a request that was read earlier", () => {
     return { jobs, ...createRestoreApprovals({ ...deps, jobs, newRows: createNewRows(deps) }) };
   }
   const expiryEntries = (id: string) =>
-    room.prisma.auditEntry.count({ where: { targetId: id, outcome: "failed" } });
+    fixture.prisma.auditEntry.count({ where: { targetId: id, outcome: "failed" } });
 
   it("isn't started once it is declined", async () => {
     const read = await stored(await begin("request"));
     await decline(read.id);
-    const approved = room.act(bob, ({ tx }) => createApprovals().approve(read, bob, tx));
+    const approved = fixture.act(bob, ({ tx }) => createApprovals().approve(read, bob, tx));
     expect(await refusal(approved)).toContain("no longer waiting");
     expect((await stored(read.id)).state).toBe("declined");
   });
@@ -239,9 +239,9 @@ describe("a request that was read earlier", () => {
     ["doesn't expire if it was approved at the last moment", hourMs, true, "running"],
   ])("%s", async (_, ageMs, isApproved, state) => {
     const id = await begin("request");
-    const read = await room.services.store.waiting();
+    const read = await fixture.services.store.waiting();
     if (isApproved) await approve(id);
-    room.setTime(ageMs);
+    fixture.setTime(ageMs);
     const { jobs, expire } = createApprovals(async () => read);
     jobs.typedSecrets.set(id, { token: "typed", tokenAfter: undefined });
     await expire();
@@ -272,10 +272,10 @@ describe("the page of a request", () => {
   ])("%s", async (_, meanwhile, viewer, approval) => {
     const id = await begin("request");
     await meanwhile(id);
-    expect((await room.services.restores.get(id, viewer)).approval).toMatchObject(approval);
+    expect((await fixture.services.restores.get(id, viewer)).approval).toMatchObject(approval);
   });
 
   it("has no approval for a restore that needed none", async () => {
-    expect((await room.services.restores.get((await addRestore({})).id, bob)).approval).toBeNull();
+    expect((await fixture.services.restores.get((await addRestore({})).id, bob)).approval).toBeNull();
   });
 });

@@ -7,7 +7,7 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul } from "#testing/consul-http.ts";
 import { createConsulCertificates } from "#testing/consul-tls.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 
@@ -18,12 +18,12 @@ const inBase64 = (value: unknown) => Buffer.from(JSON.stringify(value)).toString
 /** A token that Consul accepts, because it only checks the format. */
 const serviceToken = `${inBase64({ alg: "HS256" })}.${inBase64({ iss: "kubernetes" })}.c2lnbmVkLWJ5LW5vYm9keQ`;
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 beforeAll(async () => {
   const certificates = await createConsulCertificates();
   const caCert = certificates.ca.certPem;
   certificates.remove();
-  room = await openRestoreRoom(async ({ primary }) => {
+  fixture = await openRestoreFixture(async ({ primary }) => {
     for (const name of ["a-first", "corp", "kube"])
       await callConsul(primary.target(), "PUT", "/v1/acl/auth-method", {
         Name: name,
@@ -34,9 +34,9 @@ beforeAll(async () => {
       });
   });
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
-const dc1 = () => room.consul.primary.target();
+const dc1 = () => fixture.consul.primary.target();
 /** Right after a restore, Consul elects a leader and doesn't respond for a moment. */
 const live = () =>
   waitFor("Consul to list its auth methods", async () => {
@@ -46,11 +46,11 @@ const live = () =>
     return methods?.map(({ Name }) => Name) ?? null;
   });
 const writeBack = ({ id }: Pick<RestoreDetail, "id">) =>
-  room.snapkeep().execute("restores.writeAuthMethods", { id });
+  fixture.snapkeep().execute("restores.writeAuthMethods", { id });
 
 describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which writes one auth method", () => {
   it("gets a warning about the others, and gets them back after the restore and after its rollback", async () => {
-    const found = await room.preflight();
+    const found = await fixture.preflight();
     expect(found.lines.find(({ name }) => name === "auth_methods")).toMatchObject({
       result: "warning",
       title: "2 auth methods are lost in the restore",
@@ -59,7 +59,7 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
       ),
     });
 
-    const row = await room.restore({ preflightId: found.id });
+    const row = await fixture.restore({ preflightId: found.id });
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(await live()).toEqual(["a-first"]);
     expect(row.authMethods?.methods.map(({ name }) => name)).toEqual(["a-first", "corp", "kube"]);
@@ -76,12 +76,12 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
     });
     expect(await writeBack(row)).toMatchObject({ written: [] });
 
-    const back = await room.snapkeep().execute("restores.returnToSafety", {
+    const back = await fixture.snapkeep().execute("restores.returnToSafety", {
       id: row.id,
       confirmDatacenter: "dc1",
       reason: "a test",
     });
-    const returned = await room.ended(back.id);
+    const returned = await fixture.ended(back.id);
     expect(returned).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(await live()).toEqual(["a-first"]);
     expect(returned.authMethods).toMatchObject({ writtenBackAt: null, whyNot: null });
@@ -90,16 +90,16 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
   });
 
   it("has its secrets in no answer, log line, audit row, or file in clear; and each act in the log", async () => {
-    const { rows } = await room.snapkeep().execute("restores.list", {});
-    const pages = await Promise.all(rows.map(({ id }) => room.read(id)));
-    const audit = await room.snapkeep().auditRows();
+    const { rows } = await fixture.snapkeep().execute("restores.list", {});
+    const pages = await Promise.all(rows.map(({ id }) => fixture.read(id)));
+    const audit = await fixture.snapkeep().auditRows();
     const files = ["snapkeep.db", "snapkeep.db-wal"].map((name) =>
-      readFileSync(path.join(room.snapkeep().dataFolder, name), "latin1"),
+      readFileSync(path.join(fixture.snapkeep().dataFolder, name), "latin1"),
     );
     for (const text of [
       JSON.stringify(pages),
       JSON.stringify(audit),
-      room.snapkeep().logLines.join(""),
+      fixture.snapkeep().logLines.join(""),
       ...files,
     ])
       expect(text.includes(serviceToken)).toBe(false);
@@ -108,13 +108,13 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
   });
 
   it("that can't be asked for them isn't restored", async () => {
-    const input = await room.input();
+    const input = await fixture.input();
     const fault = { kind: "answer-at-once", status: 500, text: "not today" } as const;
-    await room.proxy.use(fault, { path: /^\/v1\/acl\/auth-method/ });
-    const before = room.putRequests().length;
-    const row = await room.restore(input);
-    expect(room.putRequests().length).toBe(before);
-    await room.proxy.clear();
+    await fixture.proxy.use(fault, { path: /^\/v1\/acl\/auth-method/ });
+    const before = fixture.putRequests().length;
+    const row = await fixture.restore(input);
+    expect(fixture.putRequests().length).toBe(before);
+    await fixture.proxy.clear();
     expect(row).toMatchObject({ state: "failed", bytesSent: 0, safetySnapshot: null, authMethods: null });
     expect(row.outcomeText).toMatch(/not today.* Nothing was sent to Consul\.$/);
     expect(await refusal(writeBack(row))).toMatch(/^conflict: No auth methods were saved/);
@@ -123,9 +123,9 @@ describe.skipIf(!isFaulty)("a Consul before 1.7.14, 1.8.10 or 1.9.5, which write
 
 describe.skipIf(isFaulty)("a Consul that writes all auth methods into a snapshot", () => {
   it("restores them itself, and Snapkeep stores none", async () => {
-    const found = await room.preflight();
+    const found = await fixture.preflight();
     expect(found.lines.some(({ name }) => name === "auth_methods")).toBe(false);
-    const row = await room.restore({ preflightId: found.id });
+    const row = await fixture.restore({ preflightId: found.id });
     expect(row).toMatchObject({ state: "succeeded", authMethods: null });
     expect(await live()).toEqual(["a-first", "corp", "kube"]);
   });

@@ -5,38 +5,38 @@ import { fetchArchive } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
 import { refusal } from "#testing/refusal.ts";
 import { hideTable, refuseWrites } from "#testing/refuse-writes.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 
 // The database can't be written during a restore. Without a restart of Snapkeep, every row still gets its result.
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 /** The offset of the monotonic clock. */
 let skewMs = 0;
 let allow: () => Promise<void> = async () => undefined;
 
 beforeAll(async () => {
   const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skewMs };
-  room = await openRestoreRoom(async () => undefined, { clock });
+  fixture = await openRestoreFixture(async () => undefined, { clock });
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 afterEach(async () => {
   await allow();
   allow = async () => undefined;
-  room.hooks.beforeOpen = async () => undefined;
+  fixture.hooks.beforeOpen = async () => undefined;
 });
 
 const put = { method: "PUT", path: "/v1/snapshot" };
 const get = { method: "GET", path: "/v1/snapshot" };
-const dc1 = () => room.consul.primary.target();
-const cancel = (id: string) => room.snapkeep().execute("restores.cancel", { id });
-const finishWatch = (id: string) => room.snapkeep().execute("restores.finishWatch", { id });
+const dc1 = () => fixture.consul.primary.target();
+const cancel = (id: string) => fixture.snapkeep().execute("restores.cancel", { id });
+const finishWatch = (id: string) => fixture.snapkeep().execute("restores.finishWatch", { id });
 
 async function refuse(act: "INSERT" | "UPDATE", table: string, when?: string): Promise<void> {
-  allow = await refuseWrites(room.snapkeep().dataFolder, {
+  allow = await refuseWrites(fixture.snapkeep().dataFolder, {
     act,
     table,
     ...(when === undefined ? {} : { when }),
@@ -46,7 +46,7 @@ async function refuse(act: "INSERT" | "UPDATE", table: string, when?: string): P
 /** Waits until the log contains this message for a restore a number of times. */
 const logged = (id: string, message: string, times = 1) =>
   waitFor(`the log to say "${message}"`, async () => {
-    const lines = room.snapkeep().logLines.filter((line) => line.includes(message) && line.includes(id));
+    const lines = fixture.snapkeep().logLines.filter((line) => line.includes(message) && line.includes(id));
     return lines.length >= times ? true : null;
   });
 const tryingAgain = "could not be saved; retrying";
@@ -54,38 +54,38 @@ const stepsOf = (row: RestoreDetail) => row.steps.map(({ step, state }) => `${st
 
 describe("while the row can't be written", () => {
   it("an answer of 200 is not lost, and the restore ends as soon as it can", async () => {
-    await room.mark("before-the-200");
-    const input = await room.input();
+    await fixture.mark("before-the-200");
+    const input = await fixture.input();
     await refuse("UPDATE", "Restore", "NEW.phase = 'comparing'");
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     await logged(id, tryingAgain, 2);
-    expect(await room.read(id)).toMatchObject({ state: "running", consulStatus: null, cancellable: false });
+    expect(await fixture.read(id)).toMatchObject({ state: "running", consulStatus: null, cancellable: false });
     expect(await refusal(cancel(id))).toMatch(/^conflict: Data has already been sent/);
     await allow();
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: 200 });
     expect(row.outcomeText).toMatch(/^Consul responded with 200, and a new snapshot/);
-    expect((await room.auditOf(row)).at(-1)).toBe("restore.run ok");
-    expect(await room.markIn("before-the-200")).toBeNull();
-    expect(await refusal(room.input())).toBe("ok");
+    expect((await fixture.auditOf(row)).at(-1)).toBe("restore.run ok");
+    expect(await fixture.markIn("before-the-200")).toBeNull();
+    expect(await refusal(fixture.input())).toBe("ok");
   });
 
   it("the comparison, the result and the end of monitoring are written as soon as possible", async () => {
-    const input = await room.input();
+    const input = await fixture.input();
     await refuse("UPDATE", "Restore", "NEW.verdict IS NOT NULL AND OLD.verdict IS NULL");
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     await logged(id, tryingAgain);
     await allow();
     await refuse("UPDATE", "Restore", "NEW.state = 'succeeded' AND OLD.state = 'running'");
     await logged(id, tryingAgain, 3);
-    expect(await room.read(id)).toMatchObject({ state: "running", phase: "comparing" });
+    expect(await fixture.read(id)).toMatchObject({ state: "running", phase: "comparing" });
     await allow();
-    expect(await room.ended(id)).toMatchObject({ state: "succeeded", phase: "watching" });
+    expect(await fixture.ended(id)).toMatchObject({ state: "succeeded", phase: "watching" });
     await refuse("UPDATE", "Restore", "NEW.phase = 'done'");
     const finished = finishWatch(id);
-    const before = room.snapkeep().logLines.length;
+    const before = fixture.snapkeep().logLines.length;
     await waitFor("the end of the watch to be refused", async () =>
-      room
+      fixture
         .snapkeep()
         .logLines.slice(before)
         .some((line) => line.includes(tryingAgain))
@@ -94,49 +94,49 @@ describe("while the row can't be written", () => {
     );
     await allow();
     await finished;
-    expect(await room.read(id)).toMatchObject({ state: "succeeded", phase: "done" });
+    expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done" });
   });
 
   it("no data is sent to Consul, and the restore doesn't claim it was", async () => {
-    await room.mark("kept");
-    const input = await room.input();
+    await fixture.mark("kept");
+    const input = await fixture.input();
     await refuse("UPDATE", "Restore", "NEW.firstByteSentAt IS NOT NULL AND OLD.firstByteSentAt IS NULL");
-    const row = await room.ended(await room.begin(input));
+    const row = await fixture.ended(await fixture.begin(input));
     expect(row).toMatchObject({ state: "failed", bytesSent: 0, consulStatus: null, verdict: null });
     expect(row.outcomeText).toBe("Snapkeep can't write to its database. Nothing was sent to Consul.");
     expect(stepsOf(row)).toContain("sent failed");
-    expect(room.putRequests().reduce((sum, { requestBodyBytes }) => sum + requestBodyBytes, 0)).toBe(0);
-    expect(await room.markIn("kept")).toBe("after the snapshot");
+    expect(fixture.putRequests().reduce((sum, { requestBodyBytes }) => sum + requestBodyBytes, 0)).toBe(0);
+    expect(await fixture.markIn("kept")).toBe("after the snapshot");
   });
 
   it("a cancelled restore waits with its end, too", async () => {
-    const input = await room.input();
+    const input = await fixture.input();
     const { held, release } = holdOpening();
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     await held;
     await refuse("UPDATE", "Restore", "NEW.state = 'cancelled'");
     const cancelled = cancel(id);
     release();
     await logged(id, tryingAgain, 2);
-    expect(await room.read(id)).toMatchObject({ state: "running" });
+    expect(await fixture.read(id)).toMatchObject({ state: "running" });
     await allow();
     await cancelled;
-    expect(await room.read(id)).toMatchObject({
+    expect(await fixture.read(id)).toMatchObject({
       state: "cancelled",
       outcomeText: "Cancelled by ada. Nothing was sent to Consul.",
     });
   });
 
   it("a stop does not wait for it, and the next start says how it ended", async () => {
-    const input = await room.input();
+    const input = await fixture.input();
     const { held, release } = holdOpening();
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     await held;
     await refuse("UPDATE", "Restore", "NEW.state = 'cancelled'");
-    const again = room.startAgain(() => allow());
+    const again = fixture.startAgain(() => allow());
     release();
     await again;
-    expect(await room.read(id)).toMatchObject({
+    expect(await fixture.read(id)).toMatchObject({
       state: "failed",
       outcomeText: "Snapkeep stopped before anything was sent to Consul. Nothing was replaced.",
     });
@@ -153,7 +153,7 @@ function holdOpening() {
   const held = new Promise<void>((resolve) => {
     arrive = resolve;
   });
-  room.hooks.beforeOpen = async () => {
+  fixture.hooks.beforeOpen = async () => {
     arrive();
     await released;
   };
@@ -164,15 +164,15 @@ describe("steps and lines that can't be written", () => {
   it.each(["INSERT", "UPDATE"] as const)(
     "change nothing (%s), and are there in their order once they can",
     async (act) => {
-      const input = await room.input();
+      const input = await fixture.input();
       await refuse(act, "RestoreEvent");
-      const row = await room.ended(await room.begin(input));
+      const row = await fixture.ended(await fixture.begin(input));
       expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: 200 });
       expect(row.outcomeText).toMatch(/^Consul responded with 200, and /);
       expect(stepsOf(row).filter((step) => !step.endsWith("running"))).toEqual([]);
       await allow();
       await finishWatch(row.id);
-      const after = await room.read(row.id);
+      const after = await fixture.read(row.id);
       expect(stepsOf(after)).toEqual([
         "preflight done",
         "safety done",
@@ -190,53 +190,53 @@ describe("steps and lines that can't be written", () => {
 
 describe("a run that broke off on a fault of Snapkeep's own", () => {
   it("is taken up again in this process, with the tokens that were typed for it", async () => {
-    await room.mark("before-the-fault");
-    const token = room.consul.managementToken ?? "";
-    const cluster = { name: `without-a-token-${randomUUID()}`, addresses: [room.proxy.address], token: "" };
-    const { id: clusterId } = await room.snapkeep().execute("clusters.create", cluster);
-    const input = await room.input({ clusterId, token });
-    const held = await room.proxy.hold("answer", put);
-    const id = await room.begin({ ...input, tokenAfter: token });
+    await fixture.mark("before-the-fault");
+    const token = fixture.consul.managementToken ?? "";
+    const cluster = { name: `without-a-token-${randomUUID()}`, addresses: [fixture.proxy.address], token: "" };
+    const { id: clusterId } = await fixture.snapkeep().execute("clusters.create", cluster);
+    const input = await fixture.input({ clusterId, token });
+    const held = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin({ ...input, tokenAfter: token });
     await held.reached;
-    allow = await hideTable(room.snapkeep().dataFolder, "Snapshot");
+    allow = await hideTable(fixture.snapkeep().dataFolder, "Snapshot");
     held.release();
     await logged(id, "restore interrupted; resuming", 2);
     await allow();
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: 200 });
     expect(row.log.map(({ text }) => text)).toContain("interrupted: internal error, comparing the data");
-    expect(await room.auditOf(row)).toEqual([
+    expect(await fixture.auditOf(row)).toEqual([
       "restore.run intent",
       "snapshot.take intent",
       "snapshot.take ok",
       "restore.run ok",
     ]);
-    expect(await room.markIn("before-the-fault")).toBeNull();
+    expect(await fixture.markIn("before-the-fault")).toBeNull();
   });
 });
 
 describe("a Consul that accepts the request and never responds", () => {
   it("is not waited for beyond the time of the looks, and others are let in", async () => {
-    const input = await room.inputWithoutSafety();
-    await room.proxy.use({ kind: "delay-first-byte", delayMs: 3_600_000 }, get);
-    const id = await room.begin(input);
-    const seen = room.proxy.requests.length;
+    const input = await fixture.inputWithoutSafety();
+    await fixture.proxy.use({ kind: "delay-first-byte", delayMs: 3_600_000 }, get);
+    const id = await fixture.begin(input);
+    const seen = fixture.proxy.requests.length;
     await waitFor("the look to hang", async () =>
-      room.proxy.requests
+      fixture.proxy.requests
         .slice(seen)
         .some(({ method, url }) => method === "GET" && url.startsWith("/v1/snapshot"))
         ? true
         : null,
     );
     skewMs += 11 * 60_000;
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "unknown", consulStatus: 200, verdict: null, canCheckAgain: true });
     expect(row.outcomeText).toBe(
       "Consul responded with 200, but dc1 could not be compared with the snapshot: The comparison timed out before Consul sent a complete response. Compare again as soon as it responds.",
     );
     expect(stepsOf(row)).toContain("watch skipped");
-    await room.proxy.clear();
-    expect((await room.preflight()).lines.filter(({ result }) => result === "block")).toEqual([]);
+    await fixture.proxy.clear();
+    expect((await fixture.preflight()).lines.filter(({ result }) => result === "block")).toEqual([]);
   });
 });
 
@@ -245,16 +245,16 @@ describe("the steps token and watch", () => {
   const textOf = (row: RestoreDetail, step: string) => row.steps.find((each) => each.step === step)?.text;
 
   it("show the missing token and the one used, and that monitoring runs once", async () => {
-    const input = await room.input({ token: await newToken("of-later") });
-    const row = await room.restore({ ...input, tokenAfter: room.consul.managementToken ?? "" });
+    const input = await fixture.input({ token: await newToken("of-later") });
+    const row = await fixture.restore({ ...input, tokenAfter: fixture.consul.managementToken ?? "" });
     expect(row).toMatchObject({ state: "succeeded", phase: "watching" });
     expect(stepsOf(row).slice(-3)).toEqual(["compared done", "token done", "watch running"]);
     expect(textOf(row, "token")).toMatch(
       /^Accessor \w{4}…\w{4} no longer exists\. Snapkeep used the token entered for this restore: accessor \w{4}…\w{4}\.$/,
     );
-    await room.startAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "8000" });
+    await fixture.startAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "8000" });
     const after = await waitFor("the watch to end", async () => {
-      const found = await room.read(row.id);
+      const found = await fixture.read(row.id);
       return found.phase === "done" ? found : null;
     });
     expect(stepsOf(after).filter((step) => step.startsWith("watch"))).toEqual(["watch done"]);
@@ -262,20 +262,20 @@ describe("the steps token and watch", () => {
   });
 
   it("say that no token works any more", async () => {
-    const cluster = { name: `has-no-token-${randomUUID()}`, addresses: [room.proxy.address], token: "" };
-    const { id: clusterId } = await room.snapkeep().execute("clusters.create", cluster);
+    const cluster = { name: `has-no-token-${randomUUID()}`, addresses: [fixture.proxy.address], token: "" };
+    const { id: clusterId } = await fixture.snapkeep().execute("clusters.create", cluster);
     // An uploaded archive, so that Snapkeep has no token of its own in it.
     const dc = { clusterId, datacenter: "dc1" };
-    const snapshotId = await uploadArchive(room.snapkeep(), await fetchArchive(dc1()), dc);
-    await room.snapkeep().waitForSnapshot(snapshotId);
-    const input = await room.input({ clusterId, snapshotId, token: await newToken("the-only-one") });
-    const id = await room.begin(input);
+    const snapshotId = await uploadArchive(fixture.snapkeep(), await fetchArchive(dc1()), dc);
+    await fixture.snapkeep().waitForSnapshot(snapshotId);
+    const input = await fixture.input({ clusterId, snapshotId, token: await newToken("the-only-one") });
+    const id = await fixture.begin(input);
     await waitFor("the look to be denied", async () => {
-      const { log } = await room.read(id);
+      const { log } = await fixture.read(id);
       return log.some(({ text }) => /denied|not found/i.test(text)) ? true : null;
     });
     skewMs += 60_000;
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "unknown", consulStatus: 200 });
     expect(stepsOf(row).slice(-3)).toEqual(["compared done", "token failed", "watch skipped"]);
     expect(textOf(row, "token")).toMatch(/^Consul rejects all tokens that Snapkeep has: /);

@@ -1,24 +1,24 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { askConsul } from "#testing/consul-http.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async () => undefined);
+  fixture = await openRestoreFixture(async () => undefined);
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 const put = { method: "PUT", path: "/v1/snapshot" };
 
 /** A restore that another server answered with 200 and that Consul hasn't received. */
 async function beginUnknown(): Promise<string> {
-  await room.mark("before");
-  await room.proxy.use({ kind: "answer-at-once", status: 200, text: "" }, put);
-  const row = await room.restore();
+  await fixture.mark("before");
+  await fixture.proxy.use({ kind: "answer-at-once", status: 200, text: "" }, put);
+  const row = await fixture.restore();
   expect(row).toMatchObject({
     state: "unknown",
     consulStatus: 200,
@@ -29,13 +29,13 @@ async function beginUnknown(): Promise<string> {
 }
 
 const checkAgain = async (id: string) => {
-  await room.snapkeep().execute("restores.checkAgain", { id });
-  return room.ended(id);
+  await fixture.snapkeep().execute("restores.checkAgain", { id });
+  return fixture.ended(id);
 };
 
 /** The audit entries of repeated comparisons, with their details. */
 async function checksOf(id: string): Promise<string[]> {
-  const rows = await room.snapkeep().auditRows();
+  const rows = await fixture.snapkeep().auditRows();
   const own = rows.filter(({ action, targetId }) => action === "restore.check" && targetId === id);
   return own.map(({ outcome }) => outcome);
 }
@@ -43,12 +43,12 @@ async function checksOf(id: string): Promise<string[]> {
 it("an unknown result becomes a success if a later comparison finds the snapshot, and monitoring starts", async () => {
   const id = await beginUnknown();
   // The delayed request reaches Consul later.
-  const archive = readFileSync(room.snapkeep().archivePath(room.snapshotId));
-  expect(await askConsul(room.consul.primary.target(), "PUT", "/v1/snapshot", archive)).toMatchObject({
+  const archive = readFileSync(fixture.snapkeep().archivePath(fixture.snapshotId));
+  expect(await askConsul(fixture.consul.primary.target(), "PUT", "/v1/snapshot", archive)).toMatchObject({
     status: 200,
   });
   await waitFor("Consul to lead itself anew", async () =>
-    (await room.markIn("before")) === null ? true : null,
+    (await fixture.markIn("before")) === null ? true : null,
   );
   const row = await checkAgain(id);
   expect(row).toMatchObject({
@@ -63,7 +63,7 @@ it("an unknown result becomes a success if a later comparison finds the snapshot
   );
   expect(await checksOf(id)).toEqual(["intent", "ok"]);
   // The original result of the restore stays in the log.
-  expect((await room.auditOf(row)).filter((each) => each.startsWith("restore.run"))).toEqual([
+  expect((await fixture.auditOf(row)).filter((each) => each.startsWith("restore.run"))).toEqual([
     "restore.run intent",
     "restore.run unknown",
   ]);
@@ -73,5 +73,5 @@ it("an unchanged unknown result stays unknown, and can be checked again", async 
   const id = await beginUnknown();
   expect(await checkAgain(id)).toMatchObject({ state: "unknown", verdict: "safety", canCheckAgain: true });
   expect(await checksOf(id)).toEqual(["intent", "unknown"]);
-  expect(await room.markIn("before")).toBe("after the snapshot");
+  expect(await fixture.markIn("before")).toBe("after the snapshot");
 });

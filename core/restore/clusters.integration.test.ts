@@ -6,7 +6,7 @@ import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type SeededWorld, seedWorld } from "#testing/consul-seed-world.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { quickRestores } from "#testing/restore-room.ts";
+import { quickRestores } from "#testing/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";

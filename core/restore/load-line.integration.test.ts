@@ -3,7 +3,7 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { writeArchive } from "#testing/archive-writer.ts";
 import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul-agent.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { endedPreflight, restoreWords } from "#testing/restore-room.ts";
+import { endedPreflight, restoreWords } from "#testing/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

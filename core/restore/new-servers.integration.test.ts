@@ -10,7 +10,7 @@ import {
   nodeNames,
   oldAddress,
 } from "#testing/rebuilt-cluster.ts";
-import { quickRestores, restoreWords } from "#testing/restore-room.ts";
+import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
 import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight } from "./contract.ts";

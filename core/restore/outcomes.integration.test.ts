@@ -1,18 +1,18 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async () => undefined);
+  fixture = await openRestoreFixture(async () => undefined);
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 afterEach(() => {
-  room.hooks.beforeOpen = async () => undefined;
+  fixture.hooks.beforeOpen = async () => undefined;
 });
 
 const put = { method: "PUT", path: "/v1/snapshot" };
@@ -20,7 +20,7 @@ const put = { method: "PUT", path: "/v1/snapshot" };
 /** A name of its own: where a test runs once more, the cluster of its first run is still there. */
 const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 
-const cancel = (id: string) => room.snapkeep().execute("restores.cancel", { id });
+const cancel = (id: string) => fixture.snapkeep().execute("restores.cancel", { id });
 
 /** Lets the archive be opened `times` times, and blocks the next time. */
 function holdAfter(times: number) {
@@ -33,7 +33,7 @@ function holdAfter(times: number) {
   const held = new Promise<void>((resolve) => {
     arrive = resolve;
   });
-  room.hooks.beforeOpen = async () => {
+  fixture.hooks.beforeOpen = async () => {
     opens += 1;
     if (opens <= times) return;
     arrive();
@@ -44,10 +44,10 @@ function holdAfter(times: number) {
 
 describe("an outcome that got lost is found out by comparing", () => {
   it("a 500 after Consul has replaced everything: replaced", async () => {
-    await room.mark("before-500");
+    await fixture.mark("before-500");
     const text = "timed out waiting for re-run of leader actions";
-    await room.proxy.use({ kind: "answer-after-upload", status: 500, text }, put);
-    const row = await room.restore();
+    await fixture.proxy.use({ kind: "answer-after-upload", status: 500, text }, put);
+    const row = await fixture.restore();
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: 500 });
     expect(row.outcomeText).toMatch(
       /^Consul responded with 500, and a new snapshot confirms that dc1 has the restored data: /,
@@ -55,61 +55,61 @@ describe("an outcome that got lost is found out by comparing", () => {
     expect(row.log.map((line) => line.text)).toContain(
       "Consul responded with 500: timed out waiting for re-run of leader actions. Part of the archive had been sent, and Consul can send this response even after it has replaced the data.",
     );
-    expect((await room.auditOf(row)).at(-1)).toBe("restore.run ok");
-    expect(await room.markIn("before-500")).toBeNull();
+    expect((await fixture.auditOf(row)).at(-1)).toBe("restore.run ok");
+    expect(await fixture.markIn("before-500")).toBeNull();
   });
 
   it("a 500 that is answered at once, with nothing replaced: not replaced", async () => {
-    await room.mark("before-refusal");
-    await room.proxy.use({ kind: "answer-at-once", status: 500, text: "disk is gone" }, put);
-    const row = await room.restore();
+    await fixture.mark("before-refusal");
+    await fixture.proxy.use({ kind: "answer-at-once", status: 500, text: "disk is gone" }, put);
+    const row = await fixture.restore();
     expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: 500 });
     expect(row.outcomeText).toMatch(
       /^Consul responded with 500\. Two comparisons show that dc1 still has its previous data\. Nothing was replaced\.$/,
     );
-    expect(await room.markIn("before-refusal")).toBe("after the snapshot");
+    expect(await fixture.markIn("before-refusal")).toBe("after the snapshot");
   });
 
   it("a connection that is cut after the last byte, while Consul replaces everything: replaced", async () => {
-    await room.mark("before-cut");
-    await room.proxy.use({ kind: "cut-request", when: "after-body" }, put);
-    const row = await room.restore();
+    await fixture.mark("before-cut");
+    await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, put);
+    const row = await fixture.restore();
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: null });
     expect(row.outcomeText).toMatch(
       /^Consul's response was lost, and a new snapshot confirms that dc1 has the restored data/,
     );
-    expect(await room.markIn("before-cut")).toBeNull();
+    expect(await fixture.markIn("before-cut")).toBeNull();
   });
 
   it.each([1, 200, 2_000])("a connection that is cut after %i bytes: not replaced", async (afterBytes) => {
-    await room.mark("kept-by-the-cut");
-    await room.proxy.use({ kind: "cut-request", when: { afterBytes } }, put);
-    const row = await room.restore();
+    await fixture.mark("kept-by-the-cut");
+    await fixture.proxy.use({ kind: "cut-request", when: { afterBytes } }, put);
+    const row = await fixture.restore();
     expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: null });
     expect(row.outcomeText).toBe(
       "Consul's response was lost. Two comparisons show that dc1 still has its previous data. Nothing was replaced.",
     );
-    expect(await room.markIn("kept-by-the-cut")).toBe("after the snapshot");
+    expect(await fixture.markIn("kept-by-the-cut")).toBe("after the snapshot");
   });
 
   it("a connection closed before any byte was read: not replaced", async () => {
-    await room.mark("kept");
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, put);
-    expect(await room.restore()).toMatchObject({ state: "failed", verdict: "safety" });
-    expect(await room.markIn("kept")).toBe("after the snapshot");
+    await fixture.mark("kept");
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, put);
+    expect(await fixture.restore()).toMatchObject({ state: "failed", verdict: "safety" });
+    expect(await fixture.markIn("kept")).toBe("after the snapshot");
   });
 
   it("while it isn't found out, nothing is claimed; a later look settles it", async () => {
-    await room.mark("before-silence");
-    const input = await room.inputWithoutSafety();
-    await room.proxy.use({ kind: "cut-request", when: "after-body" }, put);
-    await room.proxy.use(
+    await fixture.mark("before-silence");
+    const input = await fixture.inputWithoutSafety();
+    await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, put);
+    await fixture.proxy.use(
       { kind: "answer-at-once", status: 500, text: "not now" },
       { method: "GET", path: "/v1/snapshot" },
     );
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     const looking = await waitFor("the look to fail", async () => {
-      const row = await room.read(id);
+      const row = await fixture.read(id);
       return row.log.some(({ text }) => /not now/.test(text)) ? row : null;
     });
     expect(looking).toMatchObject({
@@ -118,88 +118,88 @@ describe("an outcome that got lost is found out by comparing", () => {
       verdict: null,
       canReturn: false,
     });
-    await room.proxy.clear();
-    expect(await room.ended(id)).toMatchObject({ state: "succeeded", verdict: "snapshot" });
+    await fixture.proxy.clear();
+    expect(await fixture.ended(id)).toMatchObject({ state: "succeeded", verdict: "snapshot" });
   });
 
   it.each([
     [500, "No path to datacenter"],
     [403, "ACL not found"],
   ])("a %i with words of a refusal after Consul has replaced everything: replaced", async (status, text) => {
-    await room.mark("before-refusal");
-    await room.proxy.use({ kind: "answer-after-upload", status, text }, put);
-    expect(await room.restore()).toMatchObject({
+    await fixture.mark("before-refusal");
+    await fixture.proxy.use({ kind: "answer-after-upload", status, text }, put);
+    expect(await fixture.restore()).toMatchObject({
       state: "succeeded",
       verdict: "snapshot",
       consulStatus: status,
     });
-    expect(await room.markIn("before-refusal")).toBeNull();
+    expect(await fixture.markIn("before-refusal")).toBeNull();
   });
 
   it("without anything to compare with but the snapshot, a lost answer is never a success by guess", async () => {
-    await room.mark("kept-by-the-cut");
-    const input = await room.inputWithoutSafety();
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, put);
+    await fixture.mark("kept-by-the-cut");
+    const input = await fixture.inputWithoutSafety();
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, put);
     // Neither of the two, or the snapshot and something newer: that depends on how old the servers' own index was.
-    expect(await room.restore(input)).toMatchObject({ state: "unknown" });
-    expect(await room.markIn("kept-by-the-cut")).toBe("after the snapshot");
+    expect(await fixture.restore(input)).toMatchObject({ state: "unknown" });
+    expect(await fixture.markIn("kept-by-the-cut")).toBe("after the snapshot");
   });
 
   it("an unknown outcome can't be checked again after another restore there", async () => {
-    const { id } = await room.restore(await room.inputWithoutSafety());
-    const input = await room.inputWithoutSafety();
-    await room.proxy.use({ kind: "cut-request", when: "before-body" }, put);
-    await room.mark("open");
-    const open = await room.restore(input);
+    const { id } = await fixture.restore(await fixture.inputWithoutSafety());
+    const input = await fixture.inputWithoutSafety();
+    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, put);
+    await fixture.mark("open");
+    const open = await fixture.restore(input);
     expect(open.outcomeText).toMatch(
       /^Consul's response was lost\. dc1 (doesn't match|has) the restored data .*Check the datacenter/,
     );
     expect(open).toMatchObject({ state: "unknown", canCheckAgain: true });
-    await room.proxy.clear();
-    expect(await room.restore()).toMatchObject({ state: "succeeded" });
-    expect(await room.read(open.id)).toMatchObject({ state: "unknown", canCheckAgain: false });
+    await fixture.proxy.clear();
+    expect(await fixture.restore()).toMatchObject({ state: "succeeded" });
+    expect(await fixture.read(open.id)).toMatchObject({ state: "unknown", canCheckAgain: false });
     for (const one of [open.id, id])
-      expect(await refusal(room.snapkeep().execute("restores.checkAgain", { id: one }))).toMatch(
+      expect(await refusal(fixture.snapkeep().execute("restores.checkAgain", { id: one }))).toMatch(
         /^conflict: /,
       );
   });
 
   it("and no second address is tried once data was sent", async () => {
-    const addresses = [room.proxy.address, `${room.proxy.address}/`];
-    const input = { name: named("twice"), addresses, token: room.consul.managementToken ?? "" };
-    const { id } = await room.snapkeep().execute("clusters.create", input);
-    await room.proxy.use({ kind: "cut-request", when: "after-body" }, put);
-    expect((await room.restore({ clusterId: id })).state).toBe("succeeded");
-    expect(room.putRequests()).toHaveLength(1);
+    const addresses = [fixture.proxy.address, `${fixture.proxy.address}/`];
+    const input = { name: named("twice"), addresses, token: fixture.consul.managementToken ?? "" };
+    const { id } = await fixture.snapkeep().execute("clusters.create", input);
+    await fixture.proxy.use({ kind: "cut-request", when: "after-body" }, put);
+    expect((await fixture.restore({ clusterId: id })).state).toBe("succeeded");
+    expect(fixture.putRequests()).toHaveLength(1);
   });
 });
 
 describe("objects that a restore needs can't be changed before its end", () => {
   it("its cluster's connection, its archive and its safety snapshot", async () => {
-    const addresses = [room.proxy.address];
-    const cluster = { name: named("held"), addresses, token: room.consul.managementToken ?? "" };
-    const { id: held } = await room.snapkeep().execute("clusters.create", cluster);
-    const input = await room.input({ clusterId: held });
-    const answer = await room.proxy.hold("answer", put);
-    const id = await room.begin(input);
+    const addresses = [fixture.proxy.address];
+    const cluster = { name: named("held"), addresses, token: fixture.consul.managementToken ?? "" };
+    const { id: held } = await fixture.snapkeep().execute("clusters.create", cluster);
+    const input = await fixture.input({ clusterId: held });
+    const answer = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin(input);
     const edit = () =>
-      room.snapkeep().execute("clusters.update", { ...cluster, id: held, name: named("renamed") });
+      fixture.snapkeep().execute("clusters.update", { ...cluster, id: held, name: named("renamed") });
     expect(await refusal(edit())).toBe(
       "conflict: A restore is running in this cluster. Wait until it finishes before you change the cluster.",
     );
-    expect(await refusal(room.snapkeep().execute("clusters.remove", { id: held }))).toMatch(/^conflict: /);
-    const forget = (snapshotId: string) => room.snapkeep().execute("snapshots.delete", { id: snapshotId });
-    expect(await refusal(forget(room.snapshotId))).toBe(
+    expect(await refusal(fixture.snapkeep().execute("clusters.remove", { id: held }))).toMatch(/^conflict: /);
+    const forget = (snapshotId: string) => fixture.snapkeep().execute("snapshots.delete", { id: snapshotId });
+    expect(await refusal(forget(fixture.snapshotId))).toBe(
       `conflict: This snapshot is the source of restore ${id}, which hasn't finished yet.`,
     );
     answer.release();
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     const safety = row.safetySnapshot?.id ?? "";
-    const unpin = () => room.snapkeep().execute("snapshots.pin", { id: safety, pinned: false });
+    const unpin = () => fixture.snapkeep().execute("snapshots.pin", { id: safety, pinned: false });
     expect(await refusal(unpin())).toBe(
       `conflict: This snapshot is the safety snapshot of restore ${id}, which hasn't finished yet.`,
     );
-    await room.snapkeep().execute("restores.finishWatch", { id });
+    await fixture.snapkeep().execute("restores.finishWatch", { id });
     expect(await refusal(unpin())).toBe("ok");
     expect(await refusal(edit())).toBe("ok");
   });
@@ -207,18 +207,18 @@ describe("objects that a restore needs can't be changed before its end", () => {
   it("a preflight is invalid after a change of its cluster, or a restore there", async () => {
     const cluster = {
       name: named("edited"),
-      addresses: [room.proxy.address],
-      token: room.consul.managementToken ?? "",
+      addresses: [fixture.proxy.address],
+      token: fixture.consul.managementToken ?? "",
     };
-    const { id } = await room.snapkeep().execute("clusters.create", cluster);
-    const input = await room.input({ clusterId: id });
-    await room.snapkeep().execute("clusters.update", { ...cluster, id, objectiveMinutes: 60 });
-    expect(await refusal(room.begin(input))).toBe(
+    const { id } = await fixture.snapkeep().execute("clusters.create", cluster);
+    const input = await fixture.input({ clusterId: id });
+    await fixture.snapkeep().execute("clusters.update", { ...cluster, id, objectiveMinutes: 60 });
+    expect(await refusal(fixture.begin(input))).toBe(
       "conflict: The cluster settings have changed since the preflight. Run the checks again.",
     );
-    const again = await room.input({ clusterId: id });
-    expect(await room.restore(again)).toMatchObject({ state: "succeeded" });
-    expect(await refusal(room.begin(again))).toBe(
+    const again = await fixture.input({ clusterId: id });
+    expect(await fixture.restore(again)).toMatchObject({ state: "succeeded" });
+    expect(await refusal(fixture.begin(again))).toBe(
       "conflict: dc1 has been restored since the preflight. Run the checks again.",
     );
   });
@@ -226,81 +226,81 @@ describe("objects that a restore needs can't be changed before its end", () => {
 
 describe("while a restore runs", () => {
   it("it can be cancelled until the first byte is sent, and another one for the datacenter waits", async () => {
-    await room.mark("cancelled");
-    const input = await room.input();
+    await fixture.mark("cancelled");
+    const input = await fixture.input();
     // The archive is read twice: for its checksum during the safety snapshot, and for the upload.
     for (const [times, phase] of ["safety", "sending"].entries()) {
       const { held, release } = holdAfter(times);
-      const id = await room.begin(input);
+      const id = await fixture.begin(input);
       await held;
-      expect(await room.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
-      expect(await refusal(room.begin(input))).toBe(
+      expect(await fixture.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
+      expect(await refusal(fixture.begin(input))).toBe(
         "conflict: Another restore of dc1 is running. Wait until it finishes.",
       );
       const cancelled = cancel(id);
       release();
       await cancelled;
-      const row = await room.read(id);
+      const row = await fixture.read(id);
       expect(row).toMatchObject({ state: "cancelled", bytesSent: 0, consulStatus: null });
       expect(row.outcomeText).toBe("Cancelled by ada. Nothing was sent to Consul.");
-      expect((await room.auditOf(row)).at(-1)).toBe("restore.run failed");
+      expect((await fixture.auditOf(row)).at(-1)).toBe("restore.run failed");
       expect(await refusal(cancel(id))).toBe("conflict: This restore has already finished.");
     }
-    expect(await room.markIn("cancelled")).toBe("after the snapshot");
+    expect(await fixture.markIn("cancelled")).toBe("after the snapshot");
   });
 
   it("a cancel while the safety snapshot is taken ends that, too", async () => {
-    await room.mark("cancelled");
-    const input = await room.input();
-    await room.proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
-    const id = await room.begin(input);
+    await fixture.mark("cancelled");
+    const input = await fixture.input();
+    await fixture.proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
+    const id = await fixture.begin(input);
     await waitFor("the safety snapshot", async () => {
-      const row = await room.read(id);
+      const row = await fixture.read(id);
       return row.phase === "safety" && row.safetySnapshot !== null ? row : null;
     });
     await cancel(id);
-    expect(await room.read(id)).toMatchObject({ state: "cancelled", safetySnapshot: { state: "cancelled" } });
-    expect(await room.markIn("cancelled")).toBe("after the snapshot");
+    expect(await fixture.read(id)).toMatchObject({ state: "cancelled", safetySnapshot: { state: "cancelled" } });
+    expect(await fixture.markIn("cancelled")).toBe("after the snapshot");
   });
 
   const allSent = (id: string) =>
-    waitFor("all bytes to go", async () => ((await room.read(id)).phase === "applying" ? true : null));
+    waitFor("all bytes to go", async () => ((await fixture.read(id)).phase === "applying" ? true : null));
 
   it("a cancel after the first byte is refused, and the restore ends as Consul says", async () => {
-    const input = await room.input();
-    const answer = await room.proxy.hold("answer", put);
-    const id = await room.begin(input);
+    const input = await fixture.input();
+    const answer = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin(input);
     await allSent(id);
-    expect(await room.read(id)).toMatchObject({ state: "running", phase: "applying", cancellable: false });
+    expect(await fixture.read(id)).toMatchObject({ state: "running", phase: "applying", cancellable: false });
     expect(await refusal(cancel(id))).toBe(
       "conflict: Data has already been sent to Consul, so the restore can't be cancelled.",
     );
-    expect(await refusal(room.begin(input))).toMatch(
+    expect(await refusal(fixture.begin(input))).toMatch(
       /^conflict: dc1 has been restored since the preflight\. Run the checks again/,
     );
-    expect(await refusal(room.begin())).toMatch(
+    expect(await refusal(fixture.begin())).toMatch(
       /^conflict: Blockers can't be overridden: Another restore is running/,
     );
     answer.release();
-    expect(await room.ended(id)).toMatchObject({ state: "succeeded", consulStatus: 200 });
+    expect(await fixture.ended(id)).toMatchObject({ state: "succeeded", consulStatus: 200 });
   });
 
   it("a stop of Snapkeep waits for Consul's answer, and the next start compares", async () => {
-    const input = await room.input();
-    const answer = await room.proxy.hold("answer", put);
-    const id = await room.begin(input);
+    const input = await fixture.input();
+    const answer = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin(input);
     await allSent(id);
-    const again = room.startAgain();
+    const again = fixture.startAgain();
     // The error proves that the stop has begun; the response is sent afterwards.
     await waitFor("the stop to begin", async () =>
-      (await refusal(room.snapkeep().execute("restores.start", input))).startsWith("stopping: ")
+      (await refusal(fixture.snapkeep().execute("restores.start", input))).startsWith("stopping: ")
         ? true
         : null,
     );
-    expect(await room.read(id)).toMatchObject({ state: "running", phase: "applying" });
+    expect(await fixture.read(id)).toMatchObject({ state: "running", phase: "applying" });
     answer.release();
     await again;
-    expect(await room.ended(id)).toMatchObject({
+    expect(await fixture.ended(id)).toMatchObject({
       state: "succeeded",
       consulStatus: 200,
       verdict: "snapshot",
@@ -308,14 +308,14 @@ describe("while a restore runs", () => {
   });
 
   it("a stop of Snapkeep before the first byte cancels it", async () => {
-    const input = await room.input();
+    const input = await fixture.input();
     const { held, release } = holdAfter(1);
-    const id = await room.begin(input);
+    const id = await fixture.begin(input);
     await held;
-    const again = room.startAgain();
+    const again = fixture.startAgain();
     release();
     await again;
-    const row = await room.read(id);
+    const row = await fixture.read(id);
     expect(row).toMatchObject({ state: "cancelled", bytesSent: 0 });
     expect(row.outcomeText).toBe("Snapkeep stopped. Nothing was sent to Consul.");
   });

@@ -4,13 +4,13 @@ import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import {
   createLookingToken,
   endedPreflight,
-  openRestoreRoom,
-  type RestoreRoom,
-} from "#testing/restore-room.ts";
+  openRestoreFixture,
+  type RestoreFixture,
+} from "#testing/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -18,18 +18,18 @@ import type { Preflight, PreflightName } from "./contract.ts";
 
 const { path: consul, version } = await findConsul({ fetch: true });
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 let typedToken: string;
 beforeAll(async () => {
-  room = await openRestoreRoom(async ({ primary }) => {
+  fixture = await openRestoreFixture(async ({ primary }) => {
     typedToken = await createLookingToken(primary.target(), "typed");
   });
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 const dc = { clusterId, datacenter: "dc1" };
-const dc1 = () => room.consul.primary.target();
+const dc1 = () => fixture.consul.primary.target();
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 
 const lookWith = (snapkeep: TestRuntime, snapshotId: string) =>
@@ -38,8 +38,8 @@ const lookWith = (snapkeep: TestRuntime, snapshotId: string) =>
 describe("the drill", () => {
   let snapkeep: TestRuntime;
   beforeAll(async () => {
-    const { managementToken: token } = room.consul;
-    snapkeep = await startRuntime({ consulAddress: room.proxy.address, token, env: { CONSUL_BIN: consul } });
+    const { managementToken: token } = fixture.consul;
+    snapkeep = await startRuntime({ consulAddress: fixture.proxy.address, token, env: { CONSUL_BIN: consul } });
   });
   afterAll(() => snapkeep?.remove());
 
@@ -98,7 +98,7 @@ describe("a token that may restore and not read operator facts", () => {
   let snapkeep: TestRuntime;
   beforeAll(async () => {
     const token = await createToken(dc1(), "restores-only", 'acl = "write"');
-    snapkeep = await startRuntime({ consulAddress: room.proxy.address, token });
+    snapkeep = await startRuntime({ consulAddress: fixture.proxy.address, token });
   });
   afterAll(() => snapkeep?.remove());
 
@@ -134,8 +134,8 @@ describe("room in the store", () => {
   let archiveBytes: number;
   beforeAll(async () => {
     snapkeep = await startRuntime({
-      consulAddress: room.proxy.address,
-      token: room.consul.managementToken,
+      consulAddress: fixture.proxy.address,
+      token: fixture.consul.managementToken,
       aroundStore: (store) => ({ ...store, freeBytes: async () => freeBytes }),
     });
     const values = Array.from({ length: 20 }, (_, at) => kvsEntry(`big/${at}`, randomBytes(400_000), 12));
@@ -145,13 +145,13 @@ describe("room in the store", () => {
     snapshotId = await uploadArchive(snapkeep, archive, { clusterId, datacenter: "dc2" });
   });
   afterAll(() => snapkeep?.remove());
-  const roomFor = async (bytes: number | null) => {
+  const diskSpaceFor = async (bytes: number | null) => {
     freeBytes = bytes;
     return line(await lookWith(snapkeep, snapshotId), "room");
   };
 
   it("that is too small for the restore warns, even if the target has no snapshots", async () => {
-    expect(await roomFor(reserveBytes + 1_000_000)).toMatchObject({
+    expect(await diskSpaceFor(reserveBytes + 1_000_000)).toMatchObject({
       result: "warning",
       title: "The safety snapshot may not fit on the disk",
       detail: expect.stringMatching(
@@ -161,15 +161,15 @@ describe("room in the store", () => {
   });
 
   it("for the safety snapshot alone warns of the check", async () => {
-    expect(await roomFor(reserveBytes + 1.5 * 1.2 * archiveBytes)).toMatchObject({
+    expect(await diskSpaceFor(reserveBytes + 1.5 * 1.2 * archiveBytes)).toMatchObject({
       result: "warning",
       title: "The verification snapshot may not fit on the disk",
     });
   });
 
   it("for both passes; a store that can't say warns", async () => {
-    expect(await roomFor(reserveBytes + 3 * archiveBytes)).toMatchObject({ result: "pass" });
-    expect(await roomFor(null)).toMatchObject({
+    expect(await diskSpaceFor(reserveBytes + 3 * archiveBytes)).toMatchObject({ result: "pass" });
+    expect(await diskSpaceFor(null)).toMatchObject({
       result: "warning",
       detail: "Could not read the free disk space.",
     });
@@ -177,8 +177,8 @@ describe("room in the store", () => {
 
   it("and a target of which nothing can be read warns, since its safety snapshot has no size yet", async () => {
     const fault = { kind: "answer-at-once", status: 500, text: "no snapshot today" } as const;
-    await room.proxy.use(fault, { method: "GET", path: "/v1/snapshot" });
-    expect(await roomFor(1e12)).toMatchObject({
+    await fixture.proxy.use(fault, { method: "GET", path: "/v1/snapshot" });
+    expect(await diskSpaceFor(1e12)).toMatchObject({
       result: "warning",
       detail: expect.stringMatching(/^The size of the target's data is unknown/),
     });
@@ -188,21 +188,21 @@ describe("room in the store", () => {
 describe("other activity there", () => {
   it("a part that is being recovered blocks, until it has ended", async () => {
     await writeKey(dc1(), "kept", "changed since");
-    const partialRestores = partialRestoreWords(() => room.snapkeep(), room.snapshotId);
+    const partialRestores = partialRestoreWords(() => fixture.snapkeep(), fixture.snapshotId);
     const plan = await partialRestores.plan([{ prefix: "kept" }]);
     expect(plan.state).toBe("planned");
     let goOn: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
       goOn = resolve;
     });
-    await room.proxy.use(
+    await fixture.proxy.use(
       { kind: "at-response-byte", atByte: 0, run: () => held },
       { path: /^\/v1\/txn\?dc=dc1$/, times: 1 },
     );
     const applied = partialRestores.apply(plan.id);
-    const others = async () => line(await room.preflight(), "others");
+    const others = async () => line(await fixture.preflight(), "others");
     await waitFor("the recovery to write", async () =>
-      room.proxy.requests.some(({ url }) => url === "/v1/txn?dc=dc1") ? true : null,
+      fixture.proxy.requests.some(({ url }) => url === "/v1/txn?dc=dc1") ? true : null,
     );
     expect(await others()).toMatchObject({
       result: "block",
@@ -223,21 +223,21 @@ describe("after a restore whose warnings were of agents, Vault and nodes", () =>
       Address: "10.9.9.9",
       Check: { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" },
     });
-    const { id: snapshotId } = await room.snapkeep().take();
+    const { id: snapshotId } = await fixture.snapkeep().take();
     await callConsul(dc1(), "PUT", "/v1/catalog/deregister", { Node: "gone-1" });
     await callConsul(dc1(), "DELETE", "/v1/kv/vault?recurse");
     const later = await createLookingToken(dc1(), "later");
-    const input = await room.input({ snapshotId, token: later, tokenAfter: typedToken });
-    const found = await room.snapkeep().execute("restores.preflight", { id: input.preflightId });
+    const input = await fixture.input({ snapshotId, token: later, tokenAfter: typedToken });
+    const found = await fixture.snapkeep().execute("restores.preflight", { id: input.preflightId });
     const warned = found.lines.filter(({ result }) => result === "warning").map(({ name }) => name);
     expect(warned).toEqual(expect.arrayContaining(["token", "vault", "nodes"]));
-    const row = await room.restore(input);
+    const row = await fixture.restore(input);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     expect(row.nextSteps).toMatchObject([
       { title: "Set the agent tokens again", command: "consul acl set-agent-token agent <token>" },
       { title: "Start Vault again", text: expect.stringMatching(/unseal/), command: null },
     ]);
-    const kept = await room.snapkeep().execute("restores.get", { id: row.id });
+    const kept = await fixture.snapkeep().execute("restores.get", { id: row.id });
     expect(kept.nextSteps).toEqual(row.nextSteps);
   });
 });

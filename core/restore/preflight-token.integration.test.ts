@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 
 const secretId = "5ec2e7ad-0000-4000-8000-000000000001";
 const looking = 'acl = "write" operator = "read" node_prefix "" { policy = "read" }';
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 beforeAll(async () => {
-  room = await openRestoreRoom(async ({ primary }) => {
+  fixture = await openRestoreFixture(async ({ primary }) => {
     await callConsul(primary.target(), "PUT", "/v1/acl/policy", { Name: "looking", Rules: looking });
     await callConsul(
       primary.target(),
@@ -19,9 +19,9 @@ beforeAll(async () => {
     );
   });
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
-const dc1 = () => room.consul.primary.target();
+const dc1 = () => fixture.consul.primary.target();
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 const tokenAs = (accessorId: string) => ({
   AccessorID: accessorId,
@@ -31,20 +31,20 @@ const tokenAs = (accessorId: string) => ({
 
 describe("the token of a restore", () => {
   it("continues to work if the snapshot has its secret under another accessor", async () => {
-    expect(line(await room.preflight({ token: secretId }), "token")).toMatchObject({
+    expect(line(await fixture.preflight({ token: secretId }), "token")).toMatchObject({
       result: "pass",
       title: "The current token is in the snapshot",
     });
     await callConsul(dc1(), "DELETE", "/v1/acl/token/00000000-0000-4000-8000-00000000000a");
     await callConsul(dc1(), "PUT", "/v1/acl/token", tokenAs("00000000-0000-4000-8000-00000000000b"));
-    const found = await room.preflight({ token: secretId });
+    const found = await fixture.preflight({ token: secretId });
     expect(line(found, "token")).toMatchObject({
       result: "pass",
       title: "The current token keeps working",
       detail: expect.stringMatching(/0000…000a instead of 0000…000b$/),
     });
     expect(JSON.stringify(found)).not.toContain(secretId);
-    expect(room.snapkeep().logLines.join("")).not.toContain(secretId);
+    expect(fixture.snapkeep().logLines.join("")).not.toContain(secretId);
   });
 
   it("is checked in the target datacenter", async () => {
@@ -56,20 +56,20 @@ describe("the token of a restore", () => {
     const { SecretID: token } = await callConsul<{ SecretID: string }>(dc1(), "PUT", "/v1/acl/token", {
       Policies: [{ Name: "looking-in-dc1" }],
     });
-    expect(line(await room.preflight({ token }), "token")?.result).toBe("warning");
-    expect(line(await room.preflight({ token, datacenter: "dc2" }), "token")).toMatchObject({
+    expect(line(await fixture.preflight({ token }), "token")?.result).toBe("warning");
+    expect(line(await fixture.preflight({ token, datacenter: "dc2" }), "token")).toMatchObject({
       result: "block",
       title: "The token can't restore snapshots",
     });
   });
 
   it("is asked for where there is none", async () => {
-    const { id } = await room.snapkeep().execute("clusters.create", {
+    const { id } = await fixture.snapkeep().execute("clusters.create", {
       name: "without-token",
       addresses: [dc1().httpAddress],
       token: "",
     });
-    expect(line(await room.preflight({ clusterId: id }), "token")).toMatchObject({
+    expect(line(await fixture.preflight({ clusterId: id }), "token")).toMatchObject({
       result: "block",
       title: "ACL token required",
       detail: "ACLs are enabled in the target, but no token is set.",
@@ -78,7 +78,7 @@ describe("the token of a restore", () => {
 
   it("that can't see a node doesn't count the node as removed", async () => {
     const token = await createToken(dc1(), "blind", 'acl = "write" operator = "read"');
-    expect(line(await room.preflight({ token }), "nodes")).toMatchObject({
+    expect(line(await fixture.preflight({ token }), "nodes")).toMatchObject({
       result: "warning",
       title: "Current members unknown",
       detail: expect.stringMatching(/^The token can't read 1 node in the snapshot: /),

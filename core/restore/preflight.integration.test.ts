@@ -11,9 +11,9 @@ import { refusal } from "#testing/refusal.ts";
 import {
   createLookingToken,
   endedPreflight,
-  openRestoreRoom,
-  type RestoreRoom,
-} from "#testing/restore-room.ts";
+  openRestoreFixture,
+  type RestoreFixture,
+} from "#testing/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -21,29 +21,29 @@ import type { Preflight, PreflightName, StartPreflightInput } from "./contract.t
 
 const { version } = await findConsul({ fetch: true });
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 let typedToken: string;
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async ({ primary }) => {
+  fixture = await openRestoreFixture(async ({ primary }) => {
     typedToken = await createLookingToken(primary.target(), "typed");
   });
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 const dc = { clusterId, datacenter: "dc1" };
-const dc1 = () => room.consul.primary.target();
-const look = (more: Partial<StartPreflightInput> = {}) => room.preflight(more);
+const dc1 = () => fixture.consul.primary.target();
+const look = (more: Partial<StartPreflightInput> = {}) => fixture.preflight(more);
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 const upload = (records: Parameters<typeof writeArchive>[0]) =>
-  uploadArchive(room.snapkeep(), writeArchive(records), dc);
+  uploadArchive(fixture.snapkeep(), writeArchive(records), dc);
 describe("a preflight where nothing is wrong", () => {
   it("passes every check except the age, and shows the changes by type and by name", async () => {
     await writeKey(dc1(), "kept", "changed since");
     await writeKey(dc1(), "new-one", "since");
     await waitFor("autopilot to have looked", async () => {
-      const { datacenters } = await room.snapkeep().execute("clusters.datacenters", {});
+      const { datacenters } = await fixture.snapkeep().execute("clusters.datacenters", {});
       return datacenters.find(({ datacenter }) => datacenter === "dc1")?.serversHealthy === 1 ? true : null;
     });
     const found = await look();
@@ -79,18 +79,18 @@ describe("a preflight where nothing is wrong", () => {
       { label: "kept", change: "reverts", liveBytes: 13, snapshotBytes: 17 },
       { label: "new-one", change: "disappears", liveBytes: 5, snapshotBytes: null },
     ]);
-    const comparison = await room
+    const comparison = await fixture
       .snapkeep()
       .execute("comparisons.get", { id: found.impact?.comparisonId ?? "" });
-    expect(comparison).toMatchObject({ state: "ready", b: { snapshotId: room.snapshotId } });
-    expect(room.putRequests()).toEqual([]);
+    expect(comparison).toMatchObject({ state: "ready", b: { snapshotId: fixture.snapshotId } });
+    expect(fixture.putRequests()).toEqual([]);
   });
 
   it("is recorded in the audit log, and is the same for every user", async () => {
     const found = await look();
-    const rows = (await room.snapkeep().auditRows()).filter(({ targetId }) => targetId === found.id);
+    const rows = (await fixture.snapkeep().auditRows()).filter(({ targetId }) => targetId === found.id);
     expect(rows.at(-1)).toMatchObject({ action: "restore.preflight", outcome: "ok" });
-    const again = await room.snapkeep().execute("restores.preflight", { id: found.id });
+    const again = await fixture.snapkeep().execute("restores.preflight", { id: found.id });
     expect(again.lines).toEqual(found.lines);
     expect(again.impact).toEqual(found.impact);
   });
@@ -98,7 +98,7 @@ describe("a preflight where nothing is wrong", () => {
 
 describe("the archive", () => {
   it("blocks when a byte of it has changed on the disk", async () => {
-    const file = room.snapkeep().archivePath(room.snapshotId);
+    const file = fixture.snapkeep().archivePath(fixture.snapshotId);
     const good = readFileSync(file);
     const bad = Buffer.from(good);
     bad[bad.length >> 1] = (bad[bad.length >> 1] ?? 0) ^ 1;
@@ -185,19 +185,19 @@ describe("the token", () => {
       result: "warning",
       title: "The current token stops working after the restore",
     });
-    const check = (token: string) => room.snapkeep().execute("restores.checkToken", { id: found.id, token });
+    const check = (token: string) => fixture.snapkeep().execute("restores.checkToken", { id: found.id, token });
     expect(await check(later)).toMatchObject({ inSnapshot: false, accessorId: null, isManagement: false });
     expect(await check(typedToken)).toMatchObject({ inSnapshot: true, isManagement: true });
-    const input = await room.input({ preflightId: found.id, token: later });
-    expect(await refusal(room.begin({ ...input, tokenAfter: later }))).toMatch(
+    const input = await fixture.input({ preflightId: found.id, token: later });
+    expect(await refusal(fixture.begin({ ...input, tokenAfter: later }))).toMatch(
       /^invalid_input: This token isn't in the snapshot/,
     );
     // With a token from the snapshot, no manual check is needed.
-    const row = await room.restore({ ...input, tokenAfter: typedToken });
+    const row = await fixture.restore({ ...input, tokenAfter: typedToken });
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     // Only the typed token is gone. The token that Snapkeep has saved is in the snapshot.
     expect(row.nextSteps.map(({ title }) => title)).not.toContain("Update Snapkeep's ACL token");
-    for (const secret of [later, typedToken]) expect(room.snapkeep().logLines.join("")).not.toContain(secret);
+    for (const secret of [later, typedToken]) expect(fixture.snapkeep().logLines.join("")).not.toContain(secret);
   });
 
   it("that may not restore blocks", async () => {
@@ -230,7 +230,7 @@ describe("restored records", () => {
     const other = await startConsulServer({ dev: true });
     const archive = await fetchArchive(other.target());
     await other.stop();
-    const snapshotId = await uploadArchive(room.snapkeep(), archive, dc);
+    const snapshotId = await uploadArchive(fixture.snapkeep(), archive, dc);
     expect(line(await look({ snapshotId }), "same_cluster")).toMatchObject({
       result: "warning",
       detail: expect.stringMatching(/^The snapshot is from a cluster with a different ID\./),
@@ -252,8 +252,8 @@ describe("restored records", () => {
         Address: "10.9.9.9",
         Check: { CheckID: "serfHealth", Name: "Serf Health Status", Status: "passing" },
       });
-      const { id } = await room.snapkeep().take();
-      const { rows } = await room.snapkeep().execute("contents.records", { id, kind: "node" });
+      const { id } = await fixture.snapkeep().take();
+      const { rows } = await fixture.snapkeep().execute("contents.records", { id, kind: "node" });
       return rows.some(({ identity }) => identity === "gone-1") ? id : null;
     });
     await callConsul(dc1(), "PUT", "/v1/catalog/deregister", { Node: "gone-1" });
@@ -277,7 +277,7 @@ describe("restored records", () => {
   });
 
   it("nothing that isn't there already: the age passes", async () => {
-    const { id: snapshotId } = await room.snapkeep().take();
+    const { id: snapshotId } = await fixture.snapkeep().take();
     expect(line(await look({ snapshotId }), "age")).toMatchObject({
       result: "pass",
       detail: "nothing would change",
@@ -287,19 +287,19 @@ describe("restored records", () => {
 
 describe("the target", () => {
   it("that can't be reached blocks, and the archive is verified all the same", async () => {
-    await room.proxy.use({ kind: "refuse-connections" });
+    await fixture.proxy.use({ kind: "refuse-connections" });
     const found = await look();
     expect(found.lines[0]).toMatchObject({ name: "target", result: "block", title: "dc1 is unreachable" });
     expect(line(found, "archive")?.result).toBe("pass");
     expect(found.impact).toBeNull();
-    expect(await refusal(room.begin(await room.input({ preflightId: found.id })))).toBe(
+    expect(await refusal(fixture.begin(await fixture.input({ preflightId: found.id })))).toBe(
       "conflict: Blockers can't be overridden: dc1 is unreachable.",
     );
   });
 
   it("without a possible snapshot: warns that the changes are unknown", async () => {
     const fault = { kind: "answer-at-once", status: 500, text: "disk is full" } as const;
-    await room.proxy.use(fault, { method: "GET", path: "/v1/snapshot" });
+    await fixture.proxy.use(fault, { method: "GET", path: "/v1/snapshot" });
     const found = await look();
     expect(line(found, "impact")).toMatchObject({
       result: "warning",
@@ -309,26 +309,26 @@ describe("the target", () => {
   });
 
   it("in which a restore runs blocks; in which a snapshot is taken warns", async () => {
-    const input = await room.input();
-    const answer = await room.proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
-    const id = await room.begin(input);
+    const input = await fixture.input();
+    const answer = await fixture.proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
+    const id = await fixture.begin(input);
     expect(line(await look(), "others")).toMatchObject({
       result: "block",
       title: "Another restore is running",
     });
     answer.release();
-    await room.ended(id);
-    await room.proxy.clear();
+    await fixture.ended(id);
+    await fixture.proxy.clear();
     // Lets the preflight read the live state.
-    const held = await room.proxy.hold("answer", { method: "GET", path: "/v1/snapshot", times: 1 });
-    const taking = await room.snapkeep().beginTake();
+    const held = await fixture.proxy.hold("answer", { method: "GET", path: "/v1/snapshot", times: 1 });
+    const taking = await fixture.snapkeep().beginTake();
     await held.reached;
     expect(line(await look(), "others")).toMatchObject({
       result: "warning",
       title: "A snapshot is being taken",
     });
     held.release();
-    await room.snapkeep().waitForSnapshot(taking);
+    await fixture.snapkeep().waitForSnapshot(taking);
   });
 });
 
@@ -393,16 +393,16 @@ describe("a restore is bound to its preflight", () => {
   it("of the same snapshot and target, ended, and with each warning ticked", async () => {
     await writeKey(dc1(), "kept", "changed again");
     const found = await look();
-    const input = await room.input({ preflightId: found.id });
-    const { id: other } = await room.snapkeep().take();
-    expect(await refusal(room.begin({ ...input, snapshotId: other }))).toBe(
+    const input = await fixture.input({ preflightId: found.id });
+    const { id: other } = await fixture.snapkeep().take();
+    expect(await refusal(fixture.begin({ ...input, snapshotId: other }))).toBe(
       "conflict: This preflight is for another snapshot or target. Run the checks again.",
     );
-    expect(await refusal(room.begin({ ...input, datacenter: "dc2", confirmDatacenter: "dc2" }))).toMatch(
+    expect(await refusal(fixture.begin({ ...input, datacenter: "dc2", confirmDatacenter: "dc2" }))).toMatch(
       /^conflict: This preflight is for another/,
     );
-    expect(await refusal(room.begin({ ...input, preflightId: "p-nothing" }))).toMatch(/^not_found: /);
-    expect(await refusal(room.begin({ ...input, accepted: [] }))).toMatch(
+    expect(await refusal(fixture.begin({ ...input, preflightId: "p-nothing" }))).toMatch(/^not_found: /);
+    expect(await refusal(fixture.begin({ ...input, accepted: [] }))).toMatch(
       /^invalid_input: Accept all warnings first\. Missing: "age" \(The snapshot is .* older than the live data/,
     );
   });
@@ -410,16 +410,16 @@ describe("a restore is bound to its preflight", () => {
   it("a warning that came up since stops it before anything is sent", async () => {
     const found = await look();
     const accepted = found.lines.filter(({ result }) => result === "warning").map(({ name }) => name);
-    const input = await room.input({ preflightId: found.id });
-    const held = await room.proxy.hold("answer", { method: "GET", path: "/v1/snapshot", times: 1 });
-    const taking = await room.snapkeep().beginTake();
+    const input = await fixture.input({ preflightId: found.id });
+    const held = await fixture.proxy.hold("answer", { method: "GET", path: "/v1/snapshot", times: 1 });
+    const taking = await fixture.snapkeep().beginTake();
     await held.reached;
-    const row = await room.restore({ ...input, accepted });
+    const row = await fixture.restore({ ...input, accepted });
     expect(row).toMatchObject({ state: "failed", bytesSent: 0, safetySnapshot: null });
     expect(row.outcomeText).toMatch(
       /^The target has changed since the preflight: A snapshot is being taken\./,
     );
     held.release();
-    await room.snapkeep().waitForSnapshot(taking);
+    await fixture.snapkeep().waitForSnapshot(taking);
   });
 });

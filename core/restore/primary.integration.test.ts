@@ -2,8 +2,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { aclWords } from "#testing/consul-acls.ts";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
-import { partialRestoreWords } from "#testing/partial-restore-room.ts";
-import { createLookingToken, openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { createLookingToken, openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 
@@ -13,13 +13,13 @@ const put = { method: "PUT", path: "/v1/snapshot" } as const;
 type Token = { AccessorID: string; SecretID: string };
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 /** A snapshot of dc2 with `deleted` and the first rules of `changed`. */
 let snapshotId: string;
 let deleted: Token;
 
-const dc1 = () => room.consul.primary.target();
-const dc2 = () => room.consul.secondary.target();
+const dc1 = () => fixture.consul.primary.target();
+const dc2 = () => fixture.consul.secondary.target();
 const tokenIn2 = async ({ AccessorID }: Token): Promise<boolean> => {
   const { status, text } = await askConsul(dc2(), "GET", `/v1/acl/token/${AccessorID}?consistent`);
   if (status !== 200 && status !== 403) throw new Error(`${status} ${text}`);
@@ -31,7 +31,7 @@ const replicated = (token: Token, isThere: boolean) =>
   waitFor("dc1 to replicate its tokens", async () => ((await tokenIn2(token)) === isThere ? true : null));
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async () => undefined);
+  fixture = await openRestoreFixture(async () => undefined);
   deleted = await createGlobal("deleted since");
   await callConsul(dc1(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "web", Protocol: "http" });
   await replicated(deleted, true);
@@ -41,23 +41,23 @@ beforeAll(async () => {
       const count = async (target: ConsulTarget) => (await callConsul<unknown[]>(target, "GET", path)).length;
       return (await count(dc2())) === (await count(dc1())) || null;
     });
-  const taken = await room.snapkeep().take({ datacenter: "dc2" });
+  const taken = await fixture.snapkeep().take({ datacenter: "dc2" });
   expect(taken).toMatchObject({ state: "verified", datacenter: "dc2" });
   snapshotId = taken.id;
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 describe("a datacenter that gets its ACLs from another one", () => {
   it("is reported, and so is whether its ACLs are current", async () => {
-    const found = await room.preflight({ snapshotId, datacenter: "dc2" });
+    const found = await fixture.preflight({ snapshotId, datacenter: "dc2" });
     expect(line(found, "primary")).toMatchObject({
       result: "pass",
       title: "ACLs and config entries belong to dc1",
     });
     expect(found.impact?.replicated).toBe(0);
     // The primary datacenter has no such line.
-    expect(line(await room.preflight(), "primary")).toBeUndefined();
+    expect(line(await fixture.preflight(), "primary")).toBeUndefined();
   });
 
   it("shows how many records the restore would make outdated", async () => {
@@ -65,7 +65,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     const later = await createGlobal("later");
     await replicated(later, true);
     await replicated(deleted, false);
-    const found = await room.preflight({ snapshotId, datacenter: "dc2" });
+    const found = await fixture.preflight({ snapshotId, datacenter: "dc2" });
     expect(line(found, "primary"), JSON.stringify(line(found, "primary"))).toMatchObject({
       result: "warning",
       title: "ACLs and config entries belong to dc1",
@@ -75,7 +75,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     });
     expect(found.impact).toMatchObject({ replicated: 2, total: { comesBack: 1, disappears: 1 } });
     const { comparisonId = "" } = found.impact ?? {};
-    const { rows } = await room
+    const { rows } = await fixture
       .snapkeep()
       .execute("comparisons.differences", { id: comparisonId, kind: "acl-token" });
     expect(rows.map(({ byConsul }) => byConsul)).toEqual(
@@ -89,7 +89,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
       const { status } = await askConsul({ ...dc2(), token }, "GET", "/v1/acl/token/self");
       return status === 200 ? true : null;
     });
-    const found = await room.preflight({ snapshotId, datacenter: "dc2", token });
+    const found = await fixture.preflight({ snapshotId, datacenter: "dc2", token });
     expect(line(found, "token")).toMatchObject({
       result: "warning",
       title: "The current token stops working for some minutes",
@@ -97,7 +97,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
   });
 
   it("gets no policy back in part: Consul would change it in dc1, for every datacenter", async () => {
-    const words = partialRestoreWords(() => room.snapkeep(), snapshotId);
+    const words = partialRestoreWords(() => fixture.snapkeep(), snapshotId);
     const selections = [{ kind: "config-entry" as const, identity: "service-defaults/web" }];
     const planIn = (datacenter: string) => words.plan(selections, undefined, datacenter);
     expect(await planIn("dc2")).toMatchObject({
@@ -120,8 +120,8 @@ describe("a datacenter that gets its ACLs from another one", () => {
     const local = await second.token(["shared"], [], { Local: true });
     const NodeIdentities = [{ NodeName: "web-1", Datacenter: "dc1" }];
     const copied = await first.token(["shared"], [], { Local: true, NodeIdentities });
-    const taken = await room.snapkeep().take({ datacenter: "dc1" });
-    const words = partialRestoreWords(() => room.snapkeep(), taken.id);
+    const taken = await fixture.snapkeep().take({ datacenter: "dc1" });
+    const words = partialRestoreWords(() => fixture.snapkeep(), taken.id);
     await first.remove(`policy/${identity}`);
     await inDc2(false);
     const selections = [{ kind: "acl-policy" as const, identity }];
@@ -138,10 +138,10 @@ describe("a datacenter that gets its ACLs from another one", () => {
     expect(await second.reads("shared", local)).toEqual([403]);
 
     const both = { name: "both", addresses: [dc1().httpAddress, dc2().httpAddress], token: dc1().token };
-    const { id: clusterId } = await room.snapkeep().execute("clusters.create", both);
+    const { id: clusterId } = await fixture.snapkeep().execute("clusters.create", both);
     const token = { kind: "acl-token" as const, identity: copied.AccessorID };
     const input = { snapshotId: taken.id, clusterId, datacenter: "dc2", selections: [...selections, token] };
-    const plan = await words.settled((await room.snapkeep().execute("recoveries.plan", input)).id);
+    const plan = await words.settled((await fixture.snapkeep().execute("recoveries.plan", input)).id);
     expect(plan.warnings.map(({ name }) => name)).toEqual([
       "same_cluster",
       "datacenter_name",
@@ -153,15 +153,15 @@ describe("a datacenter that gets its ACLs from another one", () => {
 
   it("was restored well, although dc1 has replaced its ACLs before the comparison", async () => {
     await writeKey(dc2(), "since", "the snapshot");
-    const held = await room.proxy.hold("answer", put);
-    const id = await room.begin({ snapshotId, datacenter: "dc2" });
+    const held = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin({ snapshotId, datacenter: "dc2" });
     await held.reached;
     expect(await tokenIn2(deleted)).toBe(true);
     // A change in dc1 ends the wait of Consul's replication.
     await replicated(await createGlobal("wakes the replication"), true);
     await replicated(deleted, false);
     held.release();
-    const row = await room.ended(id);
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({
       state: "succeeded",
       verdict: "snapshot",

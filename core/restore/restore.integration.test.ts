@@ -6,40 +6,40 @@ import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul-token.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 /** The snapshot contains both tokens, so a restore keeps them. */
 let readerToken: string;
 let typedToken: string;
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async ({ primary }) => {
+  fixture = await openRestoreFixture(async ({ primary }) => {
     readerToken = await createToken(primary.target(), "reader", 'key_prefix "" { policy = "read" }');
     typedToken = await createToken(primary.target(), "typed", 'acl = "write"');
   });
 });
-afterAll(() => room?.close());
-beforeEach(() => room.proxy.clear());
+afterAll(() => fixture?.close());
+beforeEach(() => fixture.proxy.clear());
 
 /** A name of its own: where a test runs once more, the cluster of its first run is still there. */
 const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 
 describe("a restore that works", () => {
   it("restores a deleted key, removes later ones, and reports success only after comparing", async () => {
-    await room.mark("later-1");
-    await callConsul(room.consul.primary.target(), "DELETE", "/v1/kv/kept");
-    expect(await room.markIn("kept")).toBeNull();
-    const row = await room.restore({ reason: "  somebody deleted it " });
+    await fixture.mark("later-1");
+    await callConsul(fixture.consul.primary.target(), "DELETE", "/v1/kv/kept");
+    expect(await fixture.markIn("kept")).toBeNull();
+    const row = await fixture.restore({ reason: "  somebody deleted it " });
     expect(row).toMatchObject({
       state: "succeeded",
       verdict: "snapshot",
       consulStatus: 200,
       reason: "somebody deleted it",
       byName: "ada",
-      snapshotId: room.snapshotId,
+      snapshotId: fixture.snapshotId,
       clusterId,
       datacenter: "dc1",
       cancellable: false,
@@ -48,46 +48,46 @@ describe("a restore that works", () => {
     expect(row.outcomeText).toMatch(
       /^Consul responded with 200, and a new snapshot confirms that dc1 has the restored data: \d+ of \d+ records match/,
     );
-    expect(await room.markIn("kept")).toBe("from the snapshot");
-    expect(await room.markIn("later-1")).toBeNull();
+    expect(await fixture.markIn("kept")).toBe("from the snapshot");
+    expect(await fixture.markIn("later-1")).toBeNull();
 
-    const { length } = readFileSync(room.snapkeep().archivePath(room.snapshotId));
+    const { length } = readFileSync(fixture.snapkeep().archivePath(fixture.snapshotId));
     expect([row.bytesSent, row.bytesTotal]).toEqual([length, length]);
-    expect(room.putRequests()).toMatchObject([
+    expect(fixture.putRequests()).toMatchObject([
       { url: "/v1/snapshot?dc=dc1", requestBodyBytes: length, status: 200 },
     ]);
-    expect(room.putRequests()[0]?.headers["content-length"]).toBe(String(length));
-    expect(await room.auditOf(row)).toEqual([
+    expect(fixture.putRequests()[0]?.headers["content-length"]).toBe(String(length));
+    expect(await fixture.auditOf(row)).toEqual([
       "restore.run intent",
       "snapshot.take intent",
       "snapshot.take ok",
       "restore.run ok",
     ]);
-    const rows = await room.snapkeep().auditRows();
+    const rows = await fixture.snapkeep().auditRows();
     const intent = rows.find((one) => one.correlationId === row.correlationId);
     expect(intent).toMatchObject({
       reason: "somebody deleted it",
-      target: `dc1 in default from ${room.snapshotId}`,
+      target: `dc1 in default from ${fixture.snapshotId}`,
     });
   });
 
   it("goes through the second address when the first is down", async () => {
     const block = await reservePorts(1);
-    const addresses = [`http://127.0.0.1:${block.ports[0]}`, room.proxy.address];
-    const input = { name: named("two-addresses"), addresses, token: room.consul.managementToken ?? "" };
-    const { id } = await room.snapkeep().execute("clusters.create", input);
-    await room.mark("later-2");
-    expect(await room.restore({ clusterId: id })).toMatchObject({ state: "succeeded" });
-    expect(await room.markIn("later-2")).toBeNull();
+    const addresses = [`http://127.0.0.1:${block.ports[0]}`, fixture.proxy.address];
+    const input = { name: named("two-addresses"), addresses, token: fixture.consul.managementToken ?? "" };
+    const { id } = await fixture.snapkeep().execute("clusters.create", input);
+    await fixture.mark("later-2");
+    expect(await fixture.restore({ clusterId: id })).toMatchObject({ state: "succeeded" });
+    expect(await fixture.markIn("later-2")).toBeNull();
     block.release();
   });
 
   it("uses a typed token instead of the cluster's, and keeps it nowhere", async () => {
-    const input = { name: named("without-rights"), addresses: [room.proxy.address], token: readerToken };
-    const { id } = await room.snapkeep().execute("clusters.create", input);
-    expect(await room.restore({ clusterId: id, token: typedToken })).toMatchObject({ state: "succeeded" });
-    expect(room.putRequests()[0]?.headers["x-consul-token"]).toBe(typedToken);
-    const { logLines, dataFolder } = room.snapkeep();
+    const input = { name: named("without-rights"), addresses: [fixture.proxy.address], token: readerToken };
+    const { id } = await fixture.snapkeep().execute("clusters.create", input);
+    expect(await fixture.restore({ clusterId: id, token: typedToken })).toMatchObject({ state: "succeeded" });
+    expect(fixture.putRequests()[0]?.headers["x-consul-token"]).toBe(typedToken);
+    const { logLines, dataFolder } = fixture.snapkeep();
     expect(logLines.join("")).not.toContain(typedToken);
     for (const suffix of ["", "-wal"]) {
       const stored = readFileSync(path.join(dataFolder, `snapkeep.db${suffix}`));
@@ -96,84 +96,84 @@ describe("a restore that works", () => {
   });
 
   it("into dc2 puts dc1's data there, through a server of dc1, and leaves dc1 alone", async () => {
-    await room.mark("only-in-dc1");
-    await writeKey(room.consul.secondary.target(), "only-in-dc2", "1");
-    expect(await room.restore({ datacenter: "dc2" })).toMatchObject({
+    await fixture.mark("only-in-dc1");
+    await writeKey(fixture.consul.secondary.target(), "only-in-dc2", "1");
+    expect(await fixture.restore({ datacenter: "dc2" })).toMatchObject({
       state: "succeeded",
       datacenter: "dc2",
     });
-    expect(room.putRequests()).toMatchObject([{ url: "/v1/snapshot?dc=dc2" }]);
-    await waitFor("dc2 to have the key", () => room.markIn("kept", "dc=dc2"));
-    expect(await room.markIn("only-in-dc2", "dc=dc2")).toBeNull();
-    expect(await room.markIn("only-in-dc1")).toBe("after the snapshot");
+    expect(fixture.putRequests()).toMatchObject([{ url: "/v1/snapshot?dc=dc2" }]);
+    await waitFor("dc2 to have the key", () => fixture.markIn("kept", "dc=dc2"));
+    expect(await fixture.markIn("only-in-dc2", "dc=dc2")).toBeNull();
+    expect(await fixture.markIn("only-in-dc1")).toBe("after the snapshot");
   });
 });
 
 describe("refused before anything is sent or written down", () => {
   it("the wrong name, no reason, a missing snapshot or cluster", async () => {
-    const stored = async () => (await room.snapkeep().execute("restores.list", {})).rows.length;
+    const stored = async () => (await fixture.snapkeep().execute("restores.list", {})).rows.length;
     const before = await stored();
     for (const confirmDatacenter of ["dc2", "", "DC1"]) {
-      expect(await refusal(room.begin({ confirmDatacenter }))).toBe(
+      expect(await refusal(fixture.begin({ confirmDatacenter }))).toBe(
         "invalid_input: This doesn't match the datacenter name",
       );
     }
     for (const reason of ["", "   ", "no"]) {
-      expect(await refusal(room.begin({ reason }))).toBe("invalid_input: Enter a reason");
+      expect(await refusal(fixture.begin({ reason }))).toBe("invalid_input: Enter a reason");
     }
-    expect(await refusal(room.begin({ snapshotId: "s-missing" }))).toMatch(/^not_found: /);
-    expect(await refusal(room.begin({ clusterId: "c-missing" }))).toBe(
+    expect(await refusal(fixture.begin({ snapshotId: "s-missing" }))).toMatch(/^not_found: /);
+    expect(await refusal(fixture.begin({ clusterId: "c-missing" }))).toBe(
       "not_found: This cluster doesn't exist.",
     );
     expect(await stored()).toBe(before);
-    expect(room.putRequests()).toEqual([]);
+    expect(fixture.putRequests()).toEqual([]);
   });
 
   it("a user without the permission, with an audit entry", async () => {
-    const { snapshotId } = room;
+    const { snapshotId } = fixture;
     const input = { snapshotId, clusterId, datacenter: "dc1", confirmDatacenter: "dc1", reason: "a test" };
     const bob = { ...userWith("operator"), name: "bob" };
-    const work = room.snapkeep().execute("restores.start", { ...input, preflightId: "p-none" }, bob);
+    const work = fixture.snapkeep().execute("restores.start", { ...input, preflightId: "p-none" }, bob);
     expect(await refusal(work)).toBe("forbidden: Requires the restorer or administrator role.");
-    const [last] = (await room.snapkeep().auditRows()).slice(-1);
+    const [last] = (await fixture.snapkeep().auditRows()).slice(-1);
     expect(last).toMatchObject({ action: "restore.run", outcome: "denied", actorName: "bob" });
   });
 });
 
 describe("nothing is replaced", () => {
-  beforeEach(() => room.mark("untouched"));
+  beforeEach(() => fixture.mark("untouched"));
   afterEach(async () => {
-    expect(await room.markIn("untouched")).toBe("after the snapshot");
+    expect(await fixture.markIn("untouched")).toBe("after the snapshot");
   });
 
   it("by a token without rights: refused, in Consul's words", async () => {
-    const blocked = await room.preflight({ token: readerToken });
+    const blocked = await fixture.preflight({ token: readerToken });
     expect(blocked.lines[0]).toMatchObject({
       name: "token",
       result: "block",
       title: "The token can't restore snapshots",
     });
     // The preflight used another token, so the check is repeated before anything is sent.
-    const row = await room.restore({ ...(await room.input()), token: readerToken });
+    const row = await fixture.restore({ ...(await fixture.input()), token: readerToken });
     expect(row).toMatchObject({ state: "failed", consulStatus: null, bytesSent: 0 });
     expect(row.outcomeText).toMatch(
       /^The target has changed since the preflight: The token can't restore snapshots\. .* Nothing was sent to Consul\.$/,
     );
-    expect(await room.auditOf(row)).toEqual(["restore.run intent", "restore.run failed"]);
+    expect(await fixture.auditOf(row)).toEqual(["restore.run intent", "restore.run failed"]);
   });
 
   it("in an unknown datacenter, which blocks", async () => {
-    expect(await refusal(room.restore({ datacenter: "dc9" }))).toBe(
+    expect(await refusal(fixture.restore({ datacenter: "dc9" }))).toBe(
       "conflict: Blockers can't be overridden: dc9 is unreachable.",
     );
   });
 
   it("by a proxy that refuses the size: found out by comparing, since it could have passed it on before", async () => {
-    await room.proxy.use(
+    await fixture.proxy.use(
       { kind: "answer-at-once", status: 413, text: "Request Entity Too Large" },
       { method: "PUT" },
     );
-    const row = await room.restore();
+    const row = await fixture.restore();
     expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: 413 });
     expect(row.outcomeText).toMatch(
       /^Consul responded with 413\. Two comparisons show that dc1 still has its previous data/,
@@ -181,43 +181,43 @@ describe("nothing is replaced", () => {
   });
 
   it("by an archive that changed on the disk: no byte of it is sent, and it is corrupt until it is whole again", async () => {
-    const file = room.snapkeep().archivePath(room.snapshotId);
-    const input = await room.input();
+    const file = fixture.snapkeep().archivePath(fixture.snapshotId);
+    const input = await fixture.input();
     const good = readFileSync(file);
     const changed = Buffer.from(good);
     changed[changed.length >> 1] = (changed[changed.length >> 1] ?? 0) ^ 1;
     writeFileSync(file, changed);
     const outcomeText = "The stored archive no longer matches its checksum. Nothing was sent to Consul.";
-    expect(await room.restore(input)).toMatchObject({ state: "failed", bytesSent: 0, outcomeText });
+    expect(await fixture.restore(input)).toMatchObject({ state: "failed", bytesSent: 0, outcomeText });
     for (const bytes of [good.subarray(0, -1), Buffer.concat([good, Buffer.alloc(1)])]) {
       writeFileSync(file, bytes);
-      expect(await refusal(room.restore(input))).toBe(
+      expect(await refusal(fixture.restore(input))).toBe(
         "archive_invalid: This archive is corrupt and can't be restored.",
       );
     }
-    expect(room.putRequests()).toEqual([]);
+    expect(fixture.putRequests()).toEqual([]);
     writeFileSync(file, good);
-    await room.input();
-    expect(await room.snapkeep().snapshotRow(room.snapshotId)).toMatchObject({ state: "verified" });
+    await fixture.input();
+    expect(await fixture.snapkeep().snapshotRow(fixture.snapshotId)).toMatchObject({ state: "verified" });
   });
 
   it("by an archive that changes during the safety snapshot, after it was checked", async () => {
-    const file = room.snapkeep().archivePath(room.snapshotId);
-    const input = await room.input();
+    const file = fixture.snapkeep().archivePath(fixture.snapshotId);
+    const input = await fixture.input();
     const good = readFileSync(file);
     const run = async () => writeFileSync(file, Buffer.from(good).reverse());
-    await room.proxy.use({ kind: "at-response-byte", atByte: 1_000, run });
-    expect(await room.restore(input)).toMatchObject({ state: "failed", bytesSent: 0 });
-    expect(room.putRequests()).toEqual([]);
-    await room.proxy.clear();
+    await fixture.proxy.use({ kind: "at-response-byte", atByte: 1_000, run });
+    expect(await fixture.restore(input)).toMatchObject({ state: "failed", bytesSent: 0 });
+    expect(fixture.putRequests()).toEqual([]);
+    await fixture.proxy.clear();
     writeFileSync(file, good);
-    await room.input();
+    await fixture.input();
   });
 
   it("when Consul can't be reached: failed, and nothing was sent", async () => {
-    const input = await room.input();
-    await room.proxy.use({ kind: "refuse-connections" });
-    const row = await room.restore(input);
+    const input = await fixture.input();
+    await fixture.proxy.use({ kind: "refuse-connections" });
+    const row = await fixture.restore(input);
     expect(row).toMatchObject({ state: "failed", bytesSent: 0, consulStatus: null });
     expect(row.outcomeText).toMatch(
       /dc1 is unreachable\. .*connection refused\. Nothing was sent to Consul\.$/,
@@ -225,36 +225,36 @@ describe("nothing is replaced", () => {
   });
 
   it("if the safety snapshot fails, unless the user gives a reason to continue without one", async () => {
-    const input = await room.input();
-    await room.proxy.use(
+    const input = await fixture.input();
+    await fixture.proxy.use(
       { kind: "answer-at-once", status: 500, text: "no space left on device" },
       { method: "GET", path: "/v1/snapshot" },
     );
-    const row = await room.restore(input);
+    const row = await fixture.restore(input);
     expect(row).toMatchObject({ state: "failed", bytesSent: 0, safetySnapshot: { state: "failed" } });
     expect(row.outcomeText).toMatch(
       /^The safety snapshot failed: no space left on device.* Nothing was sent to Consul\.$/,
     );
-    expect(room.putRequests()).toEqual([]);
-    expect(await refusal(room.begin({ ...input, withoutSafetyReason: "too short" }))).toBe(
+    expect(fixture.putRequests()).toEqual([]);
+    expect(await refusal(fixture.begin({ ...input, withoutSafetyReason: "too short" }))).toBe(
       "invalid_input: Enter a reason for skipping the safety snapshot (at least 10 characters)",
     );
-    expect(await room.markIn("untouched")).toBe("after the snapshot");
-    await room.proxy.clear();
-    expect((await room.preflight()).target.withoutSafety).toEqual({
+    expect(await fixture.markIn("untouched")).toBe("after the snapshot");
+    await fixture.proxy.clear();
+    expect((await fixture.preflight()).target.withoutSafety).toEqual({
       allowed: true,
       why: `The safety snapshot of ${row.id} failed.`,
     });
-    const without = await room.restore({ ...input, withoutSafetyReason: "The last one failed." });
+    const without = await fixture.restore({ ...input, withoutSafetyReason: "The last one failed." });
     expect(without).toMatchObject({ state: "succeeded", safetySnapshot: null });
-    await room.mark("untouched");
+    await fixture.mark("untouched");
   });
 });
 
 describe("without a safety snapshot", () => {
   it("it continues if the user gives a reason, and can't be rolled back", async () => {
-    await room.mark("unsafe");
-    const row = await room.restore(await room.inputWithoutSafety());
+    await fixture.mark("unsafe");
+    const row = await fixture.restore(await fixture.inputWithoutSafety());
     expect(row).toMatchObject({
       state: "succeeded",
       verdict: "snapshot",
@@ -263,7 +263,7 @@ describe("without a safety snapshot", () => {
     });
     expect(row.whyNoReturn).toBe("This restore has no safety snapshot.");
     expect(row.steps.map(({ step, state }) => `${step} ${state}`)).toContain("safety skipped");
-    expect(await room.markIn("unsafe")).toBeNull();
+    expect(await fixture.markIn("unsafe")).toBeNull();
   });
 });
 
@@ -271,37 +271,37 @@ describe("where a safety snapshot can be taken", () => {
   it("none continues without one, for any reason; neither does a rollback", async () => {
     const withoutSafetyReason = "There is no time for that.";
     // A successful safety snapshot ends the exception after a failed one.
-    await room.restore();
+    await fixture.restore();
     const refused =
       "invalid_input: A safety snapshot is required: you can only skip it after a safety snapshot of dc1 has failed.";
-    const look = await room.preflight();
+    const look = await fixture.preflight();
     expect(look.target.withoutSafety.allowed).toBe(false);
-    expect(await refusal(room.begin({ preflightId: look.id, withoutSafetyReason }))).toBe(refused);
+    expect(await refusal(fixture.begin({ preflightId: look.id, withoutSafetyReason }))).toBe(refused);
     // The duration of the previous restore is the estimate for this one.
     expect(look.target.expectedMs).toBeGreaterThan(0);
-    const { id, withoutSafety } = await room.restore();
+    const { id, withoutSafety } = await fixture.restore();
     expect(withoutSafety.allowed).toBe(false);
     const back = { id, confirmDatacenter: "dc1", reason: "back at once", withoutSafetyReason };
-    expect(await refusal(room.snapkeep().execute("restores.returnToSafety", back))).toBe(refused);
+    expect(await refusal(fixture.snapkeep().execute("restores.returnToSafety", back))).toBe(refused);
   });
 });
 
 describe("the rollback", () => {
   it("restores the state before, by identity, as one act", async () => {
-    await room.mark("before-the-restore");
-    const first = await room.restore({ reason: "by mistake" });
-    expect(await room.markIn("before-the-restore")).toBeNull();
+    await fixture.mark("before-the-restore");
+    const first = await fixture.restore({ reason: "by mistake" });
+    expect(await fixture.markIn("before-the-restore")).toBeNull();
     expect(first).toMatchObject({ canReturn: true, safetySnapshot: { state: "verified", pinned: true } });
-    const safety = await room.snapkeep().snapshotRow(first.safetySnapshot?.id ?? "");
+    const safety = await fixture.snapkeep().snapshotRow(first.safetySnapshot?.id ?? "");
     expect(Date.parse(safety?.pinnedUntil ?? "") - Date.parse(safety?.takenAt ?? "")).toBe(30 * 86_400_000);
     const back = { id: first.id, confirmDatacenter: "dc1", reason: "that was the wrong one" };
     expect(
       await refusal(
-        room.snapkeep().execute("restores.returnToSafety", { ...back, confirmDatacenter: "dc2" }),
+        fixture.snapkeep().execute("restores.returnToSafety", { ...back, confirmDatacenter: "dc2" }),
       ),
     ).toBe("invalid_input: This doesn't match the datacenter name");
-    const { id } = await room.snapkeep().execute("restores.returnToSafety", back);
-    const second = await room.ended(id);
+    const { id } = await fixture.snapkeep().execute("restores.returnToSafety", back);
+    const second = await fixture.ended(id);
     expect(second).toMatchObject({
       state: "succeeded",
       verdict: "snapshot",
@@ -309,11 +309,11 @@ describe("the rollback", () => {
       againstSnapshot: { unexplained: 0 },
     });
     expect(second.snapshotId).toBe(first.safetySnapshot?.id);
-    expect(await room.markIn("before-the-restore")).toBe("after the snapshot");
-    expect((await room.read(first.id)).returnedBy).toEqual([id]);
+    expect(await fixture.markIn("before-the-restore")).toBe("after the snapshot");
+    expect((await fixture.read(first.id)).returnedBy).toEqual([id]);
     // The history of each snapshot contains only its own restore.
     const restores = async (snapshotId: string) => {
-      const { events } = await room.snapkeep().execute("audit.custody", { id: snapshotId });
+      const { events } = await fixture.snapkeep().execute("audit.custody", { id: snapshotId });
       const run = events.filter(({ action, outcome }) => action === "restore.run" && outcome === "ok");
       return run.map(({ target, reallyOf }) => [target, reallyOf]);
     };
@@ -328,57 +328,57 @@ describe("the rollback", () => {
 
 describe("the watch", () => {
   it("continues after success, finds everything as before, and can be ended once by a user", async () => {
-    const id = await room.begin();
-    const row = await room.ended(id);
+    const id = await fixture.begin();
+    const row = await fixture.ended(id);
     expect(row).toMatchObject({ state: "succeeded", phase: "watching" });
     expect(row.watchUntil).not.toBeNull();
     // A new leader doesn't know the health of the servers until autopilot has checked them.
     const seen = await waitFor("the watch to find all as before", async () => {
-      const now = await room.read(id);
+      const now = await fixture.read(id);
       return now.watch === "steady" && now.samples.length > 1 ? now : null;
     });
     expect(seen).toMatchObject({ phase: "watching", leaderChanges: 0 });
     expect(seen.log.map(({ text }) => text).join("\n")).toMatch(
       /checks passing \d+ of \d+, (1 of 1 servers healthy|server health unknown), leader /,
     );
-    await room.snapkeep().execute("restores.finishWatch", { id });
-    expect(await room.read(id)).toMatchObject({ state: "succeeded", phase: "done", watchUntil: null });
-    expect(await refusal(room.snapkeep().execute("restores.finishWatch", { id }))).toBe(
+    await fixture.snapkeep().execute("restores.finishWatch", { id });
+    expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done", watchUntil: null });
+    expect(await refusal(fixture.snapkeep().execute("restores.finishWatch", { id }))).toBe(
       "conflict: This restore isn't being monitored.",
     );
   });
 
   it("keeps when the datacenter had no leader", async () => {
-    const { id } = await room.restore();
-    expect((await room.read(id)).outages).toEqual([]);
-    await room.proxy.use(
+    const { id } = await fixture.restore();
+    expect((await fixture.read(id)).outages).toEqual([]);
+    await fixture.proxy.use(
       { kind: "answer-at-once", status: 500, text: "No cluster leader" },
       { path: /status/ },
     );
     const [open] = await waitFor("the outage", async () => {
-      const { outages } = await room.read(id);
+      const { outages } = await fixture.read(id);
       return outages.length > 0 ? outages : null;
     });
     expect(open).toMatchObject({ until: null, problem: expect.stringMatching(/^No cluster leader/) });
-    await room.proxy.clear();
+    await fixture.proxy.clear();
     const over = await waitFor("its end", async () => {
-      const { outages } = await room.read(id);
+      const { outages } = await fixture.read(id);
       return outages[0]?.until ? outages : null;
     });
-    await room.snapkeep().execute("restores.finishWatch", { id });
-    expect((await room.read(id)).outages).toEqual(over);
+    await fixture.snapkeep().execute("restores.finishWatch", { id });
+    expect((await fixture.read(id)).outages).toEqual(over);
     expect(over).toEqual([{ ...open, until: expect.any(String) }]);
   });
 
   it("ends after its period", async () => {
-    await room.startAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "3000" });
-    const id = await room.begin();
+    await fixture.startAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "3000" });
+    const id = await fixture.begin();
     const row = await waitFor("the watch to end", async () => {
-      const now = await room.read(id);
+      const now = await fixture.read(id);
       return now.phase === "done" ? now : null;
     });
     expect(row).toMatchObject({ state: "succeeded", watchUntil: null });
     expect(row.samples.length).toBeGreaterThan(0);
-    await room.startAgain();
+    await fixture.startAgain();
   });
 });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { startedBy } from "#core/jobs/index.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type ApprovalRoom, at, dc1, openApprovalRoom, restoreRow, user } from "#testing/approval-room.ts";
+import { type ApprovalFixture, at, dc1, openApprovalFixture, restoreRow, user } from "#testing/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { returnInput } from "./contract.ts";
 
@@ -10,23 +10,23 @@ const watchMs = 10 * minuteMs;
 const watched = (untilMs = 1): Row => ({ phase: "watching", watchUntil: at(untilMs) });
 const unknown = (endMs: number): Row => ({ state: "unknown", finishedAt: at(endMs) });
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 beforeAll(async () => {
-  room = await openApprovalRoom();
+  fixture = await openApprovalFixture();
 });
 beforeEach(async () => {
-  await room.reset();
-  await room.addSnapshot("s-safety");
+  await fixture.reset();
+  await fixture.addSnapshot("s-safety");
 });
-afterAll(() => room.close());
+afterAll(() => fixture.close());
 
 const addRestore = (more: Row, id = "r-1") =>
-  room.prisma.restore.create({
+  fixture.prisma.restore.create({
     data: restoreRow(id, { safetySnapshotId: "s-safety", firstByteSentAt: at(0), sendNumber: 1, ...more }),
   });
 
 const setLoadProblem = (isCertain: boolean) =>
-  room.prisma.snapshot.updateMany({
+  fixture.prisma.snapshot.updateMany({
     data: { loadProblemJson: JSON.stringify({ isCertain, title: "Too new", detail: "", todo: "" }) },
   });
 
@@ -38,10 +38,10 @@ async function expectRollback(refused: string | null, more: object = {}): Promis
     reason: "a test of rollbacks",
     ...more,
   });
-  const { restores } = room.services;
-  const rollback = room.act(user("ada"), (act) => restores.prepareReturn(input, startedBy(act), act.tx));
+  const { restores } = fixture.services;
+  const rollback = fixture.act(user("ada"), (act) => restores.prepareReturn(input, startedBy(act), act.tx));
   expect(await refusal(rollback)).toMatch(refused ?? /^ok$/);
-  expect(await room.prisma.restore.findMany({ where: { returnOf: "r-1" } })).toMatchObject(
+  expect(await fixture.prisma.restore.findMany({ where: { returnOf: "r-1" } })).toMatchObject(
     refused === null ? [{ state: "running", snapshotId: "s-safety", ...dc1 }] : [],
   );
 }
@@ -86,7 +86,7 @@ describe("a rollback without approval", () => {
       "All addresses",
     ],
   ])("in a cluster that requires none %s", async (_, row, refused) => {
-    await room.changeCluster({ restoreApproval: "none" });
+    await fixture.changeCluster({ restoreApproval: "none" });
     await addRestore(row);
     await expectRollback(refused);
   });
@@ -114,7 +114,7 @@ describe("a rollback without approval", () => {
     ],
     [
       "is refused with a corrupt safety snapshot",
-      () => room.prisma.snapshot.updateMany({ data: { state: "corrupt" } }),
+      () => fixture.prisma.snapshot.updateMany({ data: { state: "corrupt" } }),
       {},
       "snapshot is corrupt",
     ],
@@ -125,7 +125,7 @@ describe("a rollback without approval", () => {
       "Can't roll back",
     ],
     ["starts if Consul might load it", () => setLoadProblem(false), {}, null],
-    ["is refused while Snapkeep stops", () => room.services.restores.stop(0), {}, "stopping"],
+    ["is refused while Snapkeep stops", () => fixture.services.restores.stop(0), {}, "stopping"],
   ])("during the monitoring %s", async (_, meanwhile, input, refused) => {
     await addRestore(watched());
     await meanwhile();
@@ -147,12 +147,12 @@ describe("what a restore still needs", () => {
     ["it doesn't stay longer", { state: "unknown", startedAt: at(-dayMs) }, null],
   ])("%s", async (_, row, refused) => {
     await addRestore(row);
-    await room.prisma.snapshot.updateMany({ data: { pinned: true } });
-    const unpin = room.act(user("ada"), ({ tx }) =>
-      room.services.snapshots.setPinned("s-safety", false, null, tx),
+    await fixture.prisma.snapshot.updateMany({ data: { pinned: true } });
+    const unpin = fixture.act(user("ada"), ({ tx }) =>
+      fixture.services.snapshots.setPinned("s-safety", false, null, tx),
     );
     expect(await refusal(unpin)).toMatch(refused ?? /^ok$/);
-    expect(await room.prisma.snapshot.findMany()).toMatchObject([{ pinned: refused !== null }]);
+    expect(await fixture.prisma.snapshot.findMany()).toMatchObject([{ pinned: refused !== null }]);
   });
 
   it.each<[string, Row, string | null]>([
@@ -160,8 +160,8 @@ describe("what a restore still needs", () => {
     ["it can be removed afterwards", {}, null],
   ])("%s", async (_, row, refused) => {
     await addRestore(row);
-    const remove = room.act(user("ada"), ({ tx }) => room.services.clusters.remove(dc1.clusterId, tx));
+    const remove = fixture.act(user("ada"), ({ tx }) => fixture.services.clusters.remove(dc1.clusterId, tx));
     expect(await refusal(remove)).toMatch(refused ?? /^ok$/);
-    expect(await room.prisma.cluster.count()).toBe(refused === null ? 0 : 1);
+    expect(await fixture.prisma.cluster.count()).toBe(refused === null ? 0 : 1);
   });
 });

@@ -5,7 +5,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { refusal } from "#testing/refusal.ts";
-import { quickRestores, restoreWords } from "#testing/restore-room.ts";
+import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs } from "./contract.ts";
@@ -21,7 +21,7 @@ let proxy: FaultProxy;
 let snapkeep: TestRuntime;
 let cluster: { name: string; addresses: string[] };
 let clusterId: string;
-let room: ReturnType<typeof restoreWords>;
+let fixture: ReturnType<typeof restoreWords>;
 let aheadMs = 0;
 const clock = { ...systemClock, nowMs: () => systemClock.nowMs() + aheadMs };
 // Monitoring lasts longer than any test, so it never ends because of the time.
@@ -35,7 +35,7 @@ beforeAll(async () => {
   await writeKey(consul.target(), "kept", "from the snapshot");
   cluster = { name: "prod", addresses: [proxy.address] };
   clusterId = (await snapkeep.execute("clusters.create", cluster)).id;
-  room = restoreWords(() => snapkeep, (await snapkeep.take({ clusterId })).id);
+  fixture = restoreWords(() => snapkeep, (await snapkeep.take({ clusterId })).id);
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -47,8 +47,8 @@ beforeEach(async () => {
   await proxy.clear();
 });
 
-const begin = () => room.begin({ clusterId });
-const restore = async () => room.ended(await begin());
+const begin = () => fixture.begin({ clusterId });
+const restore = async () => fixture.ended(await begin());
 const leadTo = (addresses: string[]) =>
   snapkeep.execute("clusters.update", { ...cluster, id: clusterId, addresses });
 const goBack = (id: string) =>
@@ -62,25 +62,25 @@ describe("a cluster that leads to another Consul since", () => {
     await leadTo([other.target().httpAddress]);
     const words =
       "All addresses of the cluster have changed since then. Start a new restore of the safety snapshot to review the impact first.";
-    expect(await room.read(id)).toMatchObject({ canReturn: false, whyNoReturn: words });
+    expect(await fixture.read(id)).toMatchObject({ canReturn: false, whyNoReturn: words });
     expect(await refusal(goBack(id))).toBe(`conflict: ${words}`);
     expect(await readKey(other.target(), "of-the-other")).toBe("stays");
     await leadTo(cluster.addresses);
-    expect(await room.read(id)).toMatchObject({ canReturn: true });
+    expect(await fixture.read(id)).toMatchObject({ canReturn: true });
   });
 });
 
 describe("a clock that was set back", () => {
   it("doesn't make an older preflight valid after a restore, nor that restore the latest", async () => {
     const first = await restore();
-    const input = await room.input({ clusterId });
+    const input = await fixture.input({ clusterId });
     aheadMs = -hourMs;
-    await room.restore({ clusterId });
+    await fixture.restore({ clusterId });
     aheadMs = 0;
     expect(await refusal(snapkeep.execute("restores.start", input))).toBe(
       "conflict: dc1 has been restored since the preflight. Run the checks again.",
     );
-    expect(await room.read(first.id)).toMatchObject({
+    expect(await fixture.read(first.id)).toMatchObject({
       canReturn: false,
       whyNoReturn:
         "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.",
@@ -93,7 +93,7 @@ describe("a clock that was set back", () => {
       id: clusterId,
       restoreApproval: "second-person",
     });
-    const { id } = await snapkeep.execute("restores.request", await room.input({ clusterId }));
+    const { id } = await snapkeep.execute("restores.request", await fixture.input({ clusterId }));
     aheadMs = -2 * approvalValidMs;
     expect(await refusal(snapkeep.execute("restores.approve", { id }))).toMatch(/^conflict: /);
     // Requests are looked at as soon as Snapkeep starts.
@@ -101,7 +101,7 @@ describe("a clock that was set back", () => {
     await snapkeep.stop();
     snapkeep = await startRuntime({ ...options, dataFolder });
     const row = await waitFor("the request to expire", async () => {
-      const found = await room.read(id);
+      const found = await fixture.read(id);
       return found.state === "expired" ? found : null;
     });
     expect(row).toMatchObject({ bytesSent: 0, approval: { state: "expired" } });
@@ -127,7 +127,7 @@ describe("a restore that is compared again", () => {
     await writeKey(consul.target(), "later", "written since");
     await writeKey(consul.target(), "kept", "changed since");
     await checkAgain(first.id);
-    const again = await room.ended(first.id);
+    const again = await fixture.ended(first.id);
     expect(again).toMatchObject({
       state: "failed",
       verdict: "safety",
@@ -146,7 +146,7 @@ describe("a restore that is compared again", () => {
     });
     aheadMs = 8 * 24 * hourMs;
     const words = "This restore is more than a week old, so the current data no longer shows its result.";
-    expect(await room.read(first.id)).toMatchObject({ canCheckAgain: false });
+    expect(await fixture.read(first.id)).toMatchObject({ canCheckAgain: false });
     expect(await refusal(checkAgain(first.id))).toBe(`conflict: ${words}`);
   });
 });

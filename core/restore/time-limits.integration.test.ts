@@ -6,7 +6,7 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { seedKeys } from "#testing/consul-seed.ts";
 import { startFaultProxy } from "#testing/fault-proxy.ts";
-import { quickRestores, restoreWords } from "#testing/restore-room.ts";
+import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const { version } = await findConsul({ fetch: true });
@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 /** A datacenter whose agent has this limit, with a key that was changed after the snapshot. */
-async function openRoom(setting: "read_timeout" | "write_timeout") {
+async function openFixture(setting: "read_timeout" | "write_timeout") {
   const limits = { read_timeout: "10m", write_timeout: "10m", [setting]: `${limitMs}ms` };
   const consul = await startConsulServer({ dev: true, extraConfig: { http_config: limits } });
   opened.push(() => consul.stop());
@@ -35,19 +35,19 @@ async function openRoom(setting: "read_timeout" | "write_timeout") {
 }
 
 /** Delays the upload until the limit has passed. */
-async function restoreSlowly(room: Awaited<ReturnType<typeof openRoom>>) {
-  const held = await room.proxy.hold({ afterBytes: 5_000 }, { method: "PUT", path: "/v1/snapshot" });
-  const id = await room.begin();
+async function restoreSlowly(fixture: Awaited<ReturnType<typeof openFixture>>) {
+  const held = await fixture.proxy.hold({ afterBytes: 5_000 }, { method: "PUT", path: "/v1/snapshot" });
+  const id = await fixture.begin();
   await held.reached;
   await pause(limitMs + 500);
   held.release();
-  return room.ended(id);
+  return fixture.ended(id);
 }
 
 describe.skipIf(!isAtLeast(version, 2, 0))("a restore that a time limit of Consul 2.0 or later cuts", () => {
   it("in the archive is settled by comparing, and names read_timeout", async () => {
-    const room = await openRoom("read_timeout");
-    const row = await restoreSlowly(room);
+    const fixture = await openFixture("read_timeout");
+    const row = await restoreSlowly(fixture);
     expect(row).toMatchObject({ state: "failed", verdict: "safety" });
     expect(row.outcomeText).toMatch(
       /^(?:Consul responded with 500|Consul's response was lost) \(http_config\.read_timeout on \S+ limits each upload to 5 s\)\. Two comparisons show that dc1 .* Nothing was replaced\.$/,
@@ -55,16 +55,16 @@ describe.skipIf(!isAtLeast(version, 2, 0))("a restore that a time limit of Consu
     expect(row.log.map(({ text }) => text).join("\n")).toContain(
       'Set read_timeout and write_timeout to "1h"',
     );
-    expect(await room.kept()).toBe("written later");
+    expect(await fixture.kept()).toBe("written later");
   });
 
   it("in the answer is settled by comparing, and names write_timeout", async () => {
-    const room = await openRoom("write_timeout");
-    const row = await restoreSlowly(room);
+    const fixture = await openFixture("write_timeout");
+    const row = await restoreSlowly(fixture);
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot", consulStatus: null });
     expect(row.outcomeText).toMatch(
       /^Consul's response was lost \(http_config\.write_timeout on \S+ limits each response to 5 s\), and a new snapshot confirms that dc1 has the restored data/,
     );
-    expect(await room.kept()).toBe("from the snapshot");
+    expect(await fixture.kept()).toBe("from the snapshot");
   });
 });

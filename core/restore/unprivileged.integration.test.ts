@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
-import { restoreWords } from "#testing/restore-room.ts";
+import { restoreWords } from "#testing/restore-fixture.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 
 const nobody = 65_534;

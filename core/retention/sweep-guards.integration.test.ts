@@ -5,33 +5,33 @@ import {
   daysAgo,
   dc1,
   inTurn,
-  prepareDeletionRooms,
+  prepareDeletionFixtures,
   type SnapshotChange,
   type Step,
   series,
-} from "../../testing/deletion-room.ts";
-import { withRetention } from "../../testing/retention-room.ts";
+} from "../../testing/deletion-fixture.ts";
+import { withRetention } from "../../testing/retention-fixture.ts";
 import { createSweep } from "./sweep.ts";
 
-type Room = Awaited<ReturnType<typeof roomWith>>;
-type Row = [string, Step<Room>];
-const newRoom = prepareDeletionRooms();
+type Fixture = Awaited<ReturnType<typeof fixtureWith>>;
+type Row = [string, Step<Fixture>];
+const newFixture = prepareDeletionFixtures();
 
 /** The rules only keep the snapshot `new`. */
-async function roomWith(others: Record<string, SnapshotChange>) {
-  const room = withRetention(await newRoom());
-  const { snapshots, retention, db } = room;
-  await room.addCluster("c");
-  await room.putRules();
-  await room.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
+async function fixtureWith(others: Record<string, SnapshotChange>) {
+  const fixture = withRetention(await newFixture());
+  const { snapshots, retention, db } = fixture;
+  await fixture.addCluster("c");
+  await fixture.putRules();
+  await fixture.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
   const restoring = new Set<string>();
   const deleted: string[] = [];
   const hooks = { afterDeletion: (): unknown => null };
   const sweep = createSweep({
-    ...room,
+    ...fixture,
     // The database promises no order, but usually returns the oldest first.
     retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
-    waitingForFirstCopy: room.copies.waitingForFirst,
+    waitingForFirstCopy: fixture.copies.waitingForFirst,
     restoringDatacenters: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
     async remove(id) {
@@ -40,50 +40,50 @@ async function roomWith(others: Record<string, SnapshotChange>) {
       await hooks.afterDeletion();
     },
   });
-  return { ...room, sweep, restoring, deleted, hooks };
+  return { ...fixture, sweep, restoring, deleted, hooks };
 }
 
-async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Room>) {
-  const room = await roomWith(others);
-  await change(room);
-  await room.sweep.runRound();
-  return room.archives();
+async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Fixture>) {
+  const fixture = await fixtureWith(others);
+  await change(fixture);
+  await fixture.sweep.runRound();
+  return fixture.archives();
 }
 
 const nothing = () => null;
-const restore: Step<Room> = (r) => r.restoring.add("c/dc1");
-const empty: Step<Room> = (r) => r.emptied.add("c/dc1");
+const restore: Step<Fixture> = (r) => r.restoring.add("c/dc1");
+const empty: Step<Fixture> = (r) => r.emptied.add("c/dc1");
 const emptyAfter = (at: Date) =>
-  inTurn<Room>(empty, (r) => Object.assign(r.removal, { fullUntil: at.getTime() }));
-const outdate: Step<Room> = (r) => r.oldDatabase.note("rolled back");
+  inTurn<Fixture>(empty, (r) => Object.assign(r.removal, { fullUntil: at.getTime() }));
+const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
 /** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
 const addLater = (takenAt: Date) =>
-  inTurn<Room>(
+  inTurn<Fixture>(
     outdate,
     (r) => r.pass(3 * dayMs),
     (r) => r.setSnapshot("old", { takenAt, startedAt: daysAgo(-1), seenAt: daysAgo(-1) }),
     (r) => r.setSnapshot("new", { takenAt: daysAgo(-2), startedAt: daysAgo(-2), seenAt: daysAgo(-2) }),
   );
-const wantCopies: Step<Room> = (r) => r.addDestinations({ a: {} });
+const wantCopies: Step<Fixture> = (r) => r.addDestinations({ a: {} });
 const attempt =
-  (change: SnapshotChange): Step<Room> =>
+  (change: SnapshotChange): Step<Fixture> =>
   (r) =>
     r.addSnapshots({ try: { state: "failed", takenAt: ago(1), ...change } });
 const fail = attempt({});
 const changeRules =
-  (ms: number): Step<Room> =>
+  (ms: number): Step<Fixture> =>
   (r) =>
     r.putRules({ updatedAt: ago(ms), seenAt: ago(ms) });
 const pinUntil =
-  (at: Date): Step<Room> =>
+  (at: Date): Step<Fixture> =>
   (r) =>
     r.setSnapshot("old", { pinned: true, pinnedUntil: at, pinnedUntilSeen: at });
 const inUse =
-  (...ids: string[]): Step<Room> =>
+  (...ids: string[]): Step<Fixture> =>
   (r) =>
     r.snapshots.addChangeGuard(async (id) => (ids.includes(id) ? "In use." : null));
 const freeBytes =
-  (bytes: number): Step<Room> =>
+  (bytes: number): Step<Fixture> =>
   (r) =>
     Object.assign(r.disk, { freeBytes: async () => bytes });
 
@@ -105,7 +105,7 @@ describe("a snapshot that no rule keeps", () => {
     ["its pin has expired", pinUntil(ago(0))],
     [
       "the rules of another datacenter are broken",
-      inTurn<Room>(
+      inTurn<Fixture>(
         (r) => r.addSnapshots({ x: { datacenter: "dc0" } }),
         (r) => r.putRules({ id: "h", datacenter: "dc0", daily: 1, timeZone: "Nowhere" }),
       ),
@@ -130,7 +130,7 @@ describe("a snapshot that no rule keeps", () => {
     ],
     [
       "it is below the minimum age, and the clock jumped ahead",
-      inTurn<Room>(
+      inTurn<Fixture>(
         (r) => r.putRules({ leastDays: 3 }),
         (r) => r.setClock(9 * dayMs),
       ),
@@ -176,20 +176,20 @@ describe("a snapshot that no rule keeps", () => {
   });
 
   it("is deleted although only copies have its archive", async () => {
-    const room = await roomWith({ old: { awayAt: ago(0) } });
-    await room.sweep.runRound();
-    expect(room.deleted).toEqual(["old"]);
+    const fixture = await fixtureWith({ old: { awayAt: ago(0) } });
+    await fixture.sweep.runRound();
+    expect(fixture.deleted).toEqual(["old"]);
   });
 });
 
 describe("a running sweep", () => {
   const meanwhile =
-    (change: Step<Room>): Step<Room> =>
+    (change: Step<Fixture>): Step<Fixture> =>
     (r) => {
       r.hooks.afterDeletion = () => r.deleted.length === 1 && change(r);
     };
 
-  it.each<[string, Step<Room>, string[]]>([
+  it.each<[string, Step<Fixture>, string[]]>([
     ["nothing happens", nothing, ["new"]],
     ["a restore starts", restore, ["01", "02", "new"]],
     ["Snapkeep stops", (r) => r.sweep.stop(), ["01", "02", "new"]],
@@ -217,14 +217,14 @@ describe("on a full disk", () => {
   const three = { a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) }, c: { takenAt: daysAgo(3) } };
   const full = freeBytes(10);
   const overQuota = attempt({ failureCode: "storage_full" });
-  const copied: Step<Room> = (r) => r.addCopies({ "b@a": {} });
-  const inDc2: Step<Room> = (r) =>
+  const copied: Step<Fixture> = (r) => r.addCopies({ "b@a": {} });
+  const inDc2: Step<Fixture> = (r) =>
     r.addSnapshots({
       x: { datacenter: "dc2", takenAt: daysAgo(5) },
       y: { datacenter: "dc2", takenAt: daysAgo(4) },
     });
 
-  it.each<[string, string[], Step<Room>]>([
+  it.each<[string, string[], Step<Fixture>]>([
     ["the next archive still fits", [], inTurn(wantCopies, freeBytes(11))],
     ["snapshots wait for copies", ["a"], inTurn(wantCopies, full)],
     ["two archives are missing", ["a", "b"], inTurn(wantCopies, freeBytes(0))],
@@ -264,20 +264,20 @@ describe("on a full disk", () => {
       inTurn(fail, (r) => Object.assign(r.disk, { freeBytes: async () => r.restoring.add("c/dc1") && 0 })),
     ],
   ])("if %s, %j are deleted early", async (_, deleted, change) => {
-    const room = await roomWith(three);
-    await change(room);
-    await room.sweep.runRound();
-    expect(room.deleted).toEqual(deleted);
+    const fixture = await fixtureWith(three);
+    await change(fixture);
+    await fixture.sweep.runRound();
+    expect(fixture.deleted).toEqual(deleted);
   });
 });
 
 describe("the run history", () => {
-  const runsOf = ({ db }: Room) => db.prisma.retentionRun.findMany({ orderBy: { at: "asc" } });
+  const runsOf = ({ db }: Fixture) => db.prisma.retentionRun.findMany({ orderBy: { at: "asc" } });
   const why = (text: RegExp, deleted = 0) => [
     { deleted, kept: 3 - deleted, text: expect.stringMatching(text) },
   ];
 
-  it.each<[string, Step<Room>, object[]]>([
+  it.each<[string, Step<Fixture>, object[]]>([
     ["deletions", nothing, [{ deleted: 2, freedBytes: 20n, kept: 1, text: null }]],
     ["nothing if the rules keep all", (r) => r.putRules({ last: 3 }), []],
     ["nothing during a restore", inTurn(restore, fail), []],
@@ -290,22 +290,22 @@ describe("the run history", () => {
     ["refused deletions", inUse("a", "b"), why(/^2 were kept: In use/)],
     ["early deletions", inTurn(fail, freeBytes(0)), why(/^The archive disk was full/, 2)],
   ])("shows %s", async (_, change, runs) => {
-    const room = await roomWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });
-    await change(room);
-    await room.sweep.runRound();
-    expect(await runsOf(room)).toMatchObject(runs);
+    const fixture = await fixtureWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });
+    await change(fixture);
+    await fixture.sweep.runRound();
+    expect(await runsOf(fixture)).toMatchObject(runs);
   });
 
   it("has the same reason once per datacenter, and keeps runs for 400 days", async () => {
-    const room = await roomWith({ old: {} });
-    await empty(room);
+    const fixture = await fixtureWith({ old: {} });
+    await empty(fixture);
     const run = { ...dc1, clusterName: "c", deleted: 1, freedBytes: 1, kept: 1, at: ago(-1) };
-    await room.store.createRun({ ...run, id: "expired", at: ago(400 * dayMs + 1) });
-    await room.store.createRun({ ...run, id: "old", at: daysAgo(400) });
-    await room.store.createRun({ ...run, id: "cluster", clusterId: "d" });
-    await room.store.createRun({ ...run, id: "datacenter", datacenter: "dc2" });
-    await room.sweep.runRound();
-    await room.sweep.runRound();
-    expect((await runsOf(room)).map(({ deleted }) => deleted)).toEqual([1, 0, 1, 1]);
+    await fixture.store.createRun({ ...run, id: "expired", at: ago(400 * dayMs + 1) });
+    await fixture.store.createRun({ ...run, id: "old", at: daysAgo(400) });
+    await fixture.store.createRun({ ...run, id: "cluster", clusterId: "d" });
+    await fixture.store.createRun({ ...run, id: "datacenter", datacenter: "dc2" });
+    await fixture.sweep.runRound();
+    await fixture.sweep.runRound();
+    expect((await runsOf(fixture)).map(({ deleted }) => deleted)).toEqual([1, 0, 1, 1]);
   });
 });

@@ -57,7 +57,7 @@ export function createSweep(deps: SweepDeps) {
       rounds.push(round);
       await sweep(round, []);
     }
-    await makeRoom(rounds);
+    await freeDiskSpace(rounds);
     for (const { held, swept } of rounds) await note(held, swept, now);
     await store.removeRunsBefore(longAgo(clock, runsKeptMs));
   }
@@ -66,7 +66,7 @@ export function createSweep(deps: SweepDeps) {
    * A full disk could stop backups forever: no snapshot succeeds, and nothing is deleted until one does. So holds are
    * ignored, one kind after the other, until the next snapshot fits.
    */
-  async function makeRoom(rounds: readonly Round[]): Promise<void> {
+  async function freeDiskSpace(rounds: readonly Round[]): Promise<void> {
     const attempts = await Promise.all(rounds.map(({ held }) => snapshots.newestAttempt(held)));
     // A quota doesn't show in the free space.
     const hasFailed = attempts.some((one) => one?.failureCode === "storage_full" && one.takenAt > relievedAt);
@@ -132,7 +132,7 @@ export function createSweep(deps: SweepDeps) {
           swept.kept -= 1;
           swept.freedBytes += archiveBytes;
           freedBytes += archiveBytes;
-          if (ended.length > 0) swept.text = roomWords;
+          if (ended.length > 0) swept.text = diskSpaceWords;
         } catch (error) {
           left.set(id, toAppError(error).userMessage);
           swept.text = leftWords([...left.values()]);
@@ -163,7 +163,7 @@ export function createSweep(deps: SweepDeps) {
   };
 }
 
-const roomWords =
+const diskSpaceWords =
   "The archive disk was full. Snapshots that no rule keeps were deleted early, so that the next one fits.";
 
 function leftWords(reasons: readonly string[]): string | null {

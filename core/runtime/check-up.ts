@@ -65,7 +65,7 @@ export async function* checkUp({
       return "whole";
     });
   }
-  yield await checkRoom(archivesFolderOf(env));
+  yield await checkDiskSpace(archivesFolderOf(env));
   let local: LocalRuntime | null = null;
   yield await found("key", async () => {
     local = await openLocal({ env, log: createLogger("silent"), migrationsFolder, mayMigrate: false });
@@ -123,7 +123,7 @@ async function askServer(env: Env): Promise<Finding> {
   }
 }
 
-async function checkRoom(folder: string): Promise<Finding> {
+async function checkDiskSpace(folder: string): Promise<Finding> {
   const name = "archives";
   if (!existsSync(folder))
     return { name, result: "block", text: `${folder} doesn't exist. Check whether a volume is missing.` };

@@ -9,8 +9,8 @@ import { makeSmallDisk } from "#testing/small-disk.ts";
 const consulAddress = "http://127.0.0.1:1";
 
 it("a start on a full disk says that it is full, not that another Snapkeep runs", async () => {
-  const room = makeTempFolder("snapkeep-full-");
-  const [earlier, dataFolder] = [path.join(room, "earlier"), path.join(room, "data")];
+  const fixture = makeTempFolder("snapkeep-full-");
+  const [earlier, dataFolder] = [path.join(fixture, "earlier"), path.join(fixture, "data")];
   await (await startRuntime({ consulAddress, dataFolder: earlier })).stop();
   cpSync(earlier, dataFolder, { recursive: true });
   const { startedBy, errorCode } = await makeSmallDisk(dataFolder, 8 * 1024 * 1024);
@@ -21,5 +21,5 @@ it("a start on a full disk says that it is full, not that another Snapkeep runs"
   await expect(start).rejects.toThrow(
     /Can't write .+: the disk of .+ is full\. Free up space, then try again\./,
   );
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });

@@ -22,7 +22,7 @@ import { createFailureLog } from "./failure-log.ts";
 
 // Every operation with every role, in the role's cluster and in another one, for every kind of caller. Uses the real
 // `execute` and targets and replaces only `run`, so that nothing is deleted or restored thousands of times. For the
-// HTTP responses, see server/matrix-doors.integration.test.ts.
+// HTTP responses, see server/permissions.integration.test.ts.
 
 let snapkeep: TestRuntime;
 let world: { own: ClusterWorld; foreign: ClusterWorld };

@@ -8,20 +8,20 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { copyDataFolder } from "#testing/copy-room.ts";
+import { copyDataFolder } from "#testing/copy-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
-import { partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openLocal } from "./local.ts";
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 });
 
-const room = makeTempFolder("snapkeep-rehearsal-");
+const fixture = makeTempFolder("snapkeep-rehearsal-");
 /** Everything that production writes to on this host. */
-const shared = path.join(room, "shared");
+const shared = path.join(fixture, "shared");
 const disk = path.join(shared, "disk");
 /** The paths of the requests to production's monitoring. */
 const received: string[] = [];
@@ -41,12 +41,12 @@ const ids: string[] = [];
 const start = (name: string, settings = env) =>
   startRuntime({
     consulAddress: consul.server.httpAddress,
-    dataFolder: path.join(room, name),
+    dataFolder: path.join(fixture, name),
     clock,
     env: settings,
   });
 const backup = async (name: string, args: string[]) =>
-  (await startRecordsCommand(path.join(room, name), ["backup", ...args], env)).ended;
+  (await startRecordsCommand(path.join(fixture, name), ["backup", ...args], env)).ended;
 async function pass(ms: number, ...instances: TestRuntime[]): Promise<void> {
   passedMs += ms;
   for (const { runtime } of instances) {
@@ -94,12 +94,12 @@ afterAll(async () => {
   await production?.stop();
   await consul?.stop();
   monitoring.close();
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 it("a copy that finds another instance in a destination stops its heartbeats", async () => {
   await production.stop();
-  copyDataFolder(production.dataFolder, path.join(room, "copy"));
+  copyDataFolder(production.dataFolder, path.join(fixture, "copy"));
   const copy = await start("copy", {
     SNAPKEEP_SECRET: env.SNAPKEEP_SECRET ?? "",
     SNAPKEEP_NEW_ARCHIVES: "true",
@@ -131,7 +131,7 @@ describe("a rehearsal with production's settings", () => {
     await callConsul(consul.target(), "PUT", "/v1/agent/service/deregister/snapkeep");
     received.length = 0;
     before = sharedFiles();
-    env = { ...env, SNAPKEEP_DATABASE_URL_FILE: path.join(room, "only on production's host") };
+    env = { ...env, SNAPKEEP_DATABASE_URL_FILE: path.join(fixture, "only on production's host") };
     const done = await backup("rehearsal", ["--restore", disk, "--rehearsal"]);
     expect(done).toMatchObject({ code: 0, out: expect.stringContaining("This is a rehearsal") });
     rehearsal = await start("rehearsal");

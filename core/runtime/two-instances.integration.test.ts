@@ -5,11 +5,11 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { seedKeys } from "#testing/consul-seed.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { get, put, restoreWords } from "#testing/killable-room.ts";
+import { get, put, restoreWords } from "#testing/killable-fixture.ts";
 import { type KillableServer, startKillableServer } from "#testing/killable-server.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/postgres.ts";
-import { quickRestores } from "#testing/restore-room.ts";
+import { quickRestores } from "#testing/restore-fixture.ts";
 import { clusterId, newDataFolder } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { startTcpProxy, type TcpProxy } from "#testing/tcp-proxy.ts";

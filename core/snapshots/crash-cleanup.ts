@@ -57,7 +57,7 @@ export async function cleanUpSnapshots(deps: Deps): Promise<CleanupReport> {
       );
     }
   }
-  report.partials = await deps.archives.removePartials(await deps.store.awayIds());
+  report.partials = await deps.archives.removePartials(await deps.store.remoteOnlyIds());
   return report;
 }
 

@@ -157,7 +157,7 @@ export function createImporter(deps: Deps) {
      * Removes incomplete files of interrupted imports. Only call it while no server runs, because its new snapshots
      * look the same.
      */
-    sweep: async () => archives.removePartials(await store.awayIds()),
+    sweep: async () => archives.removePartials(await store.remoteOnlyIds()),
   };
 }
 

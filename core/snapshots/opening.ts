@@ -45,7 +45,7 @@ export function createOpening({
       changedAtMs,
       sha256: found.archiveSha256 ?? "",
       fileName: found.fileName ?? `${id}.snap`,
-      isAway: found.awayAt !== null,
+      isRemoteOnly: found.awayAt !== null,
       takenAt: found.takenAt,
       state: found.state,
       failureCode: found.failureCode,

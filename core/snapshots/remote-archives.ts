@@ -137,9 +137,9 @@ export function createRemoteArchives(deps: {
      * among the first to be verified again. Removing it requires reading a copy first.
      */
     async cleanUpAfterCrash(): Promise<void> {
-      const away = await store.awayIds();
+      const remoteOnly = await store.remoteOnlyIds();
       for (const id of await archives.list())
-        if (away.has(id)) await store.updateIf(id, [...keptStates], { awayAt: null, checkedAt: null });
+        if (remoteOnly.has(id)) await store.updateIf(id, [...keptStates], { awayAt: null, checkedAt: null });
     },
   };
 }

@@ -162,7 +162,7 @@ export function createSnapshotStore(db: Database) {
         JSON.stringify(present),
       ),
     /** Snapshots that exist only as copies. As one text, because there may be a hundred thousand. */
-    async awayIds(): Promise<ReadonlySet<string>> {
+    async remoteOnlyIds(): Promise<ReadonlySet<string>> {
       const text = `SELECT ${words.jsonText(words.jsonList('"id"'))} AS "json" FROM "Snapshot"
         WHERE "awayAt" IS NOT NULL AND ${isKeptSql}`;
       return new Set((await askJson<string[]>({ text, params: [] })).flat());

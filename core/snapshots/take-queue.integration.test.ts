@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { openRestoreRoom, quickRestores } from "#testing/restore-room.ts";
+import { openRestoreFixture, quickRestores } from "#testing/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-let room: Awaited<ReturnType<typeof openRestoreRoom>>;
+let fixture: Awaited<ReturnType<typeof openRestoreFixture>>;
 let letGo: () => void = () => undefined;
 
-const take = () => room.snapkeep().beginTake({ datacenter: "dc2" });
+const take = () => fixture.snapkeep().beginTake({ datacenter: "dc2" });
 const inPhase = (id: string, phase: string) =>
   waitFor(`${id} to be ${phase}`, async () => {
-    const row = await room.snapkeep().snapshotRow(id);
+    const row = await fixture.snapkeep().snapshotRow(id);
     if (row?.progress == null) throw new Error(`It is ${row?.state}: ${row?.failureText}`);
     return row.progress.phase === phase ? row : null;
   });
@@ -20,22 +20,22 @@ async function holdTwo(): Promise<string[]> {
   });
   const stall = { kind: "at-response-byte", atByte: 1_000, run: () => until } as const;
   // Blocks any number of requests: waiting snapshots send theirs only when all may continue.
-  await room.proxy.clear();
-  await room.proxy.use(stall, { method: "GET", path: /^\/v1\/snapshot\?.*dc=dc2/ });
+  await fixture.proxy.clear();
+  await fixture.proxy.use(stall, { method: "GET", path: /^\/v1\/snapshot\?.*dc=dc2/ });
   const held = [await take(), await take()];
   for (const id of held) await inPhase(id, "streaming");
   return held;
 }
 
 beforeAll(async () => {
-  room = await openRestoreRoom(async () => undefined, {
+  fixture = await openRestoreFixture(async () => undefined, {
     env: { ...quickRestores, SNAPKEEP_TAKES_AT_ONCE: "2" },
   });
 });
 
 afterAll(async () => {
   letGo();
-  await room?.close();
+  await fixture?.close();
 });
 
 it("a third snapshot waits and shows it, can be cancelled, and has the time of its request to Consul", async () => {
@@ -43,16 +43,16 @@ it("a third snapshot waits and shows it, can be cancelled, and has the time of i
   const cancelled = await take();
   const id = await take();
   for (const one of [cancelled, id]) await inPhase(one, "waiting");
-  await room.snapkeep().execute("snapshots.cancel", { id: cancelled });
-  expect(await room.snapkeep().snapshotRow(cancelled)).toMatchObject({
+  await fixture.snapkeep().execute("snapshots.cancel", { id: cancelled });
+  expect(await fixture.snapkeep().snapshotRow(cancelled)).toMatchObject({
     state: "cancelled",
     failureText: "Cancelled by ada. Nothing was stored.",
   });
   const goneOnMs = Date.now();
   letGo();
   for (const one of [...held, id])
-    expect(await room.snapkeep().waitForSnapshot(one)).toMatchObject({ state: "verified" });
-  const row = await room.snapkeep().snapshotRow(id);
+    expect(await fixture.snapkeep().waitForSnapshot(one)).toMatchObject({ state: "verified" });
+  const row = await fixture.snapkeep().snapshotRow(id);
   expect(Date.parse(row?.takenAt ?? "")).toBeGreaterThanOrEqual(goneOnMs);
 });
 
@@ -60,8 +60,8 @@ it("a stop cancels a waiting snapshot, with the reason", async () => {
   await holdTwo();
   const id = await take();
   await inPhase(id, "waiting");
-  await room.startAgain(() => letGo());
-  expect(await room.snapkeep().snapshotRow(id)).toMatchObject({
+  await fixture.startAgain(() => letGo());
+  expect(await fixture.snapkeep().snapshotRow(id)).toMatchObject({
     state: "failed",
     failureText: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
   });
@@ -71,8 +71,8 @@ it("a restore takes its safety snapshot before waiting ones", async () => {
   await holdTwo();
   const waiting = await take();
   await inPhase(waiting, "waiting");
-  const { state, safetySnapshot } = await room.restore();
+  const { state, safetySnapshot } = await fixture.restore();
   expect(state).toBe("succeeded");
-  expect(await room.snapkeep().snapshotRow(safetySnapshot?.id ?? "")).toMatchObject({ state: "verified" });
-  expect((await room.snapkeep().snapshotRow(waiting))?.progress?.phase).toBe("waiting");
+  expect(await fixture.snapkeep().snapshotRow(safetySnapshot?.id ?? "")).toMatchObject({ state: "verified" });
+  expect((await fixture.snapkeep().snapshotRow(waiting))?.progress?.phase).toBe("waiting");
 });

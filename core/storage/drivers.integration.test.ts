@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
   manyObjects,
   type DriverUnderTest,
-  type DriverRoom,
+  type DriverFixture,
   driversUnderTest,
 } from "#testing/drivers-under-test.ts";
 import type { RemovableDriver } from "./contract.ts";
@@ -16,16 +16,16 @@ const severalParts = 20 * 1024 * 1024;
 for (const kind of driversUnderTest) describe.skipIf(!kind.isHere)(kind.title, () => testContract(kind));
 
 function testContract({ suffix, objects, start }: DriverUnderTest): void {
-  let room: DriverRoom;
+  let fixture: DriverFixture;
   let driver: RemovableDriver;
   beforeAll(async () => {
-    room = await start();
-    driver = await room.open();
+    fixture = await start();
+    driver = await fixture.open();
   });
-  afterEach(() => room.proxy?.clear());
+  afterEach(() => fixture.proxy?.clear());
   afterAll(async () => {
     driver?.close();
-    await room?.stop();
+    await fixture?.stop();
   });
 
   const put = (name: string, content: Buffer, isUnlocked = false, at = driver) => {
@@ -71,7 +71,7 @@ function testContract({ suffix, objects, start }: DriverUnderTest): void {
 
   it("returns a replaced object, not a cached one", async () => {
     const { version } = await put("dc1/changed", Buffer.from("ours"));
-    const bare = await room.openBare();
+    const bare = await fixture.openBare();
     await put("dc1/changed", Buffer.from("theirs"), false, bare);
     bare.close();
     const found = await read("dc1/changed").then(String, () => "can't be opened");
@@ -94,7 +94,7 @@ function testContract({ suffix, objects, start }: DriverUnderTest): void {
     await put("dc1/kept", Buffer.from("before"));
     for (const name of ["dc1/kept", "dc1/half"]) {
       const stopping = new AbortController();
-      const other = await room.open(stopping.signal);
+      const other = await fixture.open(stopping.signal);
       const source = new PassThrough();
       source.write(randomBytes(100_000));
       const writing = other.put(`${name}${suffix}`, source, { bytes: severalParts });
@@ -117,21 +117,21 @@ function testContract({ suffix, objects, start }: DriverUnderTest): void {
 
   it("lists all there is, page by page, and fails where a page does", async () => {
     const names = Array.from({ length: objects }, (_, at) => `many/${String(at).padStart(5, "0")}`);
-    if (room.fill !== undefined && objects >= manyObjects)
-      await room.fill(names.map((name) => `${name}${suffix}`));
+    if (fixture.fill !== undefined && objects >= manyObjects)
+      await fixture.fill(names.map((name) => `${name}${suffix}`));
     else
       for (let at = 0; at < names.length; at += 5)
         await Promise.all(names.slice(at, at + 5).map((name) => put(name, Buffer.alloc(0), true)));
     expect((await list()).filter((name) => name.startsWith("many/"))).toEqual(names);
     const isNextPage = /[?&](?:continuation-token|marker)=./;
-    if (room.proxy === null || objects < manyObjects) return;
-    expect(room.proxy.requests.filter(({ url }) => isNextPage.test(url))).not.toEqual([]);
-    await room.proxy.use({ kind: "answer-at-once", status: 403, text: "" }, { path: isNextPage });
+    if (fixture.proxy === null || objects < manyObjects) return;
+    expect(fixture.proxy.requests.filter(({ url }) => isNextPage.test(url))).not.toEqual([]);
+    await fixture.proxy.use({ kind: "answer-at-once", status: 403, text: "" }, { path: isNextPage });
     await expect(list()).rejects.toThrow(/Can't list/);
   });
 
   it("that doesn't exist reports it for every request", async () => {
-    const missing = await room.openMissing();
+    const missing = await fixture.openMissing();
     const all = async () => {
       for await (const _ of missing.list());
     };
@@ -143,8 +143,8 @@ function testContract({ suffix, objects, start }: DriverUnderTest): void {
   });
 
   it("that is unavailable isn't reported as empty", async () => {
-    if (room.proxy === null) return;
-    await room.proxy.use({ kind: "refuse-connections" });
+    if (fixture.proxy === null) return;
+    await fixture.proxy.use({ kind: "refuse-connections" });
     await Promise.all(
       [read("x"), list(), remove("x"), put("x", Buffer.from("x"))].map((asked) =>
         expect(asked).rejects.toThrow(/Can't/),

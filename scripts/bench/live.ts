@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { inParallel } from "#testing/consul-seed.ts";
-import { deleteTree } from "#testing/partial-restore-room.ts";
+import { deleteTree } from "#testing/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const [runs = 5, ...sizes] = process.argv.slice(2).map(Number);

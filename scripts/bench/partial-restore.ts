@@ -5,7 +5,7 @@ import path from "node:path";
 import { runConsul } from "#testing/consul-cli.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-room.ts";
+import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const [keyCount = 10_000, runs = 3] = process.argv.slice(2).map(Number);

@@ -11,10 +11,10 @@ const patienceMs = 120_000;
 
 /** Two built servers on one PostgreSQL database and one data folder. */
 async function openPair({ folder, environment, programs }) {
-  const room = path.join(folder, "take-over");
-  mkdirSync(path.join(room, "postgresql"), { recursive: true });
-  for (const one of [folder, room, path.join(room, "postgresql")]) chmodSync(one, 0o755);
-  const options = { programs, folder: path.join(room, "postgresql"), isDurable: true };
+  const workFolder = path.join(folder, "take-over");
+  mkdirSync(path.join(workFolder, "postgresql"), { recursive: true });
+  for (const one of [folder, workFolder, path.join(workFolder, "postgresql")]) chmodSync(one, 0o755);
+  const options = { programs, folder: path.join(workFolder, "postgresql"), isDurable: true };
   const database = await startPostgresqlServer({ ...options, port: await freePort() });
   const start = async () => {
     const port = await freePort();
@@ -25,7 +25,7 @@ async function openPair({ folder, environment, programs }) {
         ...process.env,
         ...environment,
         NODE_ENV: "production",
-        SNAPKEEP_DATA: path.join(room, "data"),
+        SNAPKEEP_DATA: path.join(workFolder, "data"),
         SNAPKEEP_SECRET: "take-over-0123456789-0123456789-01234",
         SNAPKEEP_DATABASE_URL: database.url,
         SNAPKEEP_PORT: String(port),

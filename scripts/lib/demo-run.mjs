@@ -15,7 +15,7 @@ import { isPortFree, nextFreePort, wantedAddress } from "./port.mjs";
 import { endOnSignals, start, stopAll } from "./run.mjs";
 import { progress, say, withStep } from "./say.mjs";
 import { readServeArguments } from "./serve-arguments.mjs";
-import { withoutOwnSettings } from "./test-room.mjs";
+import { withoutOwnSettings } from "./test-sandbox.mjs";
 import { lastLines } from "./text.mjs";
 import { Trouble } from "./trouble.mjs";
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { createLineSplitter, run, start } from "./run.mjs";
-import { TestRoom, withoutOwnSettings } from "./test-room.mjs";
+import { TestSandbox, withoutOwnSettings } from "./test-sandbox.mjs";
 
 function isAlive(pid) {
   try {
@@ -82,13 +82,13 @@ describe("a test room", () => {
   });
 
   it.runIf(process.platform === "linux")("finds and ends a process that left its group", async () => {
-    const room = new TestRoom();
+    const sandbox = new TestSandbox();
     const script = `
       const child = require("node:child_process").spawn("sleep", ["60"], { stdio: "ignore", detached: true });
       console.log(child.pid);
       child.unref();`;
-    const { output } = await run(process.execPath, ["-e", script], { env: room.environment() });
-    const killed = await room.close(100);
+    const { output } = await run(process.execPath, ["-e", script], { env: sandbox.environment() });
+    const killed = await sandbox.close(100);
     expect(killed).toEqual([{ pid: Number(output), command: "sleep 60" }]);
     expect(await untilGone(Number(output))).toBe(true);
   });

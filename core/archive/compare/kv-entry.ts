@@ -79,7 +79,7 @@ export function createKvKeeper(): KvKeeper {
     const kept = isHashed && record.value !== null ? sha256(record.value) : (record.value ?? noBytes);
     const bytes = (scope === null ? noScopeBytes : scope.length) + record.key.length + kept.length;
     const value = isUnread ? "unread" : isHashed ? "hash" : "whole";
-    const slab = slabs.withRoom(bytes);
+    const slab = slabs.withSpace(bytes);
     const entry = new KvEntry(record, slab, scope, kept, value);
     slab.used = entry.end;
     retain(slab);

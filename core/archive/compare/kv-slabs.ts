@@ -17,14 +17,14 @@ const freeSlabBytesMax = 1024 * 1024;
 
 export type Slabs = {
   /** Returns a slab with this many free bytes after the used ones. It stays unchanged until the next call. */
-  readonly withRoom: (bytes: number) => KvSlab;
+  readonly withSpace: (bytes: number) => KvSlab;
 };
 
 export function createSlabs(): Slabs {
   const free: KvSlab[] = [];
   let current = createSlab(slabBytesMin);
   return {
-    withRoom: (bytes) => {
+    withSpace: (bytes) => {
       if (current.used + bytes > current.buffer.length) {
         const full = current;
         current = takeFree(free, bytes) ?? createSlab(bytes);

@@ -5,8 +5,8 @@ export class ByteWriter {
   private bytes: Buffer;
   length = 0;
 
-  constructor(roomBytes = 1024) {
-    this.bytes = Buffer.allocUnsafe(roomBytes);
+  constructor(bytesLeft = 1024) {
+    this.bytes = Buffer.allocUnsafe(bytesLeft);
   }
 
   clear(): void {

@@ -19,9 +19,9 @@ export class BoundedCounts {
       this.#counts.set(name, before + count);
       return;
     }
-    const hasRoom =
+    const hasSpace =
       this.#counts.size < this.#namesMax && this.#nameCharacters + name.length <= this.#nameCharactersMax;
-    if (hasRoom) {
+    if (hasSpace) {
       this.#counts.set(name, count);
       this.#nameCharacters += name.length;
     } else {

@@ -116,7 +116,7 @@ type Walk = WalkerLimits & {
 /** This loop sees every value of every record of snapshots of gigabytes, so its state is in local variables. */
 function walkChunk(walk: Walk, chunk: Uint8Array): void {
   const end = chunk.length;
-  const roomBytes = walk.endOffset - walk.offset;
+  const bytesLeft = walk.endOffset - walk.offset;
   const takeAtOnce = walk.sink.takeAtOnce;
   let valuesLeft = walk.valuesLeft;
   // Skips payloads without checking whether the chunk contains them. The rest is in the next chunk.
@@ -163,7 +163,7 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
       valuesLeft += valuesOf(byte, length) - 1;
     }
     // Every value has at least one byte, so the announced values must fit into the rest of state.bin.
-    if (at + valuesLeft > roomBytes) {
+    if (at + valuesLeft > bytesLeft) {
       throw cutRecord(walk);
     }
     if (at + valuesLeft > bound) {

@@ -15,7 +15,7 @@ export function startCompareJob({ limits, version, primary }: CompareJob, output
     primary,
     onDifference: (difference) => {
       output.put(lines.next(difference));
-      return output.room();
+      return output.drained();
     },
     ...(limits !== undefined && { limits }),
   });

@@ -9,7 +9,7 @@ export type ThreadOutput = {
   /** Takes ownership of the bytes. */
   readonly put: (bytes: Uint8Array) => void;
   /** Returns a promise if the job must wait before further output. */
-  readonly room: () => Promise<void> | undefined;
+  readonly drained: () => Promise<void> | undefined;
   readonly written: (bytes: number) => void;
   readonly flush: () => void;
 };
@@ -33,7 +33,7 @@ export function createThreadOutput(say: (message: FromThread) => void): ThreadOu
       pending += bytes.length;
       if (pending >= pieceBytes) flush();
     },
-    room: () => (waiting > waitingBytesMax ? new Promise<void>((resolve) => wake.push(resolve)) : undefined),
+    drained: () => (waiting > waitingBytesMax ? new Promise<void>((resolve) => wake.push(resolve)) : undefined),
     written: (bytes) => {
       waiting -= bytes;
       if (waiting > waitingBytesMax) return;

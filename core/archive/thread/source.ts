@@ -41,7 +41,7 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
     wake = [];
     for (const resolve of waiting) resolve();
   };
-  const room = async (): Promise<void> => {
+  const waitForSpace = async (): Promise<void> => {
     while (failure === null && underWayBytes > underWayBytesMax) {
       await new Promise<void>((resolve) => wake.push(resolve));
     }
@@ -57,7 +57,7 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
         at += part.length;
         if (filled === blockBytes) flush();
       }
-      return failure !== null || underWayBytes > underWayBytesMax ? room() : undefined;
+      return failure !== null || underWayBytes > underWayBytesMax ? waitForSpace() : undefined;
     },
     end: () => {
       flush();

@@ -28,7 +28,7 @@ export function startVerifyJob({ limits, index }: VerifyJob, output: ThreadOutpu
   return {
     write: async (_source, bytes) => {
       await verifier.write(bytes);
-      await output.room();
+      await output.drained();
     },
     end: () =>
       finish(

@@ -1,25 +1,25 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callConsul } from "#testing/consul-http.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, writeKeys } from "#testing/partial-restore-fixture.ts";
 
 // Consul leaves out of its lists what a token can't read. Nothing is ever deleted here.
 
 const catalog = 'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" }';
 const all = `${catalog} query_prefix "" { policy = "read" } key_prefix "" { policy = "read" }`;
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 let policyId: string;
 
-const put = <T>(path: string, body: object) => callConsul<T>(room.target, "PUT", `/v1/${path}`, body);
+const put = <T>(path: string, body: object) => callConsul<T>(fixture.target, "PUT", `/v1/${path}`, body);
 const allow = (rules: string) =>
   put(`acl/policy/${policyId}`, { Name: "weak", Rules: `acl = "write"\n${rules}` });
 async function check() {
-  await room.snapkeep().runtime.checkLive();
-  return (await room.snapkeep().execute("losses.list", {})).datacenters[0];
+  await fixture.snapkeep().runtime.checkLive();
+  return (await fixture.snapkeep().execute("losses.list", {})).datacenters[0];
 }
 
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async (target) => {
+  fixture = await openPartialRestoreFixture(async (target) => {
     await writeKeys(
       target,
       ["app/a", "payments/a"].map((key) => ({ key, value: "x" })),
@@ -35,9 +35,9 @@ beforeAll(async () => {
   ({ ID: policyId } = await put<{ ID: string }>("acl/policy", { Name: "weak" }));
   await put("acl/role", { Name: "weak", Policies: [{ ID: policyId }] });
   const { SecretID } = await put<{ SecretID: string }>("acl/token", { Roles: [{ Name: "weak" }] });
-  await room.startAgain({ token: SecretID });
+  await fixture.startAgain({ token: SecretID });
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 it.each([
   ["only snapshots", "", "kv"],
@@ -60,7 +60,7 @@ it("checks everything with a token that can only read", async () => {
 it("discards a list if the token lost a permission while it was read", async () => {
   await allow(all);
   await put("kv/moves-the-index", {});
-  const held = await room.proxy.hold("answer", { path: /live-check/, times: 1 });
+  const held = await fixture.proxy.hold("answer", { path: /live-check/, times: 1 });
   const checked = check();
   await held.reached;
   await allow(catalog);
@@ -70,6 +70,6 @@ it("discards a list if the token lost a permission while it was read", async () 
 
 it("doesn't take a gateway's 404 for a datacenter without keys", async () => {
   await allow(all);
-  await room.proxy.use({ kind: "answer-at-once", status: 404, text: "" }, { path: "/v1/kv/" });
+  await fixture.proxy.use({ kind: "answer-at-once", status: 404, text: "" }, { path: "/v1/kv/" });
   expect(await check()).toMatchObject({ check: { state: "failed" }, losses: [] });
 });

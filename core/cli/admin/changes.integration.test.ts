@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deleteTree, openPartialRestoreRoom, writeKeys } from "#testing/partial-restore-room.ts";
+import { deleteTree, openPartialRestoreFixture, writeKeys } from "#testing/partial-restore-fixture.ts";
 import { testEnv } from "#testing/runtime.ts";
 import type { CommandIo } from "../io.ts";
 import { run } from "./changes.ts";
@@ -15,15 +15,15 @@ async function changes(...args: string[]): Promise<string> {
 
 it("lists the same losses as the API, also those since the latest snapshot", async () => {
   const keys = Array.from({ length: 12 }, (_, at) => ({ key: `payments/routes/${at}`, value: "x" }));
-  const room = await openPartialRestoreRoom((target) => writeKeys(target, keys));
+  const fixture = await openPartialRestoreFixture((target) => writeKeys(target, keys));
   onTestFinished(async () => {
     vi.unstubAllEnvs();
-    await room.close();
+    await fixture.close();
   });
-  const snapkeep = room.snapkeep();
-  await deleteTree(room.target, "payments/");
+  const snapkeep = fixture.snapkeep();
+  await deleteTree(fixture.target, "payments/");
   await snapkeep.runtime.checkLive();
-  for (const [name, value] of Object.entries(testEnv(room.options, snapkeep.dataFolder)))
+  for (const [name, value] of Object.entries(testEnv(fixture.options, snapkeep.dataFolder)))
     vi.stubEnv(name, value);
 
   const [state] = (await snapkeep.execute("losses.list", {})).datacenters;
@@ -31,5 +31,5 @@ it("lists the same losses as the API, also those since the latest snapshot", asy
     losses: state?.losses,
     checks: [state?.check],
   });
-  expect(await changes()).toMatch(new RegExp(`dc1 +12 keys .* ${room.snapshotId} +payments/routes/$`, "m"));
+  expect(await changes()).toMatch(new RegExp(`dc1 +12 keys .* ${fixture.snapshotId} +payments/routes/$`, "m"));
 });

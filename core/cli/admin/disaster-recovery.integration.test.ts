@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareIdentity } from "#core/archive/identity/index.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
@@ -27,13 +27,13 @@ type Left = {
   agentToken: string;
 };
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 let left: Left;
 let consulFolder: string;
 const folders: string[] = [];
 
 beforeAll(async () => {
-  room = await openCommandRoom();
+  fixture = await openCommandFixture();
   const binary = await findConsul({ fetch: true });
   consulFolder = newFolder();
   writeShim("consul", `exec ${binary.path} "$@"`);
@@ -42,7 +42,7 @@ beforeAll(async () => {
     [
       `case "$1" in`,
       `token|user|audit|import) exec ${process.execPath} ${bundledProgram("cli/snapkeep-admin")} "$@" ;;`,
-      `*) exec ${process.execPath} ${path.join(room.folder, "snapkeep.mjs")} "$@" ;;`,
+      `*) exec ${process.execPath} ${path.join(fixture.folder, "snapkeep.mjs")} "$@" ;;`,
       "esac",
     ].join("\n"),
   );
@@ -50,7 +50,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const folder of folders) removeTempFolder(folder);
-  await room?.close();
+  await fixture?.close();
 });
 
 function newFolder(): string {

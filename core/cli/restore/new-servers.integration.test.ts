@@ -1,26 +1,26 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { holdLock, lookUp, newAddress, oldAddress } from "#testing/rebuilt-cluster.ts";
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 let rebuilt: SingleServer;
 const acl = { managementToken: randomUUID() };
 
 beforeAll(async () => {
-  room = await openCommandRoom();
+  fixture = await openCommandFixture();
   const lost = await startConsulServer({ acl, dev: true, address: oldAddress });
   await holdLock(lost.target(), "dc1-server-1", "jobs/leader");
   await callConsul(lost.target(), "PUT", "/v1/acl/policy", { Name: "only-here", Datacenters: ["dc1"] });
-  await room.write("old.snap", await fetchArchive(lost.target()));
+  await fixture.write("old.snap", await fetchArchive(lost.target()));
   await lost.stop();
   rebuilt = await startConsulServer({ acl, dev: true, address: newAddress });
 });
 afterAll(async () => {
   await rebuilt?.stop();
-  await room?.close();
+  await fixture?.close();
 });
 
 function restore({ server, datacenter }: SingleServer, ...flags: string[]) {
@@ -28,7 +28,7 @@ function restore({ server, datacenter }: SingleServer, ...flags: string[]) {
   const sending = flags.includes("--repair-only")
     ? []
     : ["--confirm", datacenter, "--without-safety", "it is new"];
-  return room.run(["restore", "old.snap", ...sending, ...flags], { env });
+  return fixture.run(["restore", "old.snap", ...sending, ...flags], { env });
 }
 
 it("warns of new node IDs, still ends with 0, and names the command that repairs them", async () => {

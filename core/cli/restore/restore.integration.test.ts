@@ -4,7 +4,7 @@ import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { compareIdentity } from "#core/archive/identity/index.ts";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import {
   type ConsulCluster,
   type SingleServer,
@@ -20,26 +20,26 @@ import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
 import type { RestoreFound } from "./outcome.ts";
 
-let room: CommandRoom;
+let fixture: CommandFixture;
 let server: SingleServer;
 let proxy: FaultProxy;
 let archive: Buffer;
 const put = { method: "PUT", path: "/v1/snapshot" };
 
 beforeAll(async () => {
-  room = await openCommandRoom();
+  fixture = await openCommandFixture();
   server = await startConsulServer({ acl: true, dev: true });
   await seedWorld({ client: server.target(), keys: 200, acl: true });
   await writeKey(server.target(), "safe/core/keyring", "of Vault");
   archive = await fetchArchive(server.target());
-  await room.write("a.snap", archive);
-  await room.write("cut.snap", archive.subarray(0, archive.length - 20));
+  await fixture.write("a.snap", archive);
+  await fixture.write("cut.snap", archive.subarray(0, archive.length - 20));
   proxy = await startFaultProxy({ target: server.server.httpAddress });
 });
 afterAll(async () => {
   await proxy?.stop();
   await server?.stop();
-  await room?.close();
+  await fixture?.close();
 });
 beforeEach(() => proxy.clear());
 
@@ -55,7 +55,7 @@ function restore(args: string[], more: Record<string, string> = {}) {
   restores += 1;
   const isTold = args.some((arg) => arg.includes("safety"));
   const safety = isTold ? [] : ["--safety-out", `safety-${restores}.snap`];
-  return room.run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
+  return fixture.run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
 }
 const found = (out: string): RestoreFound => JSON.parse(out) as RestoreFound;
 const putRequests = () => proxy.requests.filter(({ method }) => method === "PUT");
@@ -64,15 +64,15 @@ const mark = (name: string) => writeKey(server.target(), name, "after the snapsh
 const isReplaced = async (name: string) =>
   (await waitFor("dc1 to answer", async () => ({ value: await readKey(server.target(), name) }))).value ===
   null;
-const leftOvers = () => readdirSync(room.folder).filter((name) => /partial|^before-restore/.test(name));
+const leftOvers = () => readdirSync(fixture.folder).filter((name) => /partial|^before-restore/.test(name));
 
 /** Runs the command in a terminal and answers the question. */
 function onTerminal(args: string[], line: string): Promise<{ code: number | null; out: string }> {
-  const command = [process.execPath, path.join(room.folder, "snapkeep.mjs"), ...args].map(
+  const command = [process.execPath, path.join(fixture.folder, "snapkeep.mjs"), ...args].map(
     (part) => `'${part}'`,
   );
   const child = spawn("script", ["-qefc", command.join(" "), "/dev/null"], {
-    cwd: room.folder,
+    cwd: fixture.folder,
     env: { NODE_ENV: "test", PATH: process.env.PATH, ...env() },
   });
   registerChild(child);
@@ -103,9 +103,9 @@ describe("snapkeep restore", () => {
     expect(positions).not.toContain(-1);
     expect(errors).toMatch(/Warning: Vault stores .* Under safe\/\..* Seal or stop Vault.*Saved to /s);
     expect(await isReplaced("marked-whole")).toBe(true);
-    const safety = path.join(room.folder, kept);
+    const safety = path.join(fixture.folder, kept);
     expect(statSync(safety).mode & 0o777).toBe(0o600);
-    expect((await room.run(["browse", kept, "--get", "marked-whole"])).out).toBe("after the snapshot");
+    expect((await fixture.run(["browse", kept, "--get", "marked-whole"])).out).toBe("after the snapshot");
     const now = await fetchArchive(server.target());
     const identity = await compareIdentity({
       wanted: async () => [archive] as unknown as AsyncIterable<Buffer>,
@@ -119,7 +119,7 @@ describe("snapkeep restore", () => {
 
   it("names the safety snapshot by datacenter and time by default, and prints everything as JSON", async () => {
     const args = ["restore", "a.snap", "--confirm", "dc1", "--json", "-dc", "dc1"];
-    const { code, out } = await room.run(args, { env: env() });
+    const { code, out } = await fixture.run(args, { env: env() });
     const told = found(out);
     expect(code).toBe(0);
     expect(told).toMatchObject({ datacenter: "dc1", outcome: "restored", consulStatus: 200 });
@@ -142,7 +142,7 @@ describe("snapkeep restore", () => {
 
 describe("nothing is sent", () => {
   it("of an archive that does not verify", async () => {
-    const { code, out, errors } = await room.run(["restore", "cut.snap", "--confirm", "dc1"], { env: env() });
+    const { code, out, errors } = await fixture.run(["restore", "cut.snap", "--confirm", "dc1"], { env: env() });
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(errors).toContain("GZIP_TRUNCATED");
     expect(proxy.requests).toEqual([]);
@@ -185,10 +185,10 @@ describe("nothing is sent", () => {
   });
 
   it("for the name of another datacenter, or without one in a script", async () => {
-    const wrong = await room.run(["restore", "a.snap", "--confirm", "dc2"], { env: env() });
+    const wrong = await fixture.run(["restore", "a.snap", "--confirm", "dc2"], { env: env() });
     expect(wrong).toMatchObject({ code: 2, out: "" });
     expect(wrong.errors).toContain("'dc2' doesn't match dc1. Nothing was sent to Consul.");
-    const silent = await room.run(["restore", "a.snap"], { env: env() });
+    const silent = await fixture.run(["restore", "a.snap"], { env: env() });
     expect(silent).toMatchObject({ code: 2, out: "" });
     expect(silent.errors).toContain("No terminal available. Use --confirm");
     expect(putRequests()).toEqual([]);
@@ -207,9 +207,9 @@ describe("nothing is sent", () => {
 
   it("for a file that would crash the target's servers", async () => {
     const unknown = writeArchive({ records: [{ type: 60, value: { A: 1 } }] });
-    await room.write("unknown-type.snap", unknown);
+    await fixture.write("unknown-type.snap", unknown);
     const args = ["restore", "unknown-type.snap", "--confirm", "dc1"];
-    const { code, errors } = await room.run(args, { env: env() });
+    const { code, errors } = await fixture.run(args, { env: env() });
     expect(code).toBe(1);
     expect(errors).toMatch(
       /Consul [\d.]+ crashes when it loads this file\. It doesn't know these record types: .*type 60.* Nothing was sent to Consul\.\n$/,
@@ -218,9 +218,9 @@ describe("nothing is sent", () => {
   });
 
   it("over a file that is there", async () => {
-    const taken = readFileSync(path.join(room.folder, "a.snap"));
+    const taken = readFileSync(path.join(fixture.folder, "a.snap"));
     expect(await restore(["--safety-out", "a.snap"])).toMatchObject({ code: 2, out: "" });
-    expect(readFileSync(path.join(room.folder, "a.snap")).equals(taken)).toBe(true);
+    expect(readFileSync(path.join(fixture.folder, "a.snap")).equals(taken)).toBe(true);
     expect(putRequests()).toEqual([]);
   });
 
@@ -302,10 +302,10 @@ describe("after the first byte, only the comparison says how it ended", () => {
     }));
     const large = writeArchive({ records });
     expect(large.length).toBeLessThan(1_000_000);
-    await room.write("large.snap", large);
+    await fixture.write("large.snap", large);
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const args = ["restore", "large.snap", "--confirm", "dc1", "--safety-out", "before-large.snap", "--json"];
-    const { code, out, errors } = await room.run(args, { env: env() });
+    const { code, out, errors } = await fixture.run(args, { env: env() });
     expect({ code, told: found(out) }).toMatchObject({
       code: 1,
       told: { outcome: "unchanged", verdict: "safety" },
@@ -361,10 +361,10 @@ describe("a fresh cluster whose bootstrap token is not in the snapshot", () => {
 
   it("is compared with --token-after, and is unproven without", async () => {
     // As PowerShell writes it.
-    await room.write("old-token", Buffer.from(`\ufeff"${server.managementToken}"\r\n`, "utf16le"));
+    await fixture.write("old-token", Buffer.from(`\ufeff"${server.managementToken}"\r\n`, "utf16le"));
     const args = ["restore", "a.snap", "--confirm", "dc1", "--json"];
     const bootstrap = fresh.managementToken ?? "";
-    const without = await room.run(args, { env: freshEnv() });
+    const without = await fixture.run(args, { env: freshEnv() });
     expect({ code: without.code, told: found(without.out) }).toMatchObject({
       code: 3,
       told: { outcome: "unproven", consulStatus: 200, verdict: null },
@@ -376,7 +376,7 @@ describe("a fresh cluster whose bootstrap token is not in the snapshot", () => {
     expect(`${without.out}${without.errors}`).not.toContain(bootstrap);
 
     const again = { ...freshEnv(), CONSUL_HTTP_TOKEN: server.managementToken ?? "" };
-    const withToken = await room.run([...args, "--token-after", "old-token"], { env: again });
+    const withToken = await fixture.run([...args, "--token-after", "old-token"], { env: again });
     expect({ code: withToken.code, told: found(withToken.out) }).toMatchObject({
       code: 0,
       told: { outcome: "restored" },
@@ -392,7 +392,7 @@ it.each([
   await proxy.hold("answer", put);
   restores += 1;
   const args = ["restore", "a.snap", "--confirm", "dc1", "--safety-out", `safety-${signal}-${restores}.snap`];
-  const running = room.start(args, { env: env() });
+  const running = fixture.start(args, { env: env() });
   let told = "";
   running.child.stderr.on("data", (chunk: Buffer) => {
     told += chunk.toString("utf8");
@@ -409,9 +409,9 @@ it.each([
 
 it("many keys come back whole", async () => {
   await seedKeys({ client: server.target(), count: 2_000 });
-  await room.write("many.snap", await fetchArchive(server.target()));
+  await fixture.write("many.snap", await fetchArchive(server.target()));
   await restore([]);
-  const { code, out } = await room.run(["restore", "many.snap", "--confirm", "dc1", "--json"], {
+  const { code, out } = await fixture.run(["restore", "many.snap", "--confirm", "dc1", "--json"], {
     env: env(),
   });
   expect({ code, told: found(out) }).toMatchObject({ code: 0, told: { outcome: "restored" } });

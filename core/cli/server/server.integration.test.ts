@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readCommandAccess } from "#core/kernel/command-access.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
-import { type CommandRoom, openCommandRoom } from "#testing/command-room.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -14,17 +14,17 @@ import { allActions } from "../commands/index.ts";
 
 let consul: SingleServer;
 let server: ServerProcess;
-let room: CommandRoom;
+let fixture: CommandFixture;
 
 beforeAll(async () => {
-  [consul, room] = await Promise.all([startConsulServer({ dev: true }), openCommandRoom()]);
+  [consul, fixture] = await Promise.all([startConsulServer({ dev: true }), openCommandFixture()]);
   server = await startServerProcess({ CONSUL_HTTP_ADDR: consul.target().httpAddress });
 });
-afterAll(() => Promise.all([server?.stop(), consul?.stop(), room?.close()]));
+afterAll(() => Promise.all([server?.stop(), consul?.stop(), fixture?.close()]));
 
-const onHost = (...args: string[]) => room.run(args, { env: { SNAPKEEP_DATA: server.dataFolder } });
+const onHost = (...args: string[]) => fixture.run(args, { env: { SNAPKEEP_DATA: server.dataFolder } });
 const withToken = (token: string, ...args: string[]) =>
-  room.run([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
+  fixture.run([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
 
 describe("snapkeep take and list", () => {
   it("need no token on this host, and the history names the user", async () => {
@@ -81,7 +81,7 @@ it("every command that has --json prints only JSON with it", async () => {
     "user reset": ["ada"],
     "audit archive": ["--keep-days", "400"],
     evidence: ["--from", today, "--to", today],
-    backup: [path.join(room.folder, "backup.tar")],
+    backup: [path.join(fixture.folder, "backup.tar")],
   };
   const env = {
     SNAPKEEP_DATA: server.dataFolder,
@@ -94,7 +94,7 @@ it("every command that has --json prints only JSON with it", async () => {
     const args = [...call.split(" "), ...(more[call] ?? []), "--json"];
     const { out, errors } = Object.hasOwn(adminCommands, args[0] ?? "")
       ? await runInProcess(server.dataFolder, args, env)
-      : await room.run(args, { env });
+      : await fixture.run(args, { env });
     const values = ["doctor", "import"].includes(call) ? out.trim().split("\n") : [out];
     expect(() => values.map((text) => JSON.parse(text)), `${call}: ${errors}`).not.toThrow();
   }

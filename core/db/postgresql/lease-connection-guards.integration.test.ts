@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { setTimeout as inTimerPhase } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { createManualTimer } from "#testing/lease-room.ts";
+import { createManualTimer } from "#testing/lease-fixture.ts";
 import { askPostgres } from "#testing/postgres.ts";
 import { createLeaseConnection, type LeaseConnection } from "./lease-connection.ts";
 

@@ -6,19 +6,19 @@ import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
-import { openPartialRestoreRoom, type PartialRestoreRoom, partialRestoreWords } from "#testing/partial-restore-room.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { type RestorableKind, type Selection, selectionsMax } from "../contract.ts";
 
 // Each result is judged by requests with the applications' own tokens.
 
-let room: PartialRestoreRoom;
+let fixture: PartialRestoreFixture;
 let acl: ReturnType<typeof aclWords>;
 beforeAll(async () => {
-  room = await openPartialRestoreRoom(async () => undefined);
-  acl = aclWords(room.target);
+  fixture = await openPartialRestoreFixture(async () => undefined);
+  acl = aclWords(fixture.target);
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 const one = (kind: RestorableKind, identity: string): Selection => ({ kind, identity });
 const missing = (kind: RestorableKind): Selection => ({ kind, onlyMissing: true });
@@ -27,7 +27,7 @@ const removeTokens = async (...tokens: AppToken[]) => {
 };
 
 async function take() {
-  const words = partialRestoreWords(room.snapkeep, (await room.snapkeep().take()).id);
+  const words = partialRestoreWords(fixture.snapkeep, (await fixture.snapkeep().take()).id);
   return {
     ...words,
     /** Plans and applies, and expects that every write succeeds. */
@@ -48,9 +48,9 @@ async function take() {
 
 /** The plan files, the database, the log, and the responses about a plan. */
 async function everythingTold(id: string): Promise<string> {
-  const folder = path.join(room.snapkeep().dataFolder, "recoveries");
-  const files = room.files().map((name) => readFileSync(path.join(folder, name), "latin1"));
-  return [...files, room.told(), JSON.stringify([await room.get(id), await room.items(id)])].join("\n");
+  const folder = path.join(fixture.snapkeep().dataFolder, "recoveries");
+  const files = fixture.files().map((name) => readFileSync(path.join(folder, name), "latin1"));
+  return [...files, fixture.told(), JSON.stringify([await fixture.get(id), await fixture.items(id)])].join("\n");
 }
 
 describe("a deleted policy", () => {
@@ -85,7 +85,7 @@ describe("a deleted policy", () => {
     expect(notes.join()).toContain(`isn't linked to ACL token ${revoked.AccessorID} (revoked).`);
     expect(warnings).toEqual([]);
     const { Policies: _, Hash: __, ModifyIndex: ___, ...kept } = direct as Record<string, unknown>;
-    expect(await callConsul(room.target, "GET", `/v1/acl/token/${direct.AccessorID}`)).toMatchObject(kept);
+    expect(await callConsul(fixture.target, "GET", `/v1/acl/token/${direct.AccessorID}`)).toMatchObject(kept);
     await snapshot.expectNoChange(one("acl-policy", policy));
 
     await snapshot.expectUndone(id);
@@ -97,7 +97,7 @@ describe("a deleted policy", () => {
     expect(await reads()).toEqual([200, 200, 200, 403]);
 
     // The script runs again, and the links point to an ID that the snapshot doesn't know.
-    const { ID } = await callConsul<{ ID: string }>(room.target, "GET", "/v1/acl/policy/name/config");
+    const { ID } = await callConsul<{ ID: string }>(fixture.target, "GET", "/v1/acl/policy/name/config");
     await acl.put(`token/${newer.AccessorID}`, { Description: "revoked" });
     await acl.remove(`policy/${ID}`);
     await snapshot.restore(one("acl-policy", policy));
@@ -134,7 +134,7 @@ describe("a deleted policy", () => {
     const snapshot = await take();
     await acl.remove(`policy/${policy}`);
     const { id } = await snapshot.restore(one("acl-policy", policy));
-    const { ID } = await callConsul<{ ID: string }>(room.target, "GET", "/v1/acl/policy/name/before");
+    const { ID } = await callConsul<{ ID: string }>(fixture.target, "GET", "/v1/acl/policy/name/before");
     await acl.put(`policy/${ID}`, { ID, Name: "after" });
     expect(await snapshot.undo(id)).toMatchObject({ state: "undone-partial", counts: { undoConflict: 1 } });
   });
@@ -199,7 +199,7 @@ it("one of several auth methods comes back, or a warning says that Consul left i
   const snapshot = await take();
   await acl.remove("auth-method/method-b");
   const { counts, warnings } = await snapshot.plan([one("acl-auth-method", "method-b")]);
-  const isLost = keepsOneAuthMethod(parseConsulVersion(room.consul.server.version));
+  const isLost = keepsOneAuthMethod(parseConsulVersion(fixture.consul.server.version));
   expect([counts.create, warnings.map(({ name }) => name)]).toEqual(isLost ? [0, ["auth_methods"]] : [2, []]);
 });
 
@@ -226,7 +226,7 @@ describe("deleted tokens", () => {
     expect(warnings.map(({ name }) => name)).toEqual(["deleted_tokens"]);
     expect((await snapshot.items(id)).map(({ detail }) => detail)).toEqual(["", "Policies: needed."]);
     const { ExpirationTime } = expiring as Record<string, unknown>;
-    const now = await callConsul(room.target, "GET", `/v1/acl/token/${expiring.AccessorID}`);
+    const now = await callConsul(fixture.target, "GET", `/v1/acl/token/${expiring.AccessorID}`);
     expect(now).toMatchObject({ Local: true, ExpirationTime });
 
     await snapshot.restore(one("acl-token", admin.AccessorID));
@@ -262,7 +262,7 @@ describe("deleted tokens", () => {
   });
 
   it("keep a templated policy", async ({ skip }) => {
-    skip(!isAtLeast(room.consul.server.version, 1, 17), "Consul has them since 1.17");
+    skip(!isAtLeast(fixture.consul.server.version, 1, 17), "Consul has them since 1.17");
     const TemplatedPolicies = [{ TemplateName: "builtin/service", TemplateVariables: { name: "web" } }];
     const token = await acl.token([], [], { TemplatedPolicies });
     const snapshot = await take();
@@ -275,18 +275,18 @@ describe("deleted tokens", () => {
   it("have true results after Snapkeep was killed, and a new plan restores the rest", async () => {
     await acl.policy("killed");
     const tokens = [await acl.token(["killed"]), await acl.token(["killed"]), await acl.token(["killed"])];
-    const victim = await startKillableServer(room.options);
+    const victim = await startKillableServer(fixture.options);
     let after: Awaited<ReturnType<typeof startRuntime>> | null = null;
     try {
       const words = partialRestoreWords(() => after ?? victim, (await victim.take()).id);
       await removeTokens(...tokens);
       const { id } = await words.plan([missing("acl-token")]);
-      const held = await room.proxy.hold("answer", { method: "PUT", path: /^\/v1\/acl\/token\?/ });
+      const held = await fixture.proxy.hold("answer", { method: "PUT", path: /^\/v1\/acl\/token\?/ });
       await victim.execute("recoveries.apply", { id, reason: "a test" });
       await held.reached;
       await victim.kill();
-      await room.proxy.clear();
-      after = await startRuntime({ ...room.options, dataFolder: victim.dataFolder });
+      await fixture.proxy.clear();
+      after = await startRuntime({ ...fixture.options, dataFolder: victim.dataFolder });
       expect(await words.get(id)).toMatchObject({ state: "interrupted", counts: { applied: 1, unknown: 0 } });
       const items = await words.items(id);
       const results = tokens.map(
@@ -319,7 +319,7 @@ describe("deleted tokens", () => {
     const uuids = (text: string) => new Set(text.match(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g));
     const told = uuids(await everythingTold(id));
     expect(tokens.filter(({ SecretID }) => told.has(SecretID))).toEqual([]);
-    const audited = uuids(JSON.stringify(await room.snapkeep().auditRows()));
+    const audited = uuids(JSON.stringify(await fixture.snapkeep().auditRows()));
     expect(tokens.filter(({ AccessorID }) => !audited.has(AccessorID))).toEqual([]);
   });
 });

@@ -21,7 +21,7 @@ import { inOrder, type CheckResult, pass } from "./line.ts";
 import { loadFaultsIn, loadLine, wayBackLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
 import { primaryLine } from "./primary-line.ts";
-import { roomLine } from "./room-line.ts";
+import { diskSpaceLine } from "./disk-space-line.ts";
 import { findTokenBySecret, hasToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { healthLines, nodesLine, othersLine, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
@@ -107,10 +107,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
    * @param liveBytes the size of the target's state if it was just read; null: use its last stored snapshot.
    * @param mustBeKnown whether an unknown size matters. Otherwise, the size of the selected archive is assumed.
    */
-  async function room(target: PreflightTarget, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
+  async function checkDiskSpace(target: PreflightTarget, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
     const last = await snapshots.lastOf(target.clusterId, target.datacenter);
-    return roomLine({
+    return diskSpaceLine({
       freeBytes: await snapshots.freeBytes(),
       liveBytes: liveBytes ?? last.bytes ?? (mustBeKnown ? null : chosenBytes),
       chosenBytes,
@@ -260,7 +260,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     context.signal.throwIfAborted();
     const { liveBytes, ...found } = await archiveAndImpact(target, snapshot, current, context);
     // Checked last, because the copy of the live state is on the disk now.
-    lines.push(await room(target, liveBytes, current.state === "ok"));
+    lines.push(await checkDiskSpace(target, liveBytes, current.state === "ok"));
     const { impact, liveIndex } = found;
     if (primary !== null)
       lines.push(primaryLine(target.datacenter, primary, impact === null ? null : impact.replicated));
@@ -288,7 +288,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       const index = await contents.indexOf(await snapshots.stored(target.snapshotId));
       lines.push(loadLine(loadFaultsIn(index), current.consulVersion));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
-      return [...lines, await room(target, null, false)];
+      return [...lines, await checkDiskSpace(target, null, false)];
     },
 
     /**

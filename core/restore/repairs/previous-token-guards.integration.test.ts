@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { type ApprovalRoom, at, openApprovalRoom, restoreRow } from "#testing/approval-room.ts";
+import { type ApprovalFixture, at, openApprovalFixture, restoreRow } from "#testing/approval-fixture.ts";
 import { previousAccessorOf } from "./previous-token.ts";
 
-let room: ApprovalRoom;
+let fixture: ApprovalFixture;
 beforeAll(async () => {
-  room = await openApprovalRoom();
+  fixture = await openApprovalFixture();
 });
-beforeEach(() => room.reset());
-afterAll(() => room.close());
+beforeEach(() => fixture.reset());
+afterAll(() => fixture.close());
 
 const address = "http://consul.invalid";
 type Situation = { row?: Parameters<typeof restoreRow>[1]; addresses?: string[]; accessorId?: null };
@@ -27,10 +27,10 @@ it.each<[string, Situation, string | null]>([
 ])(
   "the token that took the snapshot %s",
   async (_, { row, addresses = [address], accessorId = "own" }, found) => {
-    await room.addSnapshot("s-1", { tokenAccessorId: accessorId });
-    await room.changeCluster({ addressesJson: JSON.stringify(addresses) });
+    await fixture.addSnapshot("s-1", { tokenAccessorId: accessorId });
+    await fixture.changeCluster({ addressesJson: JSON.stringify(addresses) });
     const sent = { allSentAt: at(0), addressesJson: JSON.stringify([address]) };
-    const restore = await room.prisma.restore.create({ data: restoreRow("r-1", { ...sent, ...row }) });
-    expect(await previousAccessorOf(room.services, restore)).toBe(found);
+    const restore = await fixture.prisma.restore.create({ data: restoreRow("r-1", { ...sent, ...row }) });
+    expect(await previousAccessorOf(fixture.services, restore)).toBe(found);
   },
 );

@@ -13,8 +13,8 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { partialRestoreWords } from "#testing/partial-restore-room.ts";
-import { quickRestores, restoreWords } from "#testing/restore-room.ts";
+import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -49,7 +49,7 @@ type Watched = {
 const values = { old: "old-value-of-prod", live: "live-value-of-prod", unplanned: "unplanned-value-of-prod" };
 const webhook = "secret-path-of-a-channel";
 
-const room = makeTempFolder("snapkeep-contents-");
+const fixture = makeTempFolder("snapkeep-contents-");
 let passedMs = 0;
 const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
 let prod: SingleServer;
@@ -77,17 +77,17 @@ afterAll(async () => {
   s3?.stop();
   azure?.stop();
   await Promise.all([prod?.stop(), staging?.stop()]);
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 /** A location of each kind. */
 async function locations(name: string): Promise<DriverConfig[]> {
-  mkdirSync(path.join(room, name));
+  mkdirSync(path.join(fixture, name));
   await s3?.createBucket(name);
   await azure?.createContainer(name);
   const { endpoint, accessKeyId, secretAccessKey } = s3 ?? {};
   return [
-    { kind: "folder", path: path.join(room, name) },
+    { kind: "folder", path: path.join(fixture, name) },
     ...(s3 ? [{ kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey }] : []),
     ...(azure ? [{ kind: "azure", account: azure.endpoint, container: name, key: azure.accountKey }] : []),
   ].map((config) => driverConfig.parse(config));

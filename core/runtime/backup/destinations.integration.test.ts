@@ -27,7 +27,7 @@ import { waitFor } from "#testing/wait-for.ts";
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
 const secret = { SNAPKEEP_SECRET: noteSecret("a-secret-that-lies-elsewhere-0123456789") };
-const room = makeTempFolder("snapkeep-host-loss-");
+const fixture = makeTempFolder("snapkeep-host-loss-");
 let consul: SingleServer;
 let s3: S3Server;
 beforeAll(async () => {
@@ -37,7 +37,7 @@ beforeAll(async () => {
 afterAll(async () => {
   s3?.stop();
   await consul?.stop();
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 let passedMs = 0;
@@ -49,7 +49,7 @@ const start = (dataFolder: string, env: Record<string, string> = {}) =>
 type TestDestination = { config: SaveDestinationInput["config"]; address: string; env: Record<string, string> };
 const destinations = {
   async folder(name: string): Promise<TestDestination> {
-    const disk = path.join(room, `${name}-disk`);
+    const disk = path.join(fixture, `${name}-disk`);
     mkdirSync(disk);
     return { config: { kind: "folder", path: disk }, address: disk, env: {} };
   },
@@ -105,11 +105,11 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     const name = `loss-${needs.replaceAll(" ", "-")}`;
     const destination = await destinations[kind](name);
     const env = hasSecret ? secret : {};
-    const lost = path.join(room, `${name}-lost`);
+    const lost = path.join(fixture, `${name}-lost`);
     mkdirSync(lost);
     const snapkeep = await start(lost, env);
     const { id } = await snapkeep.execute("copies.saveDestination", { name, config: destination.config });
-    const kit = path.join(room, `${name}-kit`);
+    const kit = path.join(fixture, `${name}-kit`);
     if (isSealed) await encrypt(snapkeep, id, kit);
     const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
     expect(await stateOf(snapkeep)).toEqual({ lastAt: expect.any(String), fault: null, needs });
@@ -118,7 +118,7 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     await snapkeep.stop();
     rmSync(lost, { recursive: true });
 
-    const dataFolder = path.join(room, `${name}-new`, "data");
+    const dataFolder = path.join(fixture, `${name}-new`, "data");
     if (isSealed)
       expect((await restore(dataFolder, destination)).errors).toContain(
         "are encrypted. Put the key of the recovery kit",
@@ -208,7 +208,7 @@ describe("backups in a destination", () => {
 
   beforeAll(async () => {
     destination = await destinations.folder("parts");
-    const lived = path.join(room, "parts-lived");
+    const lived = path.join(fixture, "parts-lived");
     mkdirSync(lived);
     snapkeep = await start(lived, secret);
     await snapkeep.execute("copies.saveDestination", { name: "parts", config: destination.config });
@@ -229,11 +229,11 @@ describe("backups in a destination", () => {
   });
 
   it("are restored up to the first damaged part, which is named", async () => {
-    const copy = { ...destination, address: path.join(room, "parts-damaged") };
+    const copy = { ...destination, address: path.join(fixture, "parts-damaged") };
     cpSync(destination.address, copy.address, { recursive: true });
     const last = path.join(copy.address, parts().at(-1) ?? "");
     truncateSync(last, 200);
-    const dataFolder = path.join(room, "parts-damaged-data");
+    const dataFolder = path.join(fixture, "parts-damaged-data");
     const done = await restore(dataFolder, copy);
     expect(done.code).toBe(0);
     expect(done.out).toMatch(/What changed after .* couldn't be read/);
@@ -244,8 +244,8 @@ describe("backups in a destination", () => {
   });
 
   it("explain the anchors of entries that were lost", async () => {
-    const anchors = path.join(room, "parts-anchors.jsonl");
-    const lived = await start(path.join(room, "parts-anchored"), {
+    const anchors = path.join(fixture, "parts-anchors.jsonl");
+    const lived = await start(path.join(fixture, "parts-anchored"), {
       ...secret,
       SNAPKEEP_AUDIT_ANCHOR_FILE: anchors,
     });
@@ -254,7 +254,7 @@ describe("backups in a destination", () => {
     const id = await liveOn(lived, "1");
     await lived.execute("snapshots.note", { id, note: "lost" });
     await lived.stop();
-    const dataFolder = path.join(room, "parts-anchored-data");
+    const dataFolder = path.join(fixture, "parts-anchored-data");
     expect((await restore(dataFolder, own)).code).toBe(0);
     const after = await start(dataFolder, { ...secret, SNAPKEEP_AUDIT_ANCHOR_FILE: anchors });
     const { state, broken } = await after.execute("audit.verify", {});
@@ -269,12 +269,12 @@ describe("backups in a destination", () => {
 
   it("raise an alert when they are old, also if none has failed", async () => {
     const copy = await destinations.folder("old");
-    const lost = await start(path.join(room, "old-lost"), secret);
+    const lost = await start(path.join(fixture, "old-lost"), secret);
     await lost.execute("copies.saveDestination", { name: "old", config: copy.config });
     await liveOn(lost, "1");
     await liveOn(lost, "2");
     await lost.remove();
-    const dataFolder = path.join(room, "old-data");
+    const dataFolder = path.join(fixture, "old-data");
     expect((await restore(dataFolder, copy)).code).toBe(0);
     passedMs += 2 * 3_600_000;
     const after = await start(dataFolder, secret);
@@ -298,13 +298,13 @@ describe("backups in a destination", () => {
   });
 
   it("leave nothing where none is whole, or where there is none", async () => {
-    const copy = { ...destination, address: path.join(room, "parts-none") };
+    const copy = { ...destination, address: path.join(fixture, "parts-none") };
     cpSync(destination.address, copy.address, { recursive: true });
     truncateSync(path.join(copy.address, parts()[0] ?? ""), 200);
-    const dataFolder = path.join(room, "parts-none-data");
+    const dataFolder = path.join(fixture, "parts-none-data");
     expect((await restore(dataFolder, copy)).errors).toContain("is whole. The backup of");
     expect(readdirSync(dataFolder)).toEqual(["instance.lock"]);
-    const empty = { ...destination, address: path.join(room, "parts-empty") };
+    const empty = { ...destination, address: path.join(fixture, "parts-empty") };
     mkdirSync(empty.address);
     expect((await restore(dataFolder, empty)).errors).toContain("has no backup of Snapkeep's database");
   });
@@ -313,7 +313,7 @@ describe("backups in a destination", () => {
     rmSync(path.join(destination.address, parts()[0] ?? ""));
     passedMs += 11 * 60_000;
     await snapkeep.runtime.backUp();
-    const dataFolder = path.join(room, "parts-again-data");
+    const dataFolder = path.join(fixture, "parts-again-data");
     expect((await restore(dataFolder, destination)).out).toContain("restored the database");
   });
 

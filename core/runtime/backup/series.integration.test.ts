@@ -6,7 +6,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { repack, unpack, writeEarlierSeries } from "#testing/backup-parts.ts";
-import { copyDataFolder } from "#testing/copy-room.ts";
+import { copyDataFolder } from "#testing/copy-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -21,10 +21,10 @@ afterEach(async () => {
 });
 
 /** A folder as the destination, and instances that use it. None of this needs Consul. */
-function openRoom() {
-  const room = makeTempFolder("snapkeep-series-");
-  endings.push(() => removeTempFolder(room));
-  const disk = path.join(room, "disk");
+function openFixture() {
+  const fixture = makeTempFolder("snapkeep-series-");
+  endings.push(() => removeTempFolder(fixture));
+  const disk = path.join(fixture, "disk");
   const backups = path.join(disk, "snapkeep-database");
   mkdirSync(disk);
   let passedMs = 0;
@@ -33,7 +33,7 @@ function openRoom() {
   const config = { kind: "folder", path: disk } as const;
 
   async function start(name: string, env: Record<string, string> = secret): Promise<TestRuntime> {
-    const dataFolder = path.join(room, name);
+    const dataFolder = path.join(fixture, name);
     mkdirSync(dataFolder, { recursive: true });
     const snapkeep = await startRuntime({ consulAddress: "http://127.0.0.1:1", clock, dataFolder, env });
     endings.push(() => snapkeep.stop());
@@ -45,7 +45,7 @@ function openRoom() {
     await snapkeep.runtime.backUp();
   }
   return {
-    ...{ room, disk, backups, config, start, pass },
+    ...{ fixture, disk, backups, config, start, pass },
     now: () => new Date(clock.nowMs()),
     add: async (snapkeep: TestRuntime, name: string, more = {}) =>
       (await snapkeep.execute("copies.saveDestination", { name, config, ...more })).id,
@@ -63,7 +63,7 @@ function openRoom() {
     },
     /** @returns the name of the destination in the restored database, and what the user is told. */
     async restore(choice: Partial<SeriesChoice> = {}, env: Record<string, string> = secret) {
-      const folder = path.join(room, `restored-${++restores}`);
+      const folder = path.join(fixture, `restored-${++restores}`);
       const options = { config, identities: [], onBytes: () => undefined, ...choice };
       try {
         const { lines } = await restoreFromDestination({
@@ -114,13 +114,13 @@ async function encrypt(snapkeep: TestRuntime, id: string): Promise<string> {
 
 describe("a series", () => {
   it("is only deleted by its owner, and a restore names the other owners", async () => {
-    const world = openRoom();
+    const world = openFixture();
     const lost = await world.start("lost");
     await world.add(lost, "lost");
     await world.pass(lost);
     await lost.stop();
     const original = world.series();
-    copyDataFolder(lost.dataFolder, path.join(world.room, "clone"));
+    copyDataFolder(lost.dataFolder, path.join(world.fixture, "clone"));
     await world.runOften("clone", 4);
     const empty = await world.start("empty");
     const id = await world.add(empty, "empty");
@@ -145,7 +145,7 @@ describe("a series", () => {
   });
 
   it("begins again without a middle part or with another key, and can be restored up to a time", async () => {
-    const world = openRoom();
+    const world = openFixture();
     let snapkeep = await world.start("data");
     const id = await world.add(snapkeep, "first");
     await world.pass(snapkeep);
@@ -176,7 +176,7 @@ describe("a series", () => {
   });
 
   it("gets no damaged database, and one that an earlier version has uploaded isn't restored", async () => {
-    const world = openRoom();
+    const world = openFixture();
     const before = await world.start("data");
     await world.add(before, "disk");
     await world.pass(before);
@@ -213,7 +213,7 @@ describe("a series", () => {
   });
 
   it("is refused if it was changed, and a recovery kit only accepts its own", async () => {
-    const world = openRoom();
+    const world = openFixture();
     const snapkeep = await world.start("data", {});
     const key = {
       SNAPKEEP_SECRET: noteSecret(readFileSync(path.join(snapkeep.dataFolder, "secret.key"), "utf8").trim()),
@@ -235,7 +235,7 @@ describe("a series", () => {
       told: expect.stringContaining("Warning: the signature"),
     });
     writeFileSync(part, await repack(files));
-    const aside = path.join(world.room, "aside");
+    const aside = path.join(world.fixture, "aside");
     cpSync(path.dirname(part), aside, { recursive: true });
 
     await encrypt(snapkeep, id);
@@ -258,7 +258,7 @@ describe("a series", () => {
 });
 
 it("after an upgrade, a destination for one cluster gets the database until an administrator decides", async () => {
-  const world = openRoom();
+  const world = openFixture();
   const before = await world.start("data");
   const id = await world.add(before, "staging", { clusterId });
   await world.pass(before);
@@ -300,7 +300,7 @@ it("after an upgrade, a destination for one cluster gets the database until an a
 });
 
 it("an alert counts the files that stay readable after encryption, until they are deleted", async () => {
-  const world = openRoom();
+  const world = openFixture();
   const snapkeep = await world.start("data");
   const id = await world.add(snapkeep, "disk");
   await world.pass(snapkeep);

@@ -12,14 +12,14 @@ import { startRuntime } from "#testing/runtime.ts";
 import { rotateKey } from "./rotate.ts";
 
 type Variables = Record<string, string>;
-const room = makeTempFolder("snapkeep-rotated-backups-");
+const fixture = makeTempFolder("snapkeep-rotated-backups-");
 let consul: SingleServer;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
 });
 afterAll(async () => {
   await consul?.stop();
-  removeTempFolder(room);
+  removeTempFolder(fixture);
 });
 
 const start = (dataFolder: string, env: Variables) =>
@@ -28,9 +28,9 @@ const start = (dataFolder: string, env: Variables) =>
 /** Backs up, rotates, and backs up again. */
 async function backUpAround(name: string, before: Variables, after: Variables, isEncrypted: boolean) {
   const [dataFolder, disk, kit] = [
-    path.join(room, name),
-    path.join(room, `${name}-disk`),
-    path.join(room, `${name}-kit`),
+    path.join(fixture, name),
+    path.join(fixture, `${name}-disk`),
+    path.join(fixture, `${name}-kit`),
   ];
   for (const folder of [dataFolder, disk]) mkdirSync(folder);
   const first = await start(dataFolder, before);
@@ -63,7 +63,7 @@ async function backUpAround(name: string, before: Variables, after: Variables, i
 
   /** @returns the output, and whether the restored database is from after the rotation. */
   async function restore(to: string, its: Variables, args: string[] = []) {
-    const folder = path.join(room, `${name}-${to}`);
+    const folder = path.join(fixture, `${name}-${to}`);
     const all = ["backup", "--restore", disk, ...(isEncrypted ? ["--recovery-key", kit] : []), ...args];
     const { code, out, errors } = await (await startRecordsCommand(folder, all, its)).ended;
     expect({ code, errors }).toEqual({ code: 0, errors: "" });

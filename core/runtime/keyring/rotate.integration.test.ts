@@ -19,7 +19,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
-import { type KeyRoom, openKeyRoom, storedSecret } from "#testing/key-room.ts";
+import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/key-fixture.ts";
 import { startKillableServer } from "#testing/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
@@ -37,7 +37,7 @@ const allColumns = Object.entries(encryptedColumns)
 
 let consul: SingleServer;
 let folder: string;
-let room: KeyRoom;
+let fixture: KeyFixture;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
 });
@@ -47,25 +47,25 @@ beforeEach(() => {
 });
 afterEach(() => {
   removeTempFolder(folder);
-  removeTempFolder(room.dataFolder);
+  removeTempFolder(fixture.dataFolder);
 });
 
-async function openRoom(env: Variables = {}): Promise<void> {
-  room = await openKeyRoom(consul.server.httpAddress, path.join(folder, "disk"), env);
+async function openFixture(env: Variables = {}): Promise<void> {
+  fixture = await openKeyFixture(consul.server.httpAddress, path.join(folder, "disk"), env);
 }
 const asCommand = (env: Variables = {}) =>
-  openLocal({ env: readEnv(room.variables(env)), log: createLogger("silent"), migrationsFolder });
+  openLocal({ env: readEnv(fixture.variables(env)), log: createLogger("silent"), migrationsFolder });
 async function chain(env: Variables = {}): Promise<string> {
   const local = await asCommand(env);
   return (await local.execute("audit.verify", {}).finally(local.close)).state;
 }
 const rotations = async (): Promise<number> =>
-  (await askRecords(room.dataFolder, `SELECT "entry" FROM "AuditEntry" WHERE "action" = 'key.rotate'`))
+  (await askRecords(fixture.dataFolder, `SELECT "entry" FROM "AuditEntry" WHERE "action" = 'key.rotate'`))
     .length;
 
 /** Takes and copies a snapshot. @returns the fingerprint of a secret in it, and the bytes of its copy. */
 async function takeAndCopy() {
-  const snapkeep = await room.start();
+  const snapkeep = await fixture.start();
   const { id } = await snapkeep.take();
   await snapkeep.runtime.copy();
   const { value } = await snapkeep.execute("contents.value", { id, key: "app/password" });
@@ -78,7 +78,7 @@ async function takeAndCopy() {
 }
 
 async function identitiesOfDisk(): Promise<string[]> {
-  const { db, box } = await room.open();
+  const { db, box } = await fixture.open();
   const { id, sealedKeys } = await db.prisma.destination
     .findFirstOrThrow({ where: { name: "disk" } })
     .finally(db.close);
@@ -97,20 +97,20 @@ function decrypts(copy: Buffer, identities: string[]): Promise<boolean> {
 }
 
 it("the old key opens nothing new, and everything still works with the new one", async () => {
-  await openRoom();
+  await openFixture();
   await writeKey(consul.target(), "app/password", "the same in both snapshots");
   const before = await takeAndCopy();
-  const [oldKey, oldIdentities] = [room.keyInFile(), await identitiesOfDisk()];
-  const browser = await room.signIn({}, { recoveryCode: room.recoveryCodes[0] ?? "" });
-  const opened = await room.open();
+  const [oldKey, oldIdentities] = [fixture.keyInFile(), await identitiesOfDisk()];
+  const browser = await fixture.signIn({}, { recoveryCode: fixture.recoveryCodes[0] ?? "" });
+  const opened = await fixture.open();
   const inPlanFile = opened.box.encrypt("a record", "recovery:r:record");
   const { sealedToken } = await opened.db.prisma.cluster.findFirstOrThrow({ where: { name: "prod" } });
   await opened.db.close();
-  const standby = createInstanceSignature(readEnv(room.variables({})))();
+  const standby = createInstanceSignature(readEnv(fixture.variables({})))();
   const oldSignature = standby?.("text");
-  expect(await room.opening({}, oldKey)).toEqual(allColumns);
+  expect(await fixture.opening({}, oldKey)).toEqual(allColumns);
 
-  const { code, out, errors } = await room.command(["key", "rotate"]);
+  const { code, out, errors } = await fixture.command(["key", "rotate"]);
   expect({ code, errors }).toEqual({ code: 0, errors: "" });
   expect(out).toContain("Encrypted 9 secrets again, and ended 1 session.");
   expect(out).toMatch(
@@ -126,20 +126,20 @@ it("the old key opens nothing new, and everything still works with the new one",
     "recovery codes of ada",
   ])
     expect(out).toContain(text);
-  for (const text of [oldKey, room.keyInFile(), storedSecret]) expect(out).not.toContain(text);
+  for (const text of [oldKey, fixture.keyInFile(), storedSecret]) expect(out).not.toContain(text);
   expect(readFileSync(/UTC: (\S+)\.$/m.exec(out)?.[1] ?? "", "utf8").trim()).toBe(oldKey);
   if (!isOnPostgresql)
-    expect(readFileSync(path.join(room.dataFolder, "snapkeep.db")).includes(sealedToken ?? "")).toBe(false);
+    expect(readFileSync(path.join(fixture.dataFolder, "snapkeep.db")).includes(sealedToken ?? "")).toBe(false);
 
-  expect(await room.opening({}, oldKey)).toEqual([]);
-  expect(await room.opening({})).toEqual(allColumns);
-  await expect(room.start({ SNAPKEEP_SECRET: oldKey })).rejects.toThrow("was encrypted with another key");
-  const { db, box, access } = await room.open();
+  expect(await fixture.opening({}, oldKey)).toEqual([]);
+  expect(await fixture.opening({})).toEqual(allColumns);
+  await expect(fixture.start({ SNAPKEEP_SECRET: oldKey })).rejects.toThrow("was encrypted with another key");
+  const { db, box, access } = await fixture.open();
   expect(await access.authenticate(browser)).toBeNull();
   expect(box.decrypt(inPlanFile, "recovery:r:record")).toBe("a record");
   await db.close();
-  await room.signIn({}, { code: room.nextCode() });
-  await room.signIn({}, { recoveryCode: room.recoveryCodes[1] ?? "" });
+  await fixture.signIn({}, { code: fixture.nextCode() });
+  await fixture.signIn({}, { recoveryCode: fixture.recoveryCodes[1] ?? "" });
   await expect.poll(() => standby?.("text")).toBe(box.sign("instance", "text"));
   expect(standby?.("text")).not.toBe(oldSignature);
 
@@ -147,7 +147,7 @@ it("the old key opens nothing new, and everything still works with the new one",
   expect(after.value).toMatchObject({ state: "closed" });
   expect(after.value).toEqual(before.value);
   expect(await decrypts(after.copy, oldIdentities)).toBe(false);
-  expect(await decrypts(after.copy, [room.recoveryKey])).toBe(true);
+  expect(await decrypts(after.copy, [fixture.recoveryKey])).toBe(true);
   expect(await decrypts(before.copy, await identitiesOfDisk())).toBe(true);
   expect(await chain()).toBe("intact");
 });
@@ -156,31 +156,31 @@ it("with SNAPKEEP_SECRET, the key is supplied, can't be an earlier one, and a re
   const file = path.join(folder, "settings.json");
   writeFileSync(file, JSON.stringify({ schedules: [{ cluster: "prod", cron: "0 3 1 1 *" }] }));
   async function appliedSettings(env: Variables): Promise<number> {
-    const snapkeep = await room.start({ ...env, SNAPKEEP_SETTINGS: file });
+    const snapkeep = await fixture.start({ ...env, SNAPKEEP_SETTINGS: file });
     return (await snapkeep.auditRows().finally(snapkeep.stop)).filter(
       (row) => row.actorName === "settings file",
     ).length;
   }
-  await openRoom(first);
+  await openFixture(first);
   expect(await appliedSettings(first)).toBe(1);
-  await expect(room.rotate(first)).rejects.toThrow("set SNAPKEEP_NEW_SECRET to the new one");
-  await expect(room.rotate(from(first, first))).rejects.toThrow("the current key or an earlier one");
-  await expect(room.rotate(from({ SNAPKEEP_SECRET: secret("wrong") }, second))).rejects.toThrow(
+  await expect(fixture.rotate(first)).rejects.toThrow("set SNAPKEEP_NEW_SECRET to the new one");
+  await expect(fixture.rotate(from(first, first))).rejects.toThrow("the current key or an earlier one");
+  await expect(fixture.rotate(from({ SNAPKEEP_SECRET: secret("wrong") }, second))).rejects.toThrow(
     "another key",
   );
   expect(await rotations()).toBe(0);
 
-  expect(await room.rotate(from(first, second))).toMatchObject({ counts: { secrets: 9 }, keyFile: null });
-  expect(await room.rotate(from(first, second))).toMatchObject({ counts: null, oldKeys: [{ file: null }] });
-  await expect(room.rotate(from(second, first))).rejects.toThrow("the current key or an earlier one");
+  expect(await fixture.rotate(from(first, second))).toMatchObject({ counts: { secrets: 9 }, keyFile: null });
+  expect(await fixture.rotate(from(first, second))).toMatchObject({ counts: null, oldKeys: [{ file: null }] });
+  await expect(fixture.rotate(from(second, first))).rejects.toThrow("the current key or an earlier one");
   const third = { SNAPKEEP_SECRET: secret("third") };
-  await room.rotate(from(second, third));
+  await fixture.rotate(from(second, third));
   expect(await rotations()).toBe(2);
-  expect(readdirSync(room.dataFolder).filter((name) => name.startsWith("secret.key"))).toEqual([]);
-  await expect(room.start(second)).rejects.toThrow("After snapkeep key rotate, use the new key");
+  expect(readdirSync(fixture.dataFolder).filter((name) => name.startsWith("secret.key"))).toEqual([]);
+  await expect(fixture.start(second)).rejects.toThrow("After snapkeep key rotate, use the new key");
   // Applying an unchanged entry again would restart the period of its schedule.
   expect(await appliedSettings(third)).toBe(1);
-  expect(await room.opening(third)).toEqual(allColumns);
+  expect(await fixture.opening(third)).toEqual(allColumns);
   expect(await chain(third)).toBe("intact");
 });
 
@@ -190,7 +190,7 @@ it.each([
 ])(
   "with %s, a kill before any step leaves all of the old key or all of the new one",
   async (_, env, rotating) => {
-    await openRoom(env);
+    await openFixture(env);
     const killer = {
       NODE_OPTIONS: `--import=${path.resolve("testing/kill-at-step.mjs")}`,
       KILL_STATEMENTS: 'UPDATE "Channel"|DELETE FROM \\S*Setting|COMMIT|VACUUM|FROM \\S*ApiToken',
@@ -198,7 +198,7 @@ it.each([
     const outcomes: string[] = [];
     for (let step = 1; ; step += 1) {
       const before = await rotations();
-      const { code, errors } = await room.command(["key", "rotate"], {
+      const { code, errors } = await fixture.command(["key", "rotate"], {
         ...rotating,
         ...killer,
         KILL_AT_STEP: `${step}`,
@@ -206,62 +206,62 @@ it.each([
       if (code === 0) break;
       expect({ code, errors }).toEqual({ code: null, errors: expect.stringContaining("killed before") });
       // As it does after some seconds.
-      await askRecords(room.dataFolder, `UPDATE "Lease" SET "holder" = '' WHERE "name" = 'beat'`);
+      await askRecords(fixture.dataFolder, `UPDATE "Lease" SET "holder" = '' WHERE "name" = 'beat'`);
       outcomes.push((await rotations()) > before ? "new" : "old");
       const now = env === first && (await rotations()) > 0 ? second : env;
-      expect(await room.opening(now), errors).toEqual(allColumns);
+      expect(await fixture.opening(now), errors).toEqual(allColumns);
       expect(await chain(now), errors).toBe("intact");
-      const { db, access } = await room.open(now);
+      const { db, access } = await fixture.open(now);
       const { id } = await db.prisma.user.findFirstOrThrow();
       expect(await access.own.secondFactor.recoveryCodesLeft(id).finally(db.close), errors).toBe(10);
     }
     expect(outcomes.join(" ")).toMatch(env === first ? /^(old ){3,}new/ : /^(old ){5,}new new/);
-    await (await room.start(env === first ? second : {})).stop();
+    await (await fixture.start(env === first ? second : {})).stop();
   },
 );
 
 it("a running server prevents a rotation, and a command that has the old key can't write after one", async () => {
-  await openRoom();
+  await openFixture();
   const env: Variables = isOnPostgresql ? { WITH_LEASE: "true" } : {};
-  const options = { consulAddress: consul.server.httpAddress, dataFolder: room.dataFolder, env };
-  await askRecords(room.dataFolder, `DELETE FROM "TwoFactor"`);
-  await askRecords(room.dataFolder, `DELETE FROM "Account"`);
-  await askRecords(room.dataFolder, `DELETE FROM "User"`);
+  const options = { consulAddress: consul.server.httpAddress, dataFolder: fixture.dataFolder, env };
+  await askRecords(fixture.dataFolder, `DELETE FROM "TwoFactor"`);
+  await askRecords(fixture.dataFolder, `DELETE FROM "Account"`);
+  await askRecords(fixture.dataFolder, `DELETE FROM "User"`);
   const server = await startKillableServer(options);
   const late = await asCommand();
   await late.noteBackup("before");
-  await expect(room.rotate()).rejects.toThrow(/Snapkeep is running .* The key wasn't changed/);
+  await expect(fixture.rotate()).rejects.toThrow(/Snapkeep is running .* The key wasn't changed/);
   await server.kill();
   if (!isOnPostgresql) {
-    const unlock = lockInstance(path.join(room.dataFolder, "backup.lock"));
-    await expect(room.rotate().finally(unlock)).rejects.toThrow("A backup is running");
+    const unlock = lockInstance(path.join(fixture.dataFolder, "backup.lock"));
+    await expect(fixture.rotate().finally(unlock)).rejects.toThrow("A backup is running");
   }
 
   // On PostgreSQL, this waits for the lease of the killed server.
-  expect((await room.rotate()).backupFileTimes).toHaveLength(1);
+  expect((await fixture.rotate()).backupFileTimes).toHaveLength(1);
   await expect(late.noteBackup("after").finally(late.close)).rejects.toThrow("The instance key was replaced");
   const next = await startKillableServer(options);
   expect((await next.execute("audit.verify", {}).finally(next.stop)).state).toBe("intact");
 });
 
 it("SNAPKEEP_KEY_LOST works after a rotation, keeps what a found key needs, and allows another rotation", async () => {
-  await openRoom();
-  const file = path.join(room.dataFolder, "secret.key");
+  await openFixture();
+  const file = path.join(fixture.dataFolder, "secret.key");
   const elsewhere = path.join(folder, "instance.key");
   renameSync(file, elsewhere);
   symlinkSync(elsewhere, file);
-  await room.rotate();
+  await fixture.rotate();
   expect(lstatSync(file).isSymbolicLink()).toBe(true);
   const rotated = { SNAPKEEP_SECRET: readFileSync(elsewhere, "utf8").trim() };
   renameSync(file, `${elsewhere}.link`);
 
-  await expect(room.start()).rejects.toThrow("SNAPKEEP_KEY_LOST=true");
+  await expect(fixture.start()).rejects.toThrow("SNAPKEEP_KEY_LOST=true");
   expect(existsSync(file)).toBe(false);
-  await (await room.start({ SNAPKEEP_KEY_LOST: "true" })).stop();
-  expect(await room.opening({})).toEqual([]);
-  expect((await room.rotate()).counts).toMatchObject({ secrets: 0, lost: 9 });
+  await (await fixture.start({ SNAPKEEP_KEY_LOST: "true" })).stop();
+  expect(await fixture.opening({})).toEqual([]);
+  expect((await fixture.rotate()).counts).toMatchObject({ secrets: 0, lost: 9 });
   expect(await chain()).toBe("broken");
 
-  await (await room.start({ ...rotated, SNAPKEEP_KEY_LOST: "true" })).stop();
-  expect(await room.opening(rotated)).toEqual(allColumns);
+  await (await fixture.start({ ...rotated, SNAPKEEP_KEY_LOST: "true" })).stop();
+  expect(await fixture.opening(rotated)).toEqual(allColumns);
 });

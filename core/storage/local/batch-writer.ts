@@ -9,7 +9,7 @@ const syncEveryBytes = 32 * 1024 * 1024;
 
 /**
  * Writes chunks to an open file in order and in batches, with one system call at a time.
- * @param assertRoom called regularly while data arrives; if it throws, writing ends.
+ * @param assertDiskSpace called regularly while data arrives; if it throws, writing ends.
  * @param onWritten gets the number of newly written bytes.
  */
 export function createBatchWriter(

@@ -24,13 +24,13 @@ async function startReceiver() {
 }
 
 /** It doesn't wait for the disk, so that the history is added quickly. */
-async function startPostgresql(programs, room) {
+async function startPostgresql(programs, sandbox) {
   const port = await nextFreePort(8800, "127.0.0.1");
   if (programs === null || port === null)
     throw new Trouble("PostgreSQL isn't installed, or has no free port.");
-  const folder = path.join(room, "fleet-postgresql-server");
+  const folder = path.join(sandbox, "fleet-postgresql-server");
   mkdirSync(folder);
-  chmodSync(room, 0o755);
+  chmodSync(sandbox, 0o755);
   const { child, url } = await startPostgresqlServer({ programs, folder, port });
   const ended = new Promise((resolve) => child.once("exit", resolve));
   return { url, stop: () => (child.kill("SIGQUIT") ? ended : undefined) };

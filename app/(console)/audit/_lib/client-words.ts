@@ -1,7 +1,7 @@
 import { browserOf } from "#app/_ui/browser-of.ts";
 import type { AuditEntry } from "#core/audit/contract.ts";
 
-const doors: Record<string, string> = {
+const entryPointWords: Record<string, string> = {
   action: "web",
   route: "API",
   stream: "transfer",
@@ -12,7 +12,7 @@ const charsMax = 60;
 
 /** `web, Firefox 141 on Linux`, `API, curl 8.5.0`, `command line`: the door and program of an action. */
 export function clientWords({ door, userAgent }: Pick<AuditEntry, "door" | "userAgent">): string {
-  const way = doors[door] ?? door;
+  const way = entryPointWords[door] ?? door;
   if (userAgent === null || userAgent.trim() === "") return way;
   const browser = browserOf(userAgent);
   // Pages use the same routes as programs.

@@ -10,7 +10,7 @@ import { migrationsFolder } from "./fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 import { databaseUrlOf, isOnPostgresql, openTestDatabase } from "./test-records.ts";
 
-export type AuditRoom = Awaited<ReturnType<typeof openAuditRoom>>;
+export type AuditFixture = Awaited<ReturnType<typeof openAuditFixture>>;
 
 /** Runs SQL that both databases accept, over one connection that Snapkeep doesn't know of. */
 export type Intruder = (text: string, ...values: unknown[]) => Promise<Record<string, unknown>[]>;
@@ -45,7 +45,7 @@ const guards = ["AuditEntry_stays_as_written", "AuditEntry_stays_until_archived"
  * An audit log with its own database, and ways to manipulate it with access to the database. `isUpgraded`: its first start
  * applies the migrations.
  */
-export async function openAuditRoom(options: Partial<AuditDeps> = {}, { isUpgraded = false } = {}) {
+export async function openAuditFixture(options: Partial<AuditDeps> = {}, { isUpgraded = false } = {}) {
   const folder = makeTempFolder("snapkeep-audit-");
   const file = path.join(folder, "snapkeep.db");
   const open: Database[] = [];

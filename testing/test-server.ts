@@ -6,7 +6,7 @@ import { noteSecret } from "./evidence.ts";
 import type { UserCaller } from "./runtime.ts";
 import { testRequest } from "./runtime.ts";
 
-export interface HttpDoor {
+export interface TestServer {
   /** `http://127.0.0.1:<port>` */
   readonly origin: string;
   /** The session cookie of the first administrator. */
@@ -19,7 +19,7 @@ export interface HttpDoor {
 const password = noteSecret("correct horse battery staple");
 
 /** Puts the real HTTP server in front of a runtime, without Next, and signs its administrator in. */
-export async function openHttpDoor(runtime: Runtime): Promise<HttpDoor> {
+export async function openTestServer(runtime: Runtime): Promise<TestServer> {
   const noPages = async (_req: unknown, res: { writeHead(status: number): { end(): void } }) =>
     void res.writeHead(404).end();
   const server = createHttpServer(runtime, noPages, { dev: false });

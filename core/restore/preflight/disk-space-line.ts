@@ -1,7 +1,7 @@
 import { bytesText } from "#core/kernel/words.ts";
 import { type CheckResult, pass, warning } from "./line.ts";
 
-export type RoomQuestion = {
+export type DiskSpaceQuestion = {
   /** In the archive store. null: unknown. */
   readonly freeBytes: number | null;
   /**
@@ -22,7 +22,7 @@ const reserveBytes = 16 * 1024 * 1024;
  * sent. If it is full at the comparison, data was replaced and the result is unknown. The check runs after the copy of
  * the live state was written, so that it isn't counted twice. It assumes that everything is on one disk.
  */
-export function roomLine({ freeBytes, liveBytes, chosenBytes }: RoomQuestion): CheckResult {
+export function diskSpaceLine({ freeBytes, liveBytes, chosenBytes }: DiskSpaceQuestion): CheckResult {
   if (freeBytes === null || liveBytes === null || chosenBytes === null)
     return warning("room", "Unknown disk space for the safety snapshot", {
       reason: "unknown",

@@ -7,7 +7,7 @@ import { startFaultProxy } from "./fault-proxy.ts";
 import { clusterId, type createAsk, startRuntime, type TestRuntimeOptions } from "./runtime.ts";
 import { waitFor } from "./wait-for.ts";
 
-export type PartialRestoreRoom = Awaited<ReturnType<typeof openPartialRestoreRoom>>;
+export type PartialRestoreFixture = Awaited<ReturnType<typeof openPartialRestoreFixture>>;
 type Ask = Pick<ReturnType<typeof createAsk>, "execute">;
 const underWay: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
@@ -15,7 +15,7 @@ const underWay: readonly PartialRestoreState[] = ["planning", "applying", "undoi
  * A server with ACLs, a fault proxy in front, and a Snapkeep that uses the proxy.
  * @param prepare creates the data of the first snapshot.
  */
-export async function openPartialRestoreRoom(
+export async function openPartialRestoreFixture(
   prepare: (target: ConsulTarget) => Promise<void>,
   more: Partial<TestRuntimeOptions> = {},
 ) {

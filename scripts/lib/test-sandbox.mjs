@@ -15,7 +15,7 @@ export function withoutOwnSettings(env = process.env) {
  * The temporary folder of one test run. All its processes use it as TMPDIR (Consul servers have a folder below it), so
  * that leftover processes can be identified.
  */
-export class TestRoom {
+export class TestSandbox {
   folder = mkdtempSync(path.join(realpathSync(tmpdir()), "snapkeep-run-"));
 
   constructor() {

@@ -22,10 +22,10 @@ export type RunOptions = {
   readonly signal?: NodeJS.Signals;
 };
 
-export type CommandRoom = Awaited<ReturnType<typeof openCommandRoom>>;
+export type CommandFixture = Awaited<ReturnType<typeof openCommandFixture>>;
 
 /** A temporary folder with the command. It is the working directory, so file names need no path. */
-export async function openCommandRoom() {
+export async function openCommandFixture() {
   const folder = await mkdtemp(path.join(tmpdir(), "snapkeep-cli-"));
   await bundleCommand(folder);
   return {

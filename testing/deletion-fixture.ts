@@ -12,7 +12,7 @@ import { createLocalStore } from "#core/storage/local/index.ts";
 import { makeTempFolder } from "./leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "./test-records.ts";
 
-export type DeletionRoom = ReturnType<typeof createRoom>;
+export type DeletionFixture = ReturnType<typeof createFixture>;
 export type SnapshotChange = Partial<Prisma.SnapshotCreateManyInput>;
 export type CopyChange = Partial<Prisma.CopyCreateManyInput>;
 export type DestinationChange = Partial<Prisma.DestinationCreateManyInput>;
@@ -30,7 +30,7 @@ export const dc1 = { clusterId: "c", datacenter: "dc1" };
  * Opens one database for a test file.
  * @returns a function that empties it, and returns a room with a new clock and empty folders.
  */
-export function prepareDeletionRooms(): () => Promise<DeletionRoom> {
+export function prepareDeletionFixtures(): () => Promise<DeletionFixture> {
   let db: Database;
   let folder: string;
   beforeAll(async () => {
@@ -57,12 +57,12 @@ export function prepareDeletionRooms(): () => Promise<DeletionRoom> {
     const files = path.join(folder, "files");
     rmSync(files, { recursive: true, force: true });
     for (const name of ["archives", "copies"]) mkdirSync(path.join(files, name), { recursive: true });
-    return createRoom(db, files);
+    return createFixture(db, files);
   };
 }
 
 /** The copy of the snapshot `s` in the destination `a` has the ID `s@a`, which is also the name of its file. */
-function createRoom(db: Database, folder: string) {
+function createFixture(db: Database, folder: string) {
   const { prisma } = db;
   let [passedMs, wrongMs] = [0, 0];
   const clock = {
@@ -217,12 +217,12 @@ function toCopy(id: string, change: CopyChange): Prisma.CopyCreateManyInput {
 }
 
 /** One row of a table: what happens to a room before Snapkeep deletes. */
-export type Step<Room = DeletionRoom> = (room: Room) => unknown;
+export type Step<Fixture = DeletionFixture> = (fixture: Fixture) => unknown;
 
 export const inTurn =
-  <Room>(...steps: Step<Room>[]): Step<Room> =>
-  async (room) => {
-    for (const step of steps) await step(room);
+  <Fixture>(...steps: Step<Fixture>[]): Step<Fixture> =>
+  async (fixture) => {
+    for (const step of steps) await step(fixture);
   };
 
 /** Rows with the IDs `00`, `01` …, of which each is a minute newer than the one before. */

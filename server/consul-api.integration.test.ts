@@ -10,7 +10,7 @@ import { callConsul } from "#testing/consul-http.ts";
 import { seedKeys } from "#testing/consul-seed.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
@@ -18,7 +18,7 @@ import { seedBytes } from "#testing/seed-bytes.ts";
 let consul: SingleServer;
 let proxy: FaultProxy;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let token: string;
 
 beforeAll(async () => {
@@ -26,11 +26,11 @@ beforeAll(async () => {
   await seedKeys({ client: consul.target(), count: 1_000 });
   proxy = await startFaultProxy({ target: consul.server.httpAddress });
   snapkeep = await startRuntime({ consulAddress: proxy.address });
-  door = await openHttpDoor(snapkeep.runtime);
+  server = await openTestServer(snapkeep.runtime);
   token = await makeToken("cron", "backup");
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await proxy?.stop();
   await consul?.stop();
@@ -39,9 +39,9 @@ beforeEach(() => proxy.clear());
 
 async function makeToken(name: string, role: "backup" | "viewer", cluster: string | null = clusterId) {
   const grants = [{ role, clusterId: cluster }];
-  return noteSecret((await snapkeep.execute("tokens.create", { name, grants }, door.user)).text);
+  return noteSecret((await snapkeep.execute("tokens.create", { name, grants }, server.user)).text);
 }
-const snapshotUrl = (cluster = "default") => `${door.origin}/consul/${cluster}/v1/snapshot`;
+const snapshotUrl = (cluster = "default") => `${server.origin}/consul/${cluster}/v1/snapshot`;
 const newest = async () => {
   const [row] = await snapkeep.listRows();
   if (row === undefined) throw new Error("There is no snapshot.");
@@ -52,7 +52,7 @@ describe("a script that uses Snapkeep instead of Consul", () => {
   it.each([[[]], [["-stale"]], [["-datacenter", "dc1"]]])(
     "saves with `consul snapshot save %j` the same archive as Snapkeep",
     async (args) => {
-      const saved = await saveWithConsul({ address: door.origin, token, args });
+      const saved = await saveWithConsul({ address: server.origin, token, args });
       expect(saved).toMatchObject({ code: 0 });
       const row = await newest();
       expect(saved.said).toContain(`Saved and verified snapshot to index ${row.raftIndex}`);
@@ -80,7 +80,7 @@ describe("a script that uses Snapkeep instead of Consul", () => {
 
 describe("a request that is refused", () => {
   const ask = (url: string, options: RequestInit = {}) =>
-    fetch(`${door.origin}${url}`, options).then(async (answer) => ({
+    fetch(`${server.origin}${url}`, options).then(async (answer) => ({
       status: answer.status,
       text: await answer.text(),
     }));
@@ -96,7 +96,7 @@ describe("a request that is refused", () => {
       [viewer, /Permission denied\. Requires the backup, restorer or administrator role/],
     ] as const;
     for (const [text, words] of cases) {
-      const saved = await saveWithConsul({ address: door.origin, token: text });
+      const saved = await saveWithConsul({ address: server.origin, token: text });
       expect(saved).toMatchObject({ code: 1, archive: null });
       expect(saved.said).toContain("Unexpected response code: 403");
       expect(saved.said).toMatch(words);
@@ -142,7 +142,7 @@ describe("a request that is refused", () => {
   it("says where to restore, after the whole archive was sent", async () => {
     const file = path.join(makeTempFolder("snapkeep-restore-"), "big.snap");
     writeFileSync(file, seedBytes("an archive", 40_000_000));
-    const target = { httpAddress: door.origin, token };
+    const target = { httpAddress: server.origin, token };
     const restored = runConsul(["snapshot", "restore", file], target);
     await expect(restored).rejects.toThrow(
       /Unexpected response code: 403 \(Snapkeep doesn't restore through this address\. .*\/restores\/new\)/,
@@ -151,9 +151,9 @@ describe("a request that is refused", () => {
   });
 
   it("makes `consul kv export` fail instead of writing no keys, and the token and the log say so", async () => {
-    const exported = runConsul(["kv", "export", "secret-name"], { httpAddress: door.origin, token });
+    const exported = runConsul(["kv", "export", "secret-name"], { httpAddress: server.origin, token });
     await expect(exported).rejects.toThrow(/Unexpected response code: 501/);
-    const { tokens } = await snapkeep.execute("tokens.list", {}, door.user);
+    const { tokens } = await snapkeep.execute("tokens.list", {}, server.user);
     expect(tokens.flatMap(({ name, unserved }) => (unserved ? [name, unserved.request] : []))).toEqual([
       "cron",
       "GET /v1/kv/…",
@@ -202,7 +202,7 @@ describe("a request that is refused", () => {
     for (let number = 0; number < savesPerHourMax; number += 1)
       records.prepare(copy).run(`s-copy-${number}`, id);
     records.close();
-    const saved = await saveWithConsul({ address: door.origin, token });
+    const saved = await saveWithConsul({ address: server.origin, token });
     expect(saved.said).toMatch(
       /Unexpected response code: 429 \(api:cron took 100 snapshots of dc1 within an hour/,
     );
@@ -211,7 +211,7 @@ describe("a request that is refused", () => {
 
 describe("a script that first asks about the servers", () => {
   const ask = (path: string, as = token) =>
-    fetch(`${door.origin}/consul/prod/v1/${path}`, { headers: { "X-Consul-Token": as } });
+    fetch(`${server.origin}/consul/prod/v1/${path}`, { headers: { "X-Consul-Token": as } });
   const direct = <T>(path: string) => callConsul<T>(consul.target(), "GET", `/v1/${path}`);
 
   it.each([
@@ -231,7 +231,7 @@ describe("a script that first asks about the servers", () => {
   it("can use Consul's commands for it", async () => {
     const { Member } = await direct<{ Member: { Name: string } }>("agent/self");
     const said = async (...args: string[]) =>
-      JSON.stringify(await runConsul(args, { httpAddress: door.origin, token }));
+      JSON.stringify(await runConsul(args, { httpAddress: server.origin, token }));
     expect(await said("operator", "raft", "list-peers")).toContain(Member.Name);
     expect(await said("catalog", "nodes", "-service", "consul")).toContain(Member.Name);
     expect(await said("members")).toContain(Member.Name);
@@ -253,7 +253,7 @@ describe("a script that first asks about the servers", () => {
 
   it("learns nothing about a datacenter that its token isn't for", async () => {
     const grants = [{ role: "backup", clusterId, datacenter: "dc2" } as const];
-    const created = await snapkeep.execute("tokens.create", { name: "dc2", grants }, door.user);
+    const created = await snapkeep.execute("tokens.create", { name: "dc2", grants }, server.user);
     const other = noteSecret(created.text);
     expect(await (await ask("catalog/datacenters", other)).json()).toEqual([]);
     expect((await ask("status/leader?dc=dc1", other)).status).toBe(400);

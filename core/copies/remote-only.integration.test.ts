@@ -6,17 +6,17 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { missingCode } from "#core/snapshots/names.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { openRestoreRoom, type RestoreRoom } from "#testing/restore-room.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
 
-let room: RestoreRoom;
+let fixture: RestoreFixture;
 let nowMs: number;
 let folder: string;
 let destinationId: string;
 
 const sha256 = (file: string): string => createHash("sha256").update(readFileSync(file)).digest("hex");
-const snapkeep = () => room.snapkeep();
-const here = (): boolean => existsSync(snapkeep().archivePath(room.snapshotId));
-const row = () => snapkeep().execute("snapshots.get", { id: room.snapshotId });
+const snapkeep = () => fixture.snapkeep();
+const here = (): boolean => existsSync(snapkeep().archivePath(fixture.snapshotId));
+const row = () => snapkeep().execute("snapshots.get", { id: fixture.snapshotId });
 const untilState = (state: string) =>
   expect
     .poll(async () => {
@@ -26,17 +26,17 @@ const untilState = (state: string) =>
     .toBe(state);
 /** The copy of the first snapshot. */
 function copyFile(): string {
-  const name = readdirSync(folder, { recursive: true }).find((one) => String(one).includes(room.snapshotId));
+  const name = readdirSync(folder, { recursive: true }).find((one) => String(one).includes(fixture.snapshotId));
   return path.join(folder, String(name));
 }
 
 beforeAll(async () => {
   nowMs = Date.now();
-  room = await openRestoreRoom(async () => undefined, {
+  fixture = await openRestoreFixture(async () => undefined, {
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() + nowMs },
   });
 });
-afterAll(() => room?.close());
+afterAll(() => fixture?.close());
 
 // The first snapshot's archive is in its copy alone, and a newer snapshot is here.
 beforeEach(async () => {
@@ -63,12 +63,12 @@ afterEach(async () => {
 it("can be browsed without its archive, which is downloaded for a download or a value", async () => {
   const { archiveSha256, awayAt, state } = await row();
   expect({ awayAt, state }).toEqual({ awayAt: new Date(nowMs).toISOString(), state: "verified" });
-  const found = await snapkeep().execute("contents.search", { id: room.snapshotId, pattern: "kept" });
+  const found = await snapkeep().execute("contents.search", { id: fixture.snapshotId, pattern: "kept" });
   expect(found.rows.map(({ text }) => text)).toEqual(["kept"]);
   expect(here()).toBe(false);
-  await snapkeep().execute("snapshots.fetch", { id: room.snapshotId });
+  await snapkeep().execute("snapshots.fetch", { id: fixture.snapshotId });
   await expect.poll(async () => (await row()).awayAt).toBeNull();
-  expect(sha256(snapkeep().archivePath(room.snapshotId))).toBe(archiveSha256);
+  expect(sha256(snapkeep().archivePath(fixture.snapshotId))).toBe(archiveSha256);
   const entries = async () =>
     (await snapkeep().auditRows()).flatMap(({ action, outcome }) =>
       action === "snapshot.fetch" ? [outcome] : [],
@@ -82,8 +82,8 @@ it("can be browsed without its archive, which is downloaded for a download or a 
 });
 
 it("survives a restart in any intermediate state", async () => {
-  await room.startAgain((dataFolder) =>
-    writeFileSync(path.join(dataFolder, "archives", `${room.snapshotId}.partial`), "half"),
+  await fixture.startAgain((dataFolder) =>
+    writeFileSync(path.join(dataFolder, "archives", `${fixture.snapshotId}.partial`), "half"),
   );
   expect(await row()).toMatchObject({ state: "verified", awayAt: expect.any(String) });
   expect(
@@ -92,7 +92,7 @@ it("survives a restart in any intermediate state", async () => {
       .filter((name) => name.endsWith(".partial")),
   ).toEqual([]);
   const files = readdirSync(path.join(snapkeep().dataFolder, "archives"));
-  expect(files).toContain(`${room.snapshotId}.contents`);
+  expect(files).toContain(`${fixture.snapshotId}.contents`);
 });
 
 it("keeps its destination from being removed or pointed elsewhere", async () => {
@@ -111,7 +111,7 @@ it("is shown as damaged when its last copy is, also when requested, and as good 
   const file = copyFile();
   renameSync(file, `${file}.aside`);
   writeFileSync(file, "something else");
-  await snapkeep().execute("snapshots.fetch", { id: room.snapshotId });
+  await snapkeep().execute("snapshots.fetch", { id: fixture.snapshotId });
   await expect
     .poll(async () => (await row()).fetchFault)
     .toMatch(/second disk: The copy doesn't match the original archive/);
@@ -130,7 +130,7 @@ it("stays missing, not damaged, when it is requested after its last copy is gone
   renameSync(file, `${file}.aside`);
   nowMs += 31 * dayMs;
   await untilState("corrupt");
-  await snapkeep().execute("snapshots.archive", { id: room.snapshotId });
+  await snapkeep().execute("snapshots.archive", { id: fixture.snapshotId });
   expect(await row()).toMatchObject({ state: "corrupt", failureCode: missingCode });
   renameSync(`${file}.aside`, file);
   nowMs += 2 * dayMs;
@@ -139,9 +139,9 @@ it("stays missing, not damaged, when it is requested after its last copy is gone
 
 // The last: a restore holds its snapshot for a while after its end.
 it("is fetched for a restore, which ends as any other", async () => {
-  await writeKey(room.consul.primary.target(), "kept", "changed since");
-  const restored = await room.restore();
+  await writeKey(fixture.consul.primary.target(), "kept", "changed since");
+  const restored = await fixture.restore();
   expect(restored.state).toBe("succeeded");
-  expect(await room.markIn("kept")).toBe("from the snapshot");
+  expect(await fixture.markIn("kept")).toBe("from the snapshot");
   expect((await row()).awayAt).toBeNull();
 });

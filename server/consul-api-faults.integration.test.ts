@@ -8,7 +8,7 @@ import { type SingleServer, startConsulCluster, startConsulServer } from "#testi
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { type HttpDoor, openHttpDoor } from "#testing/http-door.ts";
+import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/seed-bytes.ts";
@@ -19,7 +19,7 @@ const onSnapshot = { path: "/v1/snapshot" };
 let consul: SingleServer;
 let proxy: FaultProxy;
 let snapkeep: TestRuntime;
-let door: HttpDoor;
+let server: TestServer;
 let token: string;
 /** More than the sockets between Snapkeep and a client can hold. */
 let typicalBytes: number;
@@ -31,22 +31,22 @@ beforeAll(async () => {
   typicalBytes = (await fetchArchive(consul.target())).length;
   proxy = await startFaultProxy({ target: consul.server.httpAddress });
   snapkeep = await startRuntime({ consulAddress: proxy.address });
-  door = await openHttpDoor(snapkeep.runtime);
-  token = await makeToken(snapkeep, door);
+  server = await openTestServer(snapkeep.runtime);
+  token = await makeToken(snapkeep, server);
 });
 afterAll(async () => {
-  await door?.close();
+  await server?.close();
   await snapkeep?.remove();
   await proxy?.stop();
   await consul?.stop();
 });
 beforeEach(() => proxy.clear());
 
-async function makeToken(of: TestRuntime, at: HttpDoor): Promise<string> {
+async function makeToken(of: TestRuntime, at: TestServer): Promise<string> {
   const input = { name: "cron", grants: [{ role: "backup" as const }] };
   return noteSecret((await of.execute("tokens.create", input, at.user)).text);
 }
-const url = () => `${door.origin}/v1/snapshot`;
+const url = () => `${server.origin}/v1/snapshot`;
 async function newest(of = snapkeep) {
   const [row] = await of.listRows();
   if (row === undefined) throw new Error("There is no snapshot.");
@@ -68,14 +68,14 @@ describe("an archive that Consul didn't send whole", () => {
     expect(saved.code).toBe(18);
     expect(saved.archive?.length).toBeLessThan(typicalBytes - 60_000);
     expect(await newest()).toMatchObject({ state: "failed", failureCode: "consul_broken_stream" });
-    const again = await saveWithConsul({ address: door.origin, token });
+    const again = await saveWithConsul({ address: server.origin, token });
     expect(again).toMatchObject({ code: 1, archive: null });
     expect(again.said).toContain("unexpected EOF");
   });
 
   it("is reported with an explanation if no byte was sent yet", async () => {
     await proxy.use({ kind: "cut-response", at: { afterBytes: 20_000 }, ending: "clean" }, onSnapshot);
-    const saved = await saveWithConsul({ address: door.origin, token });
+    const saved = await saveWithConsul({ address: server.origin, token });
     expect(saved.said).toMatch(
       /Unexpected response code: 500 \(Consul sent an incomplete or damaged archive/,
     );
@@ -110,7 +110,7 @@ describe("a client", () => {
   });
 
   it("gets its own snapshot when another client runs at the same time", async () => {
-    const both = await Promise.all([1, 2].map(() => saveWithConsul({ address: door.origin, token })));
+    const both = await Promise.all([1, 2].map(() => saveWithConsul({ address: server.origin, token })));
     expect(both.map(({ code }) => code)).toEqual([0, 0]);
     const rows = (await snapkeep.listRows()).slice(0, 2);
     // A client can have its last byte before Snapkeep has moved its own copy into place.
@@ -128,7 +128,7 @@ describe("a client", () => {
       const { store } = await snapkeep.execute("snapshots.summary", {});
       return store.state === "missing" || null;
     });
-    const saved = await saveWithConsul({ address: door.origin, token });
+    const saved = await saveWithConsul({ address: server.origin, token });
     expect(saved).toMatchObject({ code: 0 });
     expect(await runConsul(["snapshot", "inspect", saved.file])).toContain("Index");
     renameSync(`${archives}-away`, archives);
@@ -141,9 +141,9 @@ it("a cluster without a leader answers as Consul does, and still gives a stale s
   const [asked, ...others] = cluster.servers;
   if (asked === undefined) throw new Error("There is no server.");
   const other = await startRuntime({ consulAddress: asked.httpAddress });
-  const otherDoor = await openHttpDoor(other.runtime);
-  const ofOther = await makeToken(other, otherDoor);
-  const save = (args: string[]) => saveWithConsul({ address: otherDoor.origin, token: ofOther, args });
+  const otherServer = await openTestServer(other.runtime);
+  const ofOther = await makeToken(other, otherServer);
+  const save = (args: string[]) => saveWithConsul({ address: otherServer.origin, token: ofOther, args });
   expect(await save([])).toMatchObject({ code: 0 });
   await Promise.all(others.map((server) => server.kill()));
   await waitFor("the leader to be missed", async () => {
@@ -156,7 +156,7 @@ it("a cluster without a leader answers as Consul does, and still gives a stale s
   expect(await newest(other)).toMatchObject({ state: "failed", failureCode: "consul_no_leader" });
   expect(await save(["-stale"])).toMatchObject({ code: 0 });
   const ask = async (path: string) =>
-    (await fetch(`${otherDoor.origin}/v1/${path}`, { headers: { "X-Consul-Token": ofOther } })).json();
+    (await fetch(`${otherServer.origin}/v1/${path}`, { headers: { "X-Consul-Token": ofOther } })).json();
   // `-append-filename dc` reads the first.
   expect(await ask("agent/self")).toEqual({
     Config: { Datacenter: "dc1" },
@@ -164,7 +164,7 @@ it("a cluster without a leader answers as Consul does, and still gives a stale s
   });
   expect(await ask("status/leader")).toBe("");
   expect(await ask("operator/raft/configuration?stale")).toHaveProperty("Servers.length", 3);
-  await otherDoor.close();
+  await otherServer.close();
   await other.remove();
   await cluster.stop();
 });

@@ -134,12 +134,12 @@ async function createInstance(databaseUrl: string, name: string, { cutAt, login,
 }
 
 export type Instance = Awaited<ReturnType<typeof createInstance>>;
-export type LeaseRoom = Awaited<ReturnType<typeof openLeaseRoom>>;
+export type LeaseFixture = Awaited<ReturnType<typeof openLeaseFixture>>;
 
 /** A row of the lease: its holder's address, and the time until it expires. */
 type Row = { holder: string; leftMs: number };
 
-export async function openLeaseRoom() {
+export async function openLeaseFixture() {
   const folder = makeTempFolder("snapkeep-lease-");
   createTestDatabase(folder);
   const url = databaseUrlOf(folder);

@@ -9,7 +9,7 @@ import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "./runtime.ts";
 import { copyTestDatabase } from "./test-records.ts";
 
-export type CopyRoom = Awaited<ReturnType<typeof openRoom>>;
+export type CopyFixture = Awaited<ReturnType<typeof openFixture>>;
 
 /** The same files in a folder with another inode. To Snapkeep, that looks like a reboot of its host. */
 export function rebootHost(dataFolder: string): void {
@@ -27,24 +27,24 @@ export function copyDataFolder(from: string, to: string): void {
 }
 
 /** Starts one Consul for a test file. @returns a function that starts a Snapkeep with one folder as its destination. */
-export function prepareCopyRooms(): (settings?: Partial<SaveDestinationInput>) => Promise<CopyRoom> {
+export function prepareCopyFixtures(): (settings?: Partial<SaveDestinationInput>) => Promise<CopyFixture> {
   let consul: SingleServer;
-  const rooms: CopyRoom[] = [];
+  const fixtures: CopyFixture[] = [];
   beforeAll(async () => {
     consul = await startConsulServer({ dev: true });
   });
   afterEach(async () => {
-    for (const room of rooms.splice(0)) await room.close();
+    for (const fixture of fixtures.splice(0)) await fixture.close();
   });
   afterAll(() => consul?.stop());
   return async (settings = {}) => {
-    const room = await openRoom(consul, settings);
-    rooms.push(room);
-    return room;
+    const fixture = await openFixture(consul, settings);
+    fixtures.push(fixture);
+    return fixture;
   };
 }
 
-async function openRoom(consul: SingleServer, settings: Partial<SaveDestinationInput>) {
+async function openFixture(consul: SingleServer, settings: Partial<SaveDestinationInput>) {
   const folder = makeTempFolder("snapkeep-copy-room-");
   const disk = path.join(folder, "disk");
   mkdirSync(disk);

@@ -9,7 +9,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { rotateKey } from "#core/runtime/index.ts";
 import { keyOfCommand } from "#core/runtime/master-key.ts";
-import { address, browserAfter, everywhere, password } from "./access-room.ts";
+import { address, browserAfter, everywhere, password } from "./access-fixture.ts";
 import { createAuthority } from "./certificates.ts";
 import { migrationsFolder } from "./fresh-records.ts";
 import { startRecordsCommand } from "./records-command.ts";
@@ -17,11 +17,11 @@ import { clusterId, newDataFolder, startRuntime, testEnv } from "./runtime.ts";
 import { openTestDatabase } from "./test-records.ts";
 
 type Variables = Record<string, string>;
-export type KeyRoom = Awaited<ReturnType<typeof openKeyRoom>>;
+export type KeyFixture = Awaited<ReturnType<typeof openKeyFixture>>;
 export const storedSecret = "a-stored-secret-of-the-key-room";
 
 /** A stopped installation with a value in every encrypted column, and a user with an authenticator app. */
-export async function openKeyRoom(consulAddress: string, disk: string, first: Variables = {}) {
+export async function openKeyFixture(consulAddress: string, disk: string, first: Variables = {}) {
   const dataFolder = newDataFolder();
   const variables = (env: Variables) => testEnv({ consulAddress, env }, dataFolder);
   const start = (env: Variables = {}) => startRuntime({ consulAddress, dataFolder, env });

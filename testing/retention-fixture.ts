@@ -12,16 +12,16 @@ import { createRetentionService, type Full } from "#core/retention/service.ts";
 import { createRetentionStore, type RetentionRecord } from "#core/retention/store.ts";
 import { createSnapshotService } from "#core/snapshots/service.ts";
 import { testChainKey } from "./audit-log.ts";
-import { type DeletionRoom, daysAgo } from "./deletion-room.ts";
+import { type DeletionFixture, daysAgo } from "./deletion-fixture.ts";
 
-export type RetentionRoom = ReturnType<typeof withRetention>;
+export type RetentionFixture = ReturnType<typeof withRetention>;
 
 const log = createLogger("silent");
 const box = createSecretBox(testChainKey);
 
 /** Adds the services for snapshots and retention to a room. They never call Consul here. */
-export function withRetention(room: DeletionRoom) {
-  const { db, clock, deletion, folder } = room;
+export function withRetention(fixture: DeletionFixture) {
+  const { db, clock, deletion, folder } = fixture;
   const managed = createManagedSettings();
   const clusters = createClusterService({
     store: createClusterStore(db),
@@ -57,7 +57,7 @@ export function withRetention(room: DeletionRoom) {
   const at = daysAgo(400);
 
   return {
-    ...room,
+    ...fixture,
     log,
     managed,
     snapshots,

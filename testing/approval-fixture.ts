@@ -41,9 +41,9 @@ export const request: RequestContext = {
 };
 
 type ApprovalDeps = Parameters<typeof createApprovalService>[0];
-export type ApprovalRoom = Awaited<ReturnType<typeof openApprovalRoom>>;
+export type ApprovalFixture = Awaited<ReturnType<typeof openApprovalFixture>>;
 
-export async function openApprovalRoom() {
+export async function openApprovalFixture() {
   let nowMs = startMs;
   const clock = { nowMs: () => nowMs, seenMs: () => nowMs, monotonicMs: () => 0 };
   const folder = makeTempFolder("snapkeep-approvals-");

@@ -23,14 +23,14 @@ export const quickRestores = { SNAPKEEP_RESTORE_WATCH_MS: "600000", SNAPKEEP_RES
 export const createLookingToken = (management: ConsulTarget, name: string): Promise<string> =>
   createToken(management, name, 'acl = "write" operator = "read" node_prefix "" { policy = "read" }');
 
-export type RestoreRoom = Awaited<ReturnType<typeof openRestoreRoom>>;
+export type RestoreFixture = Awaited<ReturnType<typeof openRestoreFixture>>;
 
 /**
  * dc1 and dc2 with ACLs, a fault proxy in front of dc1, and a Snapkeep that uses it. It has one snapshot of dc1, in
  * which `kept` is "from the snapshot".
  * @param prepare creates additional data for the snapshot.
  */
-export async function openRestoreRoom<Prepared>(
+export async function openRestoreFixture<Prepared>(
   prepare: (consul: Federation) => Promise<Prepared>,
   more: Partial<TestRuntimeOptions> = {},
 ) {

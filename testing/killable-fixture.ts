@@ -5,11 +5,11 @@ import { seedKeys } from "./consul-seed.ts";
 import { startFaultProxy } from "./fault-proxy.ts";
 import { startKillableServer } from "./killable-server.ts";
 import { removeTempFolder } from "./leftovers.ts";
-import { quickRestores } from "./restore-room.ts";
+import { quickRestores } from "./restore-fixture.ts";
 import { clusterId } from "./runtime.ts";
 import { waitFor } from "./wait-for.ts";
 
-export type KillableRoom = Awaited<ReturnType<typeof openKillableRoom>>;
+export type KillableFixture = Awaited<ReturnType<typeof openKillableFixture>>;
 
 /**
  * The requests of a restore that tests pause or break: sending the archive, and fetching a snapshot for the comparison.
@@ -21,7 +21,7 @@ export const get = { method: "GET", path: "/v1/snapshot" };
  * A Consul, a fault proxy, and a Snapkeep with one snapshot in a separate process, which can be killed during a
  * restore.
  */
-export async function openKillableRoom() {
+export async function openKillableFixture() {
   const consul = await startConsulServer({ dev: true });
   await seedKeys({ client: consul.target(), count: 200 });
   const proxy = await startFaultProxy({ target: consul.target().httpAddress });
