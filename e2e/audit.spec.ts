@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { AuditFacets, AuditPage, Custody } from "#core/audit/contract.ts";
+import type { AuditFacets, AuditPage, Activity } from "#core/audit/contract.ts";
 import { evidence } from "#core/evidence/contract.ts";
 import { exceptionKinds } from "#core/evidence/names.ts";
 import { evidencePage } from "#core/evidence/page.ts";
@@ -251,13 +251,13 @@ test("the evidence report begins at the installation, and its summary fits one p
 });
 
 /** The panel moves when its content is loaded. */
-async function scrollToCustody(page: Page) {
-  const custody = page.getByRole("region", { name: "Activity" });
+async function scrollToActivity(page: Page) {
+  const activity = page.getByRole("region", { name: "Activity" });
   await expect(async () => {
-    await custody.scrollIntoViewIfNeeded();
-    await expect(custody.getByRole("listitem")).not.toHaveCount(0, { timeout: 2_000 });
+    await activity.scrollIntoViewIfNeeded();
+    await expect(activity.getByRole("listitem")).not.toHaveCount(0, { timeout: 2_000 });
   }).toPass();
-  return custody;
+  return activity;
 }
 
 test("a snapshot's page shows its history, and links to the same entries in the log", async ({ page }) => {
@@ -271,18 +271,18 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   const acts = ["snapshot.compare", "snapshot.download", "snapshot.take"];
   await expect
     .poll(async () => {
-      const { events } = await stored<Custody>(page, `/api/v1/snapshots/${second}/custody`);
+      const { events } = await stored<Activity>(page, `/api/v1/snapshots/${second}/custody`);
       return events.filter((event) => event.outcome === "ok").map((event) => event.action);
     })
     .toEqual(expect.arrayContaining(acts));
 
   await page.goto(`/snapshots/${second}`);
-  const custody = await scrollToCustody(page);
-  const lines = custody.getByRole("listitem");
+  const activity = await scrollToActivity(page);
+  const lines = activity.getByRole("listitem");
   await expect(lines.filter({ hasText: `Compared with ${first} by ops-primary` })).toHaveCount(1);
   await expect(lines.filter({ hasText: /Downloaded by ops-primary from .*request/ })).toHaveCount(1);
   await expect(lines.last()).toContainText("Taken by ops-primary");
-  await custody.getByRole("link", { name: "Open in audit log" }).click();
+  await activity.getByRole("link", { name: "Open in audit log" }).click();
   await expect(page).toHaveURL(new RegExp(`/audit\\?q=${second}`));
   for (const action of acts) {
     await expect(rows(page).filter({ hasText: action }).first()).toBeVisible();
@@ -296,7 +296,7 @@ test("the log and an entry are accessible, and fit a phone", async ({ page }) =>
   await expect(drawer(page)).toContainText("Before and after");
   await expectGoodLooksOnDesktop(page, "the entry beside the list");
   await page.goto(`/snapshots/${second}`);
-  await scrollToCustody(page);
+  await scrollToActivity(page);
   await expectGoodLooksOnDesktop(page, "the custody");
 
   await page.setViewportSize({ width: 390, height: 844 });

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import type { Custody } from "#core/audit/contract.ts";
+import type { Activity } from "#core/audit/contract.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -55,6 +55,6 @@ test("a page that loses the stream loads its data again, without a new compariso
     ]);
   }).toPass();
   await page.waitForLoadState("networkidle");
-  const { events } = await stored<Custody>(page, `/api/v1/snapshots/${b}/custody`);
+  const { events } = await stored<Activity>(page, `/api/v1/snapshots/${b}/custody`);
   expect(events.filter(({ action }) => action === "snapshot.compare")).toHaveLength(1);
 });

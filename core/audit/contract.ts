@@ -174,8 +174,8 @@ export const lastChainReport = z.object({
 });
 export type LastChainReport = z.infer<typeof lastChainReport>;
 
-export const custodyInput = z.object({ id: z.string().min(1).max(60) });
-export const custodyEvent = auditEntry
+export const activityInput = z.object({ id: z.string().min(1).max(60) });
+export const activityEvent = auditEntry
   .pick({
     entry: true,
     at: true,
@@ -189,10 +189,10 @@ export const custodyEvent = auditEntry
     address: true,
   })
   .extend({ reallyOf: z.string().nullable() });
-export type CustodyEvent = z.infer<typeof custodyEvent>;
+export type ActivityEvent = z.infer<typeof activityEvent>;
 /** The events of a snapshot, newest first, at most 100. */
-export const custody = z.object({ events: z.array(custodyEvent), more: z.boolean() });
-export type Custody = z.infer<typeof custody>;
+export const activity = z.object({ events: z.array(activityEvent), more: z.boolean() });
+export type Activity = z.infer<typeof activity>;
 
 export const exportInput = auditFilter.extend({ format: z.enum(exportFormats) });
 export type ExportInput = z.input<typeof exportInput>;

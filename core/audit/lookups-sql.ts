@@ -46,7 +46,7 @@ const ended = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" AS "end"
   WHERE "end"."correlationId" = ${row}."correlationId" AND "end"."outcome" <> 'intent')`;
 
 /** The events of a snapshot, newest first; an intent entry only if it has no outcome yet. */
-export function custodySql(words: SqlWords, snapshotId: string, limit: number): Sql {
+export function activitySql(words: SqlWords, snapshotId: string, limit: number): Sql {
   const order = `ORDER BY "at" DESC, "entry" DESC LIMIT ${limit}`;
   const by = (column: "targetId" | "snapshotId") =>
     `SELECT "at", "entry" FROM (SELECT "at", "entry" FROM "AuditEntry" WHERE "${column}" = ?

@@ -13,14 +13,14 @@ import {
   auditPage,
   auditSegments,
   chainReport,
-  custody,
-  custodyInput,
+  activity,
+  activityInput,
   exportInput,
   exportTicket,
   lastChainReport,
   type Told,
 } from "./contract.ts";
-import { custodyOf, type Rollbacks, restoredInstead } from "./custody.ts";
+import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import { editsOf } from "./edits.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";
@@ -108,15 +108,15 @@ function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
     }),
     "audit.custody": operation({
       api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot"],
-      input: custodyInput,
-      output: custody,
+      input: activityInput,
+      output: activity,
       permission: "snapshot.read",
       audit: "none",
       auditAction: "audit.custody",
       seenWith: "snapshot.read",
       target: (_, input) => scopeOf(input.id),
       run: async ({ reach }, { id }) => {
-        const found = await custodyOf(audit, rollbacks, id);
+        const found = await activityOf(audit, rollbacks, id);
         return reach === null
           ? found
           : { ...found, events: found.events.map((event) => ofThisAlone(event, id)) };

@@ -230,7 +230,7 @@ describe("the history of a snapshot", () => {
       }),
       "intent",
     );
-    const { events, more } = await fixture.audit.custody(id);
+    const { events, more } = await fixture.audit.activity(id);
     expect(events.map((event) => [event.action, event.outcome])).toEqual([
       ["restore.run", "intent"],
       ["snapshot.values", "ok"],
@@ -238,7 +238,7 @@ describe("the history of a snapshot", () => {
       ["snapshot.take", "ok"],
     ]);
     expect(more).toBe(false);
-    expect((await fixture.audit.custody("s-unknown")).events).toEqual([]);
+    expect((await fixture.audit.activity("s-unknown")).events).toEqual([]);
   });
 });
 

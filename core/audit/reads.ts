@@ -12,14 +12,14 @@ import {
   firstPreviousHash,
 } from "./contract.ts";
 import { type Cursor, type Filter, parseCursor, toConditions, toCursorText } from "./filter-sql.ts";
-import { correlatedSql, custodySql, endsSql, oneSql, sizeOfLogSql, valuesSql } from "./lookups-sql.ts";
+import { correlatedSql, activitySql, endsSql, oneSql, sizeOfLogSql, valuesSql } from "./lookups-sql.ts";
 import { countSql, type Plan, pageSql, rowsSql, sizesSql, stretchSql, toPlan } from "./page-sql.ts";
 import { toEntry } from "./rows.ts";
 import { search } from "./search.ts";
 import type { AuditStore } from "./store.ts";
 
 const facetValuesMax = 200;
-export const custodyMax = 100;
+export const activityMax = 100;
 const correlatedMax = 100;
 
 /** Operations add the words, which other readers don't need. */
@@ -184,9 +184,9 @@ export function createReads(store: AuditStore) {
       return found.flat().map(toEntry);
     },
 
-    async custody(snapshotId: string): Promise<{ events: AuditEntry[]; more: boolean }> {
-      const rows = await store.rows(custodySql(words, snapshotId, custodyMax + 1));
-      return { events: rows.slice(0, custodyMax).map(toEntry), more: rows.length > custodyMax };
+    async activity(snapshotId: string): Promise<{ events: AuditEntry[]; more: boolean }> {
+      const rows = await store.rows(activitySql(words, snapshotId, activityMax + 1));
+      return { events: rows.slice(0, activityMax).map(toEntry), more: rows.length > activityMax };
     },
   };
 }

@@ -65,7 +65,7 @@ export function createAuditService(deps: AuditDeps) {
   const { db, clock, log, folder } = deps;
   const seals = createSeals(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
-  const { list, get, facets, custody, ...reads } = createReads(store);
+  const { list, get, facets, activity, ...reads } = createReads(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? nowhere;
   const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
@@ -100,7 +100,7 @@ export function createAuditService(deps: AuditDeps) {
     list,
     get,
     facets,
-    custody,
+    activity,
     correlated: reads.correlated,
     beginsAt: reads.beginsAt,
     anchors,
@@ -176,7 +176,7 @@ export function createAuditService(deps: AuditDeps) {
       return { report: lastReport, unchecked, isChecking: verifying !== null };
     },
     export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
-      exportRows({ list, get, facets, custody, ...reads }, filter, format),
+      exportRows({ list, get, facets, activity, ...reads }, filter, format),
     segments: segments.list,
     archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
   };

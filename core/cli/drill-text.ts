@@ -1,10 +1,10 @@
 import { formatCount } from "#core/kernel/words.ts";
-import type { ThrowawayReport, ThrowawayResult } from "#core/throwaway/index.ts";
+import type { TempConsulReport, TempConsulResult } from "#core/throwaway/index.ts";
 import { writeTable } from "./table.ts";
 import { visible } from "./visible-text.ts";
 
 /** The result of `snapkeep drill`, also its JSON. */
-export type DrillFound = ThrowawayResult & {
+export type DrillFound = TempConsulResult & {
   readonly file: string;
   readonly consulVersion: string;
   /** null if the archive doesn't contain the version of its servers, or contains several. */
@@ -62,7 +62,7 @@ function versionsText({ consulVersion, archiveVersions, sameVersion }: DrillFoun
   return sameVersion === false ? `${words} (different version)` : words;
 }
 
-function durationsText({ durationMs }: DrillFound, report: ThrowawayReport | null): string {
+function durationsText({ durationMs }: DrillFound, report: TempConsulReport | null): string {
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
   if (report === null) return `${seconds(durationMs)} in all`;
   const { startMs, restoreMs, compareMs } = report;

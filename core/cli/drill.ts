@@ -10,8 +10,8 @@ import {
   type ConsulBinary,
   catalogVersion,
   findConsulBinary,
-  runThrowaway,
-  type ThrowawayPhase,
+  runTempConsul,
+  type TempConsulPhase,
 } from "#core/throwaway/index.ts";
 import { type ArchiveFile, findArchive, readEnvOf, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
@@ -56,13 +56,13 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 type DrillQuestion = { file: string; open: ArchiveFile["open"]; binary: ConsulBinary; timeLimitMs: number };
 
 async function drill({ file, open, binary, timeLimitMs }: DrillQuestion, io: CommandIo): Promise<DrillFound> {
-  const words: Record<ThrowawayPhase, string> = {
+  const words: Record<TempConsulPhase, string> = {
     starting: `Verifying the archive, starting Consul ${binary.version}…`,
     restoring: "Restoring…",
     comparing: "Comparing…",
     removing: "Removing the temporary Consul server…",
   };
-  const result = await runThrowaway({
+  const result = await runTempConsul({
     binary,
     open: async () => asBuffers(open()),
     parent: tmpdir(),

@@ -95,8 +95,8 @@ describe("a manual drill", () => {
       consulVersion: expect.stringContaining(program.version),
     });
     expect(await auditOf(snapkeep, row)).toEqual(["snapshot.drill intent ada", "snapshot.drill ok ada"]);
-    const custody = await snapkeep.execute("audit.custody", { id: snapshotId });
-    expect(JSON.stringify(custody)).toContain("snapshot.drill");
+    const activity = await snapkeep.execute("audit.custody", { id: snapshotId });
+    expect(JSON.stringify(activity)).toContain("snapshot.drill");
     expect((await snapkeep.execute("drills.list", { snapshotId })).rows.map((one) => one.id)).toEqual([id]);
   });
 

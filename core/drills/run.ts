@@ -9,8 +9,8 @@ import type { SnapshotService } from "#core/snapshots/index.ts";
 import { snapshotLabel } from "#core/snapshots/index.ts";
 import {
   findConsulBinary,
-  runThrowaway,
-  type ThrowawayResult,
+  runTempConsul,
+  type TempConsulResult,
   type WhereConsulIs,
 } from "#core/throwaway/index.ts";
 import type { DrillPhase, DrillState } from "./contract.ts";
@@ -41,10 +41,10 @@ export type DrillJob = Job<DrillProgress>;
  */
 type Outcome = {
   text: string;
-  result: ThrowawayResult | null;
+  result: TempConsulResult | null;
   consulVersion: string | null;
 } & (
-  | { isProof: true; state: ThrowawayResult["outcome"] }
+  | { isProof: true; state: TempConsulResult["outcome"] }
   | { isProof: false; state: Exclude<DrillState, "running"> }
 );
 
@@ -80,7 +80,7 @@ async function attempt(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promis
     const archive = await deps.snapshots.openArchive(row.snapshotId);
     const binary = await findConsulBinary(deps.where);
     consulVersion = binary.version;
-    const result = await runThrowaway({
+    const result = await runTempConsul({
       binary,
       open: () => archive.open(),
       parent: deps.folder,

@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import type { ThrowawayPorts } from "./ports.ts";
+import type { TempConsulPorts } from "./ports.ts";
 
 export type ConfigInput = {
   readonly version: string;
   readonly datacenter: string;
   readonly folder: string;
-  readonly ports: ThrowawayPorts;
+  readonly ports: TempConsulPorts;
   /** The management token of this Consul alone; null: no ACLs. */
   readonly token: string | null;
 };
@@ -16,7 +16,7 @@ export type ConfigInput = {
  * Otherwise, the server would contact a restored CA provider (such as Vault) or peer in the name of the original
  * cluster.
  */
-export function toThrowawayConfig(input: ConfigInput): Record<string, unknown> {
+export function toTempConsulConfig(input: ConfigInput): Record<string, unknown> {
   const { version, datacenter, folder, ports } = input;
   return {
     // Both must differ from all nodes in the archive, because Consul rejects a second node with the same name or ID.
@@ -44,7 +44,7 @@ export function toThrowawayConfig(input: ConfigInput): Record<string, unknown> {
   };
 }
 
-function toPorts(version: string, ports: ThrowawayPorts): Record<string, number> {
+function toPorts(version: string, ports: TempConsulPorts): Record<string, number> {
   return {
     http: ports.http,
     server: ports.server,

@@ -1,7 +1,7 @@
 import type { IdentityReport } from "#core/archive/identity/index.ts";
 
 /** The comparison of an archive with the Consul that it was restored into. Browser-safe: types only. */
-export type ThrowawayReport = Omit<IdentityReport, "foundIndex"> & {
+export type TempConsulReport = Omit<IdentityReport, "foundIndex"> & {
   /** How many keys were read back through the KV API, and how many of them had the archive's bytes and flags. */
   readonly sampledKeys: number;
   readonly sampledEqual: number;
@@ -12,9 +12,9 @@ export type ThrowawayReport = Omit<IdentityReport, "foundIndex"> & {
   readonly compareMs: number;
 };
 
-export type ThrowawayPhase = "starting" | "restoring" | "comparing" | "removing";
+export type TempConsulPhase = "starting" | "restoring" | "comparing" | "removing";
 
-export type ThrowawayResult = {
+export type TempConsulResult = {
   /**
    * `failed`: Consul did not accept the archive, could not be started, or took too long. `differs`: Consul accepted it,
    * but the data isn't the same.
@@ -30,6 +30,6 @@ export type ThrowawayResult = {
    */
   readonly isProof: boolean;
   /** Null unless Consul took the archive. */
-  readonly report: ThrowawayReport | null;
+  readonly report: TempConsulReport | null;
   readonly durationMs: number;
 };

@@ -1,4 +1,4 @@
-import type { ThrowawayProcess } from "./process.ts";
+import type { TempConsulProcess } from "./process.ts";
 
 /** Ends a drill as `failed`. The message is its text. */
 export class DrillFailed extends Error {
@@ -16,12 +16,12 @@ export function oneLine(text: string): string {
 export const isFullDisk = (text: string): boolean => /no space left on device|ENOSPC/i.test(text);
 
 /** Whether the host is the reason, and not the archive: Consul was killed, or the disk is full. */
-export function isEndedByMachine(consul: ThrowawayProcess): boolean {
+export function isEndedByMachine(consul: TempConsulProcess): boolean {
   return consul.killedBy() !== null || isFullDisk(consul.log());
 }
 
 /** Why Consul ended, in its own words: its panic, or otherwise its last error. */
-export function deathWords(consul: ThrowawayProcess, version: string): string {
+export function deathWords(consul: TempConsulProcess, version: string): string {
   const log = consul.log();
   const panics = [...log.matchAll(/^\s*(?:panic|fatal error): (.*)$/gm)];
   const panic = panics.at(-1)?.[1];

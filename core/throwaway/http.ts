@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 // A separate client from core/consul, which applies the target policy and supports certificates, proxies and several
 // addresses. This one only connects to a loopback port of our own child process.
 
-export type ThrowawayApi = ReturnType<typeof createApi>;
+export type TempConsulApi = ReturnType<typeof createApi>;
 export type ApiAnswer = { readonly status: number; readonly text: string };
 
 const answerBytesMax = 256 * 1024 * 1024;

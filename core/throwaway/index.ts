@@ -8,4 +8,4 @@ export {
 export type * from "./contract.ts";
 export { assertDiskSpace } from "./disk-space.ts";
 export { removeLeftovers } from "./leftovers.ts";
-export { runThrowaway } from "./run.ts";
+export { runTempConsul } from "./run.ts";

@@ -1,13 +1,13 @@
 import { createSocket } from "node:dgram";
 import { createServer, type Server } from "node:net";
 
-export type ThrowawayPorts = { readonly http: number; readonly server: number; readonly serfLan: number };
+export type TempConsulPorts = { readonly http: number; readonly server: number; readonly serfLan: number };
 
 /**
  * Finds three free loopback ports, the last one also free for UDP. If another process takes one before Consul does,
  * Consul reports that and other ports are tried.
  */
-export async function findFreePorts(): Promise<ThrowawayPorts> {
+export async function findFreePorts(): Promise<TempConsulPorts> {
   const held = await Promise.all([listen(), listen(), listen()]);
   const [http = 0, server = 0, serfLan = 0] = held.map(portOf);
   const isFree = await isUdpFree(serfLan);

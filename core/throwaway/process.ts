@@ -5,7 +5,7 @@ import { configFileOf, killHolders } from "./leftovers.ts";
 
 const logCharsMax = 64 * 1024;
 
-export type ThrowawayProcess = ReturnType<typeof startProcess>;
+export type TempConsulProcess = ReturnType<typeof startProcess>;
 
 /**
  * Starts the consul program with the configuration in `folder`. It ends with our own process, except after a SIGKILL.

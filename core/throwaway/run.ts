@@ -11,11 +11,11 @@ import {
 import { isAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import type { ConsulBinary } from "./binary.ts";
-import type { ThrowawayPhase, ThrowawayReport, ThrowawayResult } from "./contract.ts";
+import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDiskSpace } from "./disk-space.ts";
 import { DrillFailed, deathWords, isEndedByMachine, isFullDisk, oneLine } from "./failure.ts";
 import { readSample } from "./sample.ts";
-import { startThrowaway, type Throwaway } from "./start.ts";
+import { startTempConsul, type TempConsul } from "./start.ts";
 
 export type RunOptions = {
   readonly binary: ConsulBinary;
@@ -30,7 +30,7 @@ export type RunOptions = {
   readonly signal: AbortSignal;
   /** Whether threads read the archives, so that the server stays responsive. */
   readonly inThread: boolean;
-  readonly onPhase: (phase: ThrowawayPhase) => void;
+  readonly onPhase: (phase: TempConsulPhase) => void;
 };
 
 const sampledKeys = 50;
@@ -41,12 +41,12 @@ const readBytes = 1024 * 1024;
  * all its files. Contacts no other host.
  * @throws AppError `storage_full` if there is not enough disk space; the reason of `signal` if that aborts
  */
-export async function runThrowaway(options: RunOptions): Promise<ThrowawayResult> {
+export async function runTempConsul(options: RunOptions): Promise<TempConsulResult> {
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
-  const seen: Seen = { archiveVersions: [], throwaway: null, isSent: false };
-  const result = (one: Omit<ThrowawayResult, "archiveVersions" | "durationMs">): ThrowawayResult => ({
+  const seen: Seen = { archiveVersions: [], tempConsul: null, isSent: false };
+  const result = (one: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
     ...one,
     archiveVersions: seen.archiveVersions,
     durationMs: Math.round(performance.now() - startedMs),
@@ -61,18 +61,18 @@ export async function runThrowaway(options: RunOptions): Promise<ThrowawayResult
     return result({ ...failed, ...(await failureOf(error, seen, options.binary.version)) });
   } finally {
     options.onPhase("removing");
-    await seen.throwaway?.consul.remove();
+    await seen.tempConsul?.consul.remove();
   }
 }
 
 type Seen = {
   archiveVersions: readonly string[];
-  throwaway: Throwaway | null;
+  tempConsul: TempConsul | null;
   /** Whether sending the archive to Consul has started. */
   isSent: boolean;
 };
 
-async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<ThrowawayReport> {
+async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempConsulReport> {
   const { binary, open, signal, inThread, onPhase } = options;
   const folder = path.resolve(options.parent, options.name);
   const lap = createLaps();
@@ -84,21 +84,21 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<Throw
   assertGood(facts);
   await assertDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
-  const throwaway = await startThrowaway({ binary, folder, datacenter, withAcl: facts.hasAclTokens, signal });
-  seen.throwaway = throwaway;
+  const tempConsul = await startTempConsul({ binary, folder, datacenter, withAcl: facts.hasAclTokens, signal });
+  seen.tempConsul = tempConsul;
   const startMs = lap();
 
   onPhase("restoring");
-  const liveIndex = await throwaway.appliedIndex();
+  const liveIndex = await tempConsul.appliedIndex();
   const archive = await open();
   seen.isSent = true;
-  await put(throwaway, archive, binary.version);
-  await throwaway.ready();
+  await put(tempConsul, archive, binary.version);
+  await tempConsul.ready();
   const restoreMs = lap();
 
   onPhase("comparing");
   const found = path.join(folder, "found.snap");
-  await fetchBack(throwaway, found, signal);
+  await fetchBack(tempConsul, found, signal);
   const identity = await compareIdentity({
     wanted: open,
     found: async () => createReadStream(found, { highWaterMark: readBytes }),
@@ -110,7 +110,7 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<Throw
     inProcess: !inThread,
     signal,
   });
-  const sample = await readSample(throwaway.api, facts.sample);
+  const sample = await readSample(tempConsul.api, facts.sample);
   const compareMs = lap();
   return {
     ...withoutIndex(identity),
@@ -131,13 +131,13 @@ function assertGood({ report }: RestoreFacts): void {
     throw new DrillFailed(`The archive does not verify: ${report.findings[0]?.text ?? "it is incomplete."}`);
 }
 
-async function put(throwaway: Throwaway, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
-  const { status, text } = await throwaway.api.putStream("/v1/snapshot", archive);
+async function put(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
+  const { status, text } = await tempConsul.api.putStream("/v1/snapshot", archive);
   if (status !== 200) throw new DrillFailed(`Consul ${version} responded with ${status}: ${oneLine(text)}`);
 }
 
-async function fetchBack(throwaway: Throwaway, file: string, signal: AbortSignal): Promise<void> {
-  const answer = await throwaway.api.stream("/v1/snapshot");
+async function fetchBack(tempConsul: TempConsul, file: string, signal: AbortSignal): Promise<void> {
+  const answer = await tempConsul.api.stream("/v1/snapshot");
   if (answer.statusCode !== 200) {
     answer.resume();
     throw new DrillFailed(`Consul responded with ${answer.statusCode} to the request for its own snapshot.`);
@@ -155,7 +155,7 @@ function createLaps(): () => number {
   };
 }
 
-function verdictOn(report: ThrowawayReport, version: string): Pick<ThrowawayResult, "outcome" | "text"> {
+function verdictOn(report: TempConsulReport, version: string): Pick<TempConsulResult, "outcome" | "text"> {
   const { matches, unexplained, sampledKeys: sampled, sampledEqual, equal } = report;
   if (matches && sampledEqual === sampled) {
     const held = report.lost === 0 ? "all data" : "all data except what it drops in every restore";
@@ -178,7 +178,7 @@ const catalogKinds: ReadonlySet<string> = new Set([
 ]);
 
 /** Expected differences prove nothing, so they are named separately. */
-function movedWords({ moved, migrated, kinds }: ThrowawayReport): string[] {
+function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
   const ofCatalog = kinds.reduce((sum, one) => sum + (catalogKinds.has(one.kind) ? one.moved : 0), 0);
   const others = moved - ofCatalog;
   return [
@@ -198,11 +198,11 @@ function tooLong(limitMs: number): string {
 
 const deathNoticeMs = 3_000;
 
-type Failure = Pick<ThrowawayResult, "text" | "isProof">;
+type Failure = Pick<TempConsulResult, "text" | "isProof">;
 
 /** A closed connection usually means that Consul ended, which the system reports a moment later. */
 async function failureOf(error: unknown, seen: Seen, version: string): Promise<Failure> {
-  const consul = seen.throwaway?.consul;
+  const consul = seen.tempConsul?.consul;
   const failed = (text: string): Failure => {
     const isOfMachine = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
     return { text, isProof: seen.isSent && !isOfMachine };

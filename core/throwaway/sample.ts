@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/archive/identity/index.ts";
 import { DrillFailed, oneLine } from "./failure.ts";
-import type { ThrowawayApi } from "./http.ts";
+import type { TempConsulApi } from "./http.ts";
 
 /** A transaction can have 64 operations. Fewer keep a response with large values small. */
 const keysPerTransaction = 16;
@@ -22,7 +22,7 @@ export type SampleRead = { readonly read: number; readonly equal: number };
  * Reads keys back like any client. Consul 2.0 and later refuses some key names that its store contains, so no client
  * can read them. They aren't counted here, because the comparison of both archives covers their bytes.
  */
-export async function readSample(api: ThrowawayApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+export async function readSample(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
   const parts: SampleRead[] = [];
   for (let from = 0; from < keys.length; from += keysPerTransaction)
     parts.push(await readSome(api, keys.slice(from, from + keysPerTransaction)));
@@ -34,7 +34,7 @@ function sumOf(parts: readonly SampleRead[]): SampleRead {
   return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
 }
 
-async function readSome(api: ThrowawayApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
   if (keys.length === 0) return { read: 0, equal: 0 };
   // A transaction instead of one path per key: HTTP paths can't contain control characters, and Go rewrites double
   // slashes.

@@ -3,12 +3,12 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import type { ConsulBinary } from "./binary.ts";
-import { toThrowawayConfig } from "./config.ts";
+import { toTempConsulConfig } from "./config.ts";
 import { DrillFailed, deathWords } from "./failure.ts";
-import { type ApiAnswer, createApi, type ThrowawayApi } from "./http.ts";
+import { type ApiAnswer, createApi, type TempConsulApi } from "./http.ts";
 import { configFileOf } from "./leftovers.ts";
 import { findFreePorts } from "./ports.ts";
-import { removeFolder, startProcess, type ThrowawayProcess } from "./process.ts";
+import { removeFolder, startProcess, type TempConsulProcess } from "./process.ts";
 
 const startAttempts = 5;
 const pollMs = 50;
@@ -22,9 +22,9 @@ export type StartOptions = {
   readonly signal: AbortSignal;
 };
 
-export type Throwaway = {
-  readonly api: ThrowawayApi;
-  readonly consul: ThrowawayProcess;
+export type TempConsul = {
+  readonly api: TempConsulApi;
+  readonly consul: TempConsulProcess;
   /** Resolves when there is a leader that serves consistent reads with our token. */
   readonly ready: () => Promise<void>;
   readonly appliedIndex: () => Promise<number>;
@@ -34,7 +34,7 @@ export type Throwaway = {
  * Starts a separate Consul that is ready to receive an archive.
  * @throws DrillFailed with Consul's words, after removing all its files.
  */
-export async function startThrowaway(options: StartOptions): Promise<Throwaway> {
+export async function startTempConsul(options: StartOptions): Promise<TempConsul> {
   for (let attempt = 1; ; attempt += 1) {
     const one = await begin(options);
     try {
@@ -48,14 +48,14 @@ export async function startThrowaway(options: StartOptions): Promise<Throwaway> 
   }
 }
 
-async function begin({ binary, folder, datacenter, withAcl, signal }: StartOptions): Promise<Throwaway> {
+async function begin({ binary, folder, datacenter, withAcl, signal }: StartOptions): Promise<TempConsul> {
   const token = withAcl ? randomUUID() : null;
   const ports = await findFreePorts();
   try {
     signal.throwIfAborted();
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await mkdir(`${folder}/tmp`, { mode: 0o700 });
-    const config = toThrowawayConfig({ version: binary.version, datacenter, folder, ports, token });
+    const config = toTempConsulConfig({ version: binary.version, datacenter, folder, ports, token });
     await writeFile(configFileOf(folder), JSON.stringify(config), { mode: 0o600 });
   } catch (error) {
     await removeFolder(folder);
@@ -72,8 +72,8 @@ async function begin({ binary, folder, datacenter, withAcl, signal }: StartOptio
 }
 
 async function waitUntilReady(
-  api: ThrowawayApi,
-  consul: ThrowawayProcess,
+  api: TempConsulApi,
+  consul: TempConsulProcess,
   version: string,
   signal: AbortSignal,
 ): Promise<void> {

@@ -1,10 +1,10 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import type { Custody } from "#core/audit/contract.ts";
+import type { Activity } from "#core/audit/contract.ts";
 import type { WhyKept } from "#core/retention/contract.ts";
 
 /** Events of a snapshot from the audit log. */
-export const custodyQuery = (id: string) =>
-  apiQuery<Custody>("audit", apiPath`/snapshots/${id}/custody`, { every: 10_000 });
+export const activityQuery = (id: string) =>
+  apiQuery<Activity>("audit", apiPath`/snapshots/${id}/custody`, { every: 10_000 });
 
 /** The reason why a snapshot is kept, and until when. */
 export const whyKeptQuery = (id: string) =>

@@ -26,7 +26,7 @@ import { isNearLimit } from "#core/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { ChangesPanel } from "./changes-panel.tsx";
 import { ChecksumsPanel } from "./checksums-panel.tsx";
-import { Custody } from "./custody.tsx";
+import { Activity } from "./activity.tsx";
 import classes from "./detail.module.css";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
@@ -130,7 +130,7 @@ function Body({ row }: { row: SnapshotDetail }) {
       <div className={classes.grid}>
         <div className={classes.column}>
           <Inside row={row} url={url} />
-          <Custody id={row.id} />
+          <Activity id={row.id} />
         </div>
         <div className={classes.column}>
           {isRestorable(row) && row.clusterId !== null && row.datacenter !== null && (

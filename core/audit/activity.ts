@@ -1,5 +1,5 @@
-import type { AuditEntry, CustodyEvent } from "./contract.ts";
-import { custodyMax } from "./reads.ts";
+import type { AuditEntry, ActivityEvent } from "./contract.ts";
+import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";
 
 /**
@@ -13,15 +13,15 @@ export type Rollbacks = {
   rollbacksTo: (snapshotId: string) => Promise<string[]>;
 };
 
-type Event = AuditEntry & Pick<CustodyEvent, "reallyOf">;
+type Event = AuditEntry & Pick<ActivityEvent, "reallyOf">;
 
 /** The events of a snapshot, including the rollbacks to it. */
-export async function custodyOf(
-  audit: Pick<AuditService, "custody" | "correlated">,
+export async function activityOf(
+  audit: Pick<AuditService, "activity" | "correlated">,
   rollbacks: Rollbacks,
   id: string,
 ): Promise<{ events: Event[]; more: boolean }> {
-  const { events, more } = await audit.custody(id);
+  const { events, more } = await audit.activity(id);
   const restoredBy = await rollbacks.restoredByRollbacks(restoresOf(events));
   const known = new Set(events.map(({ correlationId }) => correlationId));
   const missing = (await rollbacks.rollbacksTo(id)).filter((one) => !known.has(one));
@@ -30,7 +30,7 @@ export async function custodyOf(
   );
   const all = [...events, ...filedElsewhere].map((event) => ({ ...event, reallyOf: otherThan(id, restoredBy, event) }));
   all.sort((a, b) => b.at.localeCompare(a.at) || b.entry - a.entry);
-  return { events: all.slice(0, custodyMax), more: more || all.length > custodyMax };
+  return { events: all.slice(0, activityMax), more: more || all.length > activityMax };
 }
 
 /** The affected snapshot, if the entry names another one. */

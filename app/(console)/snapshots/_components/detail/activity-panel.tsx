@@ -11,15 +11,15 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { CustodyEvent } from "#core/audit/contract.ts";
+import type { ActivityEvent } from "#core/audit/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { custodyQuery } from "../../queries.ts";
-import classes from "./custody.module.css";
-import { custodyLine } from "./custody-words.ts";
+import { activityQuery } from "../../queries.ts";
+import classes from "./activity.module.css";
+import { activityLine } from "./activity-words.ts";
 
 /** Every event of a snapshot from the audit log, newest first. */
-export function CustodyPanel({ id }: { id: string }) {
-  const query = useQuery(custodyQuery(id));
+export function ActivityPanel({ id }: { id: string }) {
+  const query = useQuery(activityQuery(id));
   const mayOpenLog = useCan("audit.read", everywhere).allowed;
   const events = query.data?.events ?? [];
   return (
@@ -76,7 +76,7 @@ function Unreadable({ error, onRetry }: { error: Error; onRetry: () => void }) {
 }
 
 /** Shows only the time for events of today, and a heading for every other day. */
-function Events({ events, id }: { events: readonly CustodyEvent[]; id: string }) {
+function Events({ events, id }: { events: readonly ActivityEvent[]; id: string }) {
   const now = useNow(60_000);
   const today = utcDayKey(now);
   return (
@@ -95,8 +95,8 @@ function Events({ events, id }: { events: readonly CustodyEvent[]; id: string })
   );
 }
 
-function Event({ event, id }: { event: CustodyEvent; id: string }) {
-  const { icon: Picture, tone, words, about, more, why, address } = custodyLine(event, id);
+function Event({ event, id }: { event: ActivityEvent; id: string }) {
+  const { icon: Picture, tone, words, about, more, why, address } = activityLine(event, id);
   const loud = tone === "bad" || tone === "warn";
   return (
     <li className={classes.event}>

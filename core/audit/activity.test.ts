@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { AuditEntry } from "./contract.ts";
-import { custodyOf, restoredInstead } from "./custody.ts";
+import { activityOf, restoredInstead } from "./activity.ts";
 
 const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
   ({
@@ -20,12 +20,12 @@ const rollbacks = {
   rollbacksTo: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
 };
 const audit = {
-  custody: async (id: string) => ({ events: id === "s-before" ? [rollback, restore] : [], more: false }),
+  activity: async (id: string) => ({ events: id === "s-before" ? [rollback, restore] : [], more: false }),
   correlated: async (ids: readonly string[]) =>
     ids.includes("x-2") ? [entry(2, { outcome: "intent" }), rollback] : [],
 };
 const of = async (id: string) =>
-  (await custodyOf(audit, rollbacks, id)).events.map((event) => [event.entry, event.reallyOf]);
+  (await activityOf(audit, rollbacks, id)).events.map((event) => [event.entry, event.reallyOf]);
 
 it("a rollback logged with the wrong snapshot is listed for the right one", async () => {
   expect(await of("s-before")).toEqual([

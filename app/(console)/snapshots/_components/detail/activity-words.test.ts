@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { auditOutcomes, type CustodyEvent } from "#core/audit/contract.ts";
-import { custodyLine } from "./custody-words.ts";
+import { auditOutcomes, type ActivityEvent } from "#core/audit/contract.ts";
+import { activityLine } from "./activity-words.ts";
 
 const id = "s-7f3k2m9q";
-const event: CustodyEvent = {
+const event: ActivityEvent = {
   entry: 7,
   at: "2026-07-23T03:14:02.000Z",
   action: "snapshot.download",
@@ -16,8 +16,8 @@ const event: CustodyEvent = {
   requestId: "req-5c1e90",
   address: "10.44.2.17",
 };
-const words = (change: Partial<CustodyEvent>) => {
-  const line = custodyLine({ ...event, ...change }, id);
+const words = (change: Partial<ActivityEvent>) => {
+  const line = activityLine({ ...event, ...change }, id);
   return [line.words, line.about, line.more].filter((part) => part !== null).join(" | ");
 };
 
@@ -41,7 +41,7 @@ describe("an event in a snapshot's history", () => {
   it("shows the results of drills and the targets of partial restores", () => {
     const drill = { action: "snapshot.drill", target: `dc1, ${id}`, detail: "All of it." } as const;
     expect(words(drill)).toBe("Drill passed | All of it.");
-    expect(custodyLine({ ...event, ...drill }, id).tone).toBe("good");
+    expect(activityLine({ ...event, ...drill }, id).tone).toBe("good");
     expect(words({ ...drill, outcome: "failed" })).toBe("Drill failed");
     const part = { target: `part of ${id} into dc1 in prod-us`, detail: "3 of 3 restored." };
     expect(words({ ...part, action: "recovery.apply" })).toBe(
@@ -83,22 +83,22 @@ describe("an event in a snapshot's history", () => {
   });
 
   it("says why it was refused or failed, and nothing where it went well", () => {
-    expect(custodyLine({ ...event, outcome: "failed", detail: "The connection was lost." }, id).why).toBe(
+    expect(activityLine({ ...event, outcome: "failed", detail: "The connection was lost." }, id).why).toBe(
       "The connection was lost.",
     );
-    expect(custodyLine(event, id).why).toBeNull();
+    expect(activityLine(event, id).why).toBeNull();
   });
 
   it("has the colour of its outcome", () => {
-    const tones = auditOutcomes.map((outcome) => custodyLine({ ...event, outcome }, id).tone);
+    const tones = auditOutcomes.map((outcome) => activityLine({ ...event, outcome }, id).tone);
     expect(tones).toEqual(["idle", "idle", "warn", "bad", "warn"]);
-    expect(custodyLine({ ...event, action: "snapshot.verify" }, id).tone).toBe("good");
+    expect(activityLine({ ...event, action: "snapshot.verify" }, id).tone).toBe("good");
   });
 
   it("includes the address if data left Snapkeep or a request was denied", () => {
-    expect(custodyLine(event, id).address).toBe("10.44.2.17");
-    expect(custodyLine({ ...event, action: "snapshot.pin" }, id).address).toBeNull();
-    expect(custodyLine({ ...event, action: "snapshot.pin", outcome: "denied" }, id).address).toBe(
+    expect(activityLine(event, id).address).toBe("10.44.2.17");
+    expect(activityLine({ ...event, action: "snapshot.pin" }, id).address).toBeNull();
+    expect(activityLine({ ...event, action: "snapshot.pin", outcome: "denied" }, id).address).toBe(
       "10.44.2.17",
     );
   });

@@ -5,12 +5,12 @@ import { LoadWhenVisible } from "#app/_ui/load-when-visible.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 
-const CustodyPanel = lazy(() =>
-  import("./custody-panel.tsx").then((module) => ({ default: module.CustodyPanel })),
+const ActivityPanel = lazy(() =>
+  import("./activity-panel.tsx").then((module) => ({ default: module.ActivityPanel })),
 );
 
 /** Who used a snapshot. Loaded when visible, because it is rarely the reason for opening the page. */
-export function Custody(props: ComponentProps<typeof CustodyPanel>) {
+export function Activity(props: ComponentProps<typeof ActivityPanel>) {
   return (
     <LoadWhenVisible
       waiting={
@@ -20,7 +20,7 @@ export function Custody(props: ComponentProps<typeof CustodyPanel>) {
         </Panel>
       }
     >
-      <CustodyPanel {...props} />
+      <ActivityPanel {...props} />
     </LoadWhenVisible>
   );
 }

@@ -23,8 +23,8 @@ import {
   type ConsulBinary,
   findConsulBinary,
   removeLeftovers,
-  runThrowaway,
-  type ThrowawayPhase,
+  runTempConsul,
+  type TempConsulPhase,
 } from "./index.ts";
 import type { RunOptions } from "./run.ts";
 
@@ -73,7 +73,7 @@ async function* inPieces(archive: Buffer) {
 }
 
 function run(archive: Buffer, more: Partial<RunOptions> = {}) {
-  return runThrowaway({
+  return runTempConsul({
     binary,
     open: async () => inPieces(archive),
     parent,
@@ -173,7 +173,7 @@ describe("a valid archive", () => {
 describe("the throwaway Consul", () => {
   it.runIf(process.platform === "linux")("listens on loopback alone", async () => {
     const seen: string[] = [];
-    const onPhase = (phase: ThrowawayPhase) => {
+    const onPhase = (phase: TempConsulPhase) => {
       if (phase === "comparing") for (const pid of processesOn(parent)) seen.push(...listeningOn(pid));
     };
     await run(withAcl, { onPhase });
@@ -241,7 +241,7 @@ describe("an end before the end", () => {
     const controller = new AbortController();
     const reason = new AppError({ code: "cancelled", userMessage: "Cancelled by ada." });
     const pids: number[] = [];
-    const onPhase = (phase: ThrowawayPhase) => {
+    const onPhase = (phase: TempConsulPhase) => {
       if (phase === "removing") pids.push(...processesOn(parent));
       if (phase === at) setImmediate(() => controller.abort(reason));
     };
@@ -285,7 +285,7 @@ describe("an end before the end", () => {
   });
 
   it("a Consul process killed from outside is reported", async () => {
-    const onPhase = (phase: ThrowawayPhase) => {
+    const onPhase = (phase: TempConsulPhase) => {
       if (phase === "restoring") for (const pid of processesOn(parent)) process.kill(pid, "SIGKILL");
     };
     const { outcome, text, isProof } = await run(withAcl, { onPhase });
@@ -305,10 +305,10 @@ async function startHanging(): Promise<ReturnType<typeof spawn>> {
   const file = path.join(folder, "archive.snap");
   writeFileSync(file, withAcl);
   const script = `import { createReadStream } from "node:fs";
-    import { runThrowaway } from "#core/throwaway/index.ts";
+    import { runTempConsul } from "#core/throwaway/index.ts";
     process.on("SIGTERM", () => process.exit(143));
     let opened = 0;
-    await runThrowaway({
+    await runTempConsul({
       binary: ${JSON.stringify(binary)}, parent: ${JSON.stringify(parent)}, name: "l-hangs", datacenter: null,
       timeLimitMs: 60_000, signal: new AbortController().signal, inThread: false, onPhase: () => undefined,
       open: async () => {

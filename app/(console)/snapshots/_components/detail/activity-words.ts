@@ -20,7 +20,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
-import type { CustodyEvent } from "#core/audit/contract.ts";
+import type { ActivityEvent } from "#core/audit/contract.ts";
 
 type Kind = {
   icon: Icon;
@@ -28,7 +28,7 @@ type Kind = {
   done: string;
   act: string;
   /** Shown before the actor: the target without this snapshot. */
-  about?: (event: CustodyEvent, id: string) => string | null;
+  about?: (event: ActivityEvent, id: string) => string | null;
   /** Whether to show the details of the event after the actor. */
   telling?: boolean;
   /** The event proves something, so it is green. */
@@ -38,16 +38,16 @@ type Kind = {
 };
 
 /** The other snapshot in `s-1 and s-2`. */
-const otherSide = ({ target }: CustodyEvent, id: string): string | null => {
+const otherSide = ({ target }: ActivityEvent, id: string): string | null => {
   const others = target.split(" and ").filter((side) => !side.includes(id));
   return others.length === 1 ? `with ${others[0]}` : null;
 };
 /** The datacenter in `dc1 in prod-us from s-1`. */
-const targetOf = ({ target }: CustodyEvent): string => target.split(" from ", 1)[0] ?? target;
-const toTarget = (event: CustodyEvent): string => `to ${targetOf(event)}`;
-const forTarget = (event: CustodyEvent): string => `for ${targetOf(event)}`;
+const targetOf = ({ target }: ActivityEvent): string => target.split(" from ", 1)[0] ?? target;
+const toTarget = (event: ActivityEvent): string => `to ${targetOf(event)}`;
+const forTarget = (event: ActivityEvent): string => `for ${targetOf(event)}`;
 /** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
-const intoOf = ({ target }: CustodyEvent): string | null => {
+const intoOf = ({ target }: ActivityEvent): string | null => {
   const [, into] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
   return into === undefined ? null : `into ${into}`;
 };
@@ -176,7 +176,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   },
 };
 
-export type CustodyLine = {
+export type ActivityLine = {
   icon: Icon;
   tone: "good" | "bad" | "warn" | "idle";
   /** The event, in bold. */
@@ -191,7 +191,7 @@ export type CustodyLine = {
 };
 
 /** Describes one event: what was done, or what was tried and why it failed. */
-export function custodyLine(event: CustodyEvent, id: string): CustodyLine {
+export function activityLine(event: ActivityEvent, id: string): ActivityLine {
   const kind: Kind = kinds[event.action] ?? { icon: IconHistory, done: event.action, act: event.action };
   const about = kind.about?.(event, id) ?? null;
   const act = about === null ? kind.act : `${kind.act} ${about}`;
@@ -214,7 +214,7 @@ export function custodyLine(event: CustodyEvent, id: string): CustodyLine {
 }
 
 /** Joins `Restored` and `to dc1`. `Unpinned` has the same action in the log as `Pinned`. */
-function doneWords(kind: Kind, event: CustodyEvent, about: string | null) {
+function doneWords(kind: Kind, event: ActivityEvent, about: string | null) {
   const tone = kind.proof === true ? ("good" as const) : ("idle" as const);
   const more = kind.telling === true ? event.detail : null;
   if (event.action === "restore.run") return { tone, more, words: `${kind.done} ${about}` };
