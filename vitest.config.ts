@@ -7,18 +7,18 @@ const integration = "**/*.integration.test.ts";
  */
 const onBoth = [
   "core/**/*guards",
-  "core/access/policy",
-  "core/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
-  "core/changes/{changes,growth,removals}",
-  "core/clusters/seen",
-  "core/copies/{remote-only,copies,coverage,reconcile,rules,second-instance}",
-  "core/datacenters/{fleet,page,year}",
-  "core/evidence/year",
-  "core/retention/{holds,retention}",
+  "core/platform/access/policy",
+  "core/platform/audit/{feeds,hosts,odd-texts,pages,segments,service,verify}",
+  "core/inspect/changes/{changes,growth,removals}",
+  "core/platform/clusters/seen",
+  "core/backup/destinations/{remote-only,copies,coverage,reconcile,rules,second-instance}",
+  "core/monitoring/datacenters/{fleet,page,year}",
+  "core/monitoring/evidence/year",
+  "core/backup/retention/{holds,retention}",
   "core/runtime/{limited-roles,never-lose}",
   "core/runtime/keyring/rotate",
-  "core/schedules/schedules",
-  "core/snapshots/{delete,large-history}",
+  "core/backup/schedules/schedules",
+  "core/backup/snapshots/{delete,large-history}",
 ].map((name) => `${name}.integration.test.ts`);
 
 /** Integration tests that start the built app. Only these wait for `next build`. */
@@ -28,7 +28,7 @@ const needBuild = [
   "server/{actions,api,entry-points,permissions,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */
-const onlyOnPostgresql = "core/db/postgresql/*guards.integration.test.ts";
+const onlyOnPostgresql = "core/engine/db/postgresql/*guards.integration.test.ts";
 const excluded = [...configDefaults.exclude, "**/.cache/**"];
 const withoutBuild = { TEST_WITHOUT_BUILD: "1" };
 

@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import type { Page } from "@playwright/test";
 import { Secret, TOTP } from "otpauth";
-import type { SnapshotPage } from "#core/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { expectGoodLooks, expectNothingCut } from "./support/accessible.ts";

@@ -1,5 +1,5 @@
-import type { ApprovalList } from "#core/approvals/contract.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { ApprovalList } from "#core/platform/approvals/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { send, stored, take } from "./support/acts.ts";

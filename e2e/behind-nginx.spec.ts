@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { SnapshotPage } from "#core/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { saveWithConsul } from "#testing/backup-script.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeToken } from "#testing/records-command.ts";

@@ -1,4 +1,4 @@
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 

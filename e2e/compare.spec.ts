@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { Comparison, DifferencesPage } from "#core/comparisons/contract.ts";
+import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { ended, send, stored, take } from "./support/acts.ts";

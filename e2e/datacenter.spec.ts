@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { backgroundHeader } from "#core/access/names.ts";
+import { backgroundHeader } from "#core/platform/access/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { everyWidth, expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";

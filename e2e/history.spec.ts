@@ -1,4 +1,4 @@
-import type { SnapshotPage } from "#core/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 

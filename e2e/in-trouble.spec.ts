@@ -1,4 +1,4 @@
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { startFleetFront } from "#testing/fleet-front.ts";

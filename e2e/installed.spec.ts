@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { chmodSync, chownSync, copyFileSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { DrillPage } from "#core/drills/contract.ts";
+import type { DrillPage } from "#core/restore/drills/contract.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { stored, takeInDialog } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";

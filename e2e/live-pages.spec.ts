@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import type { Activity } from "#core/audit/contract.ts";
+import type { Activity } from "#core/platform/audit/contract.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 

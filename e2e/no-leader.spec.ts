@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import type { SnapshotPage } from "#core/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { startConsulCluster } from "#testing/consul-cluster.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { openTake, press, stored, tabTo, take } from "./support/acts.ts";

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
-import type { AuditPage } from "#core/audit/contract.ts";
-import type { Preflight } from "#core/restore/contract.ts";
-import type { ScheduleList } from "#core/schedules/contract.ts";
+import type { AuditPage } from "#core/platform/audit/contract.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/fault-proxy.ts";
 import { untilComplete } from "./support/accessible.ts";

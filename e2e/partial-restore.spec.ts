@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
-import type { PartialRestore } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { aclWords } from "#testing/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";

@@ -1,5 +1,5 @@
-import type { RetentionList } from "#core/retention/contract.ts";
-import type { ScheduleList } from "#core/schedules/contract.ts";
+import type { RetentionList } from "#core/backup/retention/contract.ts";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { send, stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 

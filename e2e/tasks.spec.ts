@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import type { ScheduleList } from "#core/schedules/contract.ts";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { Coverage } from "#core/copies/contract.ts";
+import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { hasS3, startS3Server } from "#testing/s3-server.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";

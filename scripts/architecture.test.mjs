@@ -12,29 +12,29 @@ import { inRepo } from "./lib/paths.mjs";
 const files = {
   "core/kernel/errors.ts": "export const e = 1;",
   "core/kernel/upward.ts": 'import { r } from "#core/runtime/index.ts"; export const a = r;',
-  "core/consul/index.ts": 'export { sibling } from "./sibling.ts";',
-  "core/consul/sibling.ts": 'import { i } from "../archive/index.ts"; export const sibling = i;',
-  "core/archive/index.ts": 'export { i } from "./inner.ts";',
-  "core/archive/inner.ts": "export const i = 1;",
-  "core/snapshots/index.ts": 'import { i } from "#core/archive/inner.ts"; export const s = i;',
-  "core/snapshots/prisma.ts":
+  "core/engine/consul/index.ts": 'export { sibling } from "./sibling.ts";',
+  "core/engine/consul/sibling.ts": 'import { i } from "../archive/index.ts"; export const sibling = i;',
+  "core/engine/archive/index.ts": 'export { i } from "./inner.ts";',
+  "core/engine/archive/inner.ts": "export const i = 1;",
+  "core/backup/snapshots/index.ts": 'import { i } from "#core/engine/archive/inner.ts"; export const s = i;',
+  "core/backup/snapshots/prisma.ts":
     'import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3"; export const p = PrismaBetterSqlite3;',
-  "core/snapshots/framework.ts": 'import type { ReactNode } from "react"; export type N = ReactNode;',
-  "core/snapshots/fake.ts": 'import { f } from "#testing/fake.ts"; export const x = f;',
+  "core/backup/snapshots/framework.ts": 'import type { ReactNode } from "react"; export type N = ReactNode;',
+  "core/backup/snapshots/fake.ts": 'import { f } from "#testing/fake.ts"; export const x = f;',
   "testing/fake.ts": "export const f = 1;",
-  "core/runtime/index.ts": 'import { d } from "#core/db/index.ts"; export const r = d;',
-  "core/db/index.ts": "export const d = 1;",
+  "core/runtime/index.ts": 'import { d } from "#core/engine/db/index.ts"; export const r = d;',
+  "core/engine/db/index.ts": "export const d = 1;",
   "core/strange/index.ts": "export const u = 1;",
   "core/runtime/strange.ts": 'import { u } from "#core/strange/index.ts"; export const v = u;',
-  "core/clusters/one.ts":
+  "core/platform/clusters/one.ts":
     'import { two } from "./two.ts"; export type One = 1; export const one = () => two;',
-  "core/clusters/two.ts": 'import type { One } from "./one.ts"; export const two = (one: One) => one;',
-  "core/clusters/lost.ts": 'import { l } from "#core/archive/gone.ts"; export const m = l;',
-  "app/page.tsx": 'import { d } from "#core/db/index.ts"; export const y = d;',
-  "app/_server/runtime.ts": 'import { d } from "#core/db/index.ts"; export const z = d;',
+  "core/platform/clusters/two.ts": 'import type { One } from "./one.ts"; export const two = (one: One) => one;',
+  "core/platform/clusters/lost.ts": 'import { l } from "#core/engine/archive/gone.ts"; export const m = l;',
+  "app/page.tsx": 'import { d } from "#core/engine/db/index.ts"; export const y = d;',
+  "app/_server/runtime.ts": 'import { d } from "#core/engine/db/index.ts"; export const z = d;',
   "app/button.tsx": '"use client";\nimport { helper } from "#app/helper.ts"; export const b = helper;',
-  "core/clusters/names.ts": 'import { l } from "./zoned.ts"; export const n = l;',
-  "core/clusters/zoned.ts": 'import { z } from "zod"; export const l = z.string();',
+  "core/platform/clusters/names.ts": 'import { l } from "./zoned.ts"; export const n = l;',
+  "core/platform/clusters/zoned.ts": 'import { z } from "zod"; export const l = z.string();',
   "app/(console)/clusters/index.ts": "export const c = 1;",
   "app/(console)/clusters/_lib/inner.ts": "export const i = 1;",
   "app/(console)/audit/stranger.ts":
@@ -42,25 +42,25 @@ const files = {
   "app/(console)/audit/guest.ts": 'import { c } from "#app/(console)/clusters/index.ts"; export const g = c;',
   "app/_ui/nosy.ts": 'import { c } from "#app/(console)/clusters/index.ts"; export const u = c;',
   "app/_client/upward.ts": 'import { u } from "#app/_ui/nosy.ts"; export const k = u;',
-  "app/list.tsx": '"use client";\nimport { n } from "#core/clusters/names.ts"; export const t = n;',
-  "app/helper.ts": 'import { d } from "#core/db/index.ts"; export const helper = d;',
+  "app/list.tsx": '"use client";\nimport { n } from "#core/platform/clusters/names.ts"; export const t = n;',
+  "app/helper.ts": 'import { d } from "#core/engine/db/index.ts"; export const helper = d;',
 };
 
 const expected = [
   "row-0-kernel: core/kernel/upward.ts → core/runtime/index.ts",
-  "row-1-consul: core/consul/sibling.ts → core/archive/index.ts",
-  "surface-only: core/snapshots/index.ts → core/archive/inner.ts",
-  "prisma-only-in-db-and-stores: core/snapshots/prisma.ts → node_modules/@prisma/adapter-better-sqlite3/dist/index.d.ts",
-  "core-is-framework-free: core/snapshots/framework.ts → node_modules/react/index.js",
-  "fakes-only-in-tests: core/snapshots/fake.ts → testing/fake.ts",
+  "row-1-engine/consul: core/engine/consul/sibling.ts → core/engine/archive/index.ts",
+  "surface-only: core/backup/snapshots/index.ts → core/engine/archive/inner.ts",
+  "prisma-only-in-db-and-stores: core/backup/snapshots/prisma.ts → node_modules/@prisma/adapter-better-sqlite3/dist/index.d.ts",
+  "core-is-framework-free: core/backup/snapshots/framework.ts → node_modules/react/index.js",
+  "fakes-only-in-tests: core/backup/snapshots/fake.ts → testing/fake.ts",
   "no-unlisted-core-folder: core/runtime/strange.ts → core/strange/index.ts",
-  "no-cycles: core/clusters/one.ts → core/clusters/two.ts",
-  "no-unresolved: core/clusters/lost.ts → #core/archive/gone.ts",
-  "only-app-server-enters-core: app/page.tsx → core/db/index.ts",
-  "app-server-enters-through-runtime: app/_server/runtime.ts → core/db/index.ts",
-  "names-stand-alone: core/clusters/names.ts → core/clusters/zoned.ts",
-  "rooms-meet-at-their-index: app/(console)/audit/stranger.ts → app/(console)/clusters/_lib/inner.ts",
-  "shared-knows-no-room: app/_ui/nosy.ts → app/(console)/clusters/index.ts",
+  "no-cycles: core/platform/clusters/one.ts → core/platform/clusters/two.ts",
+  "no-unresolved: core/platform/clusters/lost.ts → #core/engine/archive/gone.ts",
+  "only-app-server-enters-core: app/page.tsx → core/engine/db/index.ts",
+  "app-server-enters-through-runtime: app/_server/runtime.ts → core/engine/db/index.ts",
+  "names-stand-alone: core/platform/clusters/names.ts → core/platform/clusters/zoned.ts",
+  "features-meet-at-their-index: app/(console)/audit/stranger.ts → app/(console)/clusters/_lib/inner.ts",
+  "shared-knows-no-feature: app/_ui/nosy.ts → app/(console)/clusters/index.ts",
   "client-below-ui: app/_client/upward.ts → app/_ui/nosy.ts",
 ];
 
@@ -107,7 +107,7 @@ describe("the architecture checker", () => {
 
   it("reports a client file that reaches the database, or zod, through another file", async () => {
     const violations = await check(["app"], { ARCH_PASS: "client" });
-    expect(violations).toContain("client-never-reaches-server: app/button.tsx → core/db/index.ts");
+    expect(violations).toContain("client-never-reaches-server: app/button.tsx → core/engine/db/index.ts");
     expect(violations.some((one) => /^client-never-reaches-server: app\/list.tsx → .*zod/.test(one))).toBe(
       true,
     );

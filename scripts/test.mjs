@@ -1,7 +1,7 @@
 // npm test: runs all checks, whatever the state of the checkout. Continues after a failure; the last line has the
 // result.
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
-// --only <step>     a single step by its ID, with optional filters: --only unit core/archive
+// --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { runInLanes } from "./lib/lanes.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";

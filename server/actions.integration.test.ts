@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { roles } from "#core/access/contract.ts";
+import { roles } from "#core/platform/access/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { mayRole, operationNames } from "#testing/operation-table.ts";
 import { runRecordsCommand } from "#testing/records-command.ts";

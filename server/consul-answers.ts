@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { AgentAnswer } from "#core/clusters/contract.ts";
+import type { AgentAnswer } from "#core/platform/clusters/contract.ts";
 import { type AppError, type ErrorCode, toPublicError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";

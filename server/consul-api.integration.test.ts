@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { savesPerHourMax } from "#core/snapshots/contract.ts";
+import { savesPerHourMax } from "#core/backup/snapshots/contract.ts";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
 import { runConsul } from "#testing/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { agentPaths, agentQuestion } from "#core/clusters/contract.ts";
+import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Role, roles } from "#core/access/contract.ts";
+import { type Role, roles } from "#core/platform/access/contract.ts";
 import type { Endpoint } from "#core/runtime/endpoints.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
 import { listEndpoints } from "#testing/endpoints.ts";

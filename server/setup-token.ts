@@ -1,6 +1,6 @@
 import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { setupLink } from "#core/access/contract.ts";
+import { setupLink } from "#core/platform/access/contract.ts";
 import { reachable } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Runtime } from "#core/runtime/index.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { request } from "node:http";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { AppError } from "#core/kernel/errors.ts";
-import type { BeginUploadInput, SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { BeginUploadInput, SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { writeArchive } from "#testing/archive-writer.ts";
 import { archiveCases } from "#testing/broken-archives.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";

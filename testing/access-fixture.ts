@@ -1,8 +1,8 @@
 import path from "node:path";
-import { signInInput } from "#core/access/contract.ts";
-import { type AccessDeps, type AccessService, createAccessService } from "#core/access/service.ts";
-import type { SignInAnswer } from "#core/access/sign-in.ts";
-import type { Database } from "#core/db/index.ts";
+import { signInInput } from "#core/platform/access/contract.ts";
+import { type AccessDeps, type AccessService, createAccessService } from "#core/platform/access/service.ts";
+import type { SignInAnswer } from "#core/platform/access/sign-in.ts";
+import type { Database } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";

@@ -1,9 +1,9 @@
 // The real services on a real database, with rows that tests write themselves. No job is started, so nothing asks Consul.
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { createApprovalService, createApprovalStore } from "#core/approvals/index.ts";
-import type { Prisma } from "#core/db/generated/client.ts";
-import type { ActContext } from "#core/db/index.ts";
+import { createApprovalService, createApprovalStore } from "#core/platform/approvals/index.ts";
+import type { Prisma } from "#core/engine/db/generated/client.ts";
+import type { ActContext } from "#core/engine/db/index.ts";
 import type { Caller, UserCaller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";

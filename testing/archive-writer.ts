@@ -1,5 +1,5 @@
 // Writes snapshot archives for tests, both like Consul and with all kinds of errors, in memory. It shares no code with
-// core/archive, so that the same misunderstanding can't hide in both.
+// core/engine/archive, so that the same misunderstanding can't hide in both.
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 

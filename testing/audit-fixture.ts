@@ -1,9 +1,9 @@
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import pg from "pg";
-import { type AuditDeps, type AuditSubject, createAuditService } from "#core/audit/index.ts";
-import { type Database, openDatabase } from "#core/db/index.ts";
-import { numbered } from "#core/db/postgresql/numbered.ts";
+import { type AuditDeps, type AuditSubject, createAuditService } from "#core/platform/audit/index.ts";
+import { type Database, openDatabase } from "#core/engine/db/index.ts";
+import { numbered } from "#core/engine/db/postgresql/numbered.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { testChainKey } from "./audit-log.ts";
 import { migrationsFolder } from "./fresh-records.ts";

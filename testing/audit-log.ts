@@ -6,11 +6,11 @@ import {
   hashedColumns,
   type Link,
   toFields,
-} from "#core/audit/canonical.ts";
-import { firstPreviousHash } from "#core/audit/contract.ts";
-import { toStoredTime } from "#core/audit/rows.ts";
-import { createAuditStore } from "#core/audit/store.ts";
-import type { Database } from "#core/db/index.ts";
+} from "#core/platform/audit/canonical.ts";
+import { firstPreviousHash } from "#core/platform/audit/contract.ts";
+import { toStoredTime } from "#core/platform/audit/rows.ts";
+import { createAuditStore } from "#core/platform/audit/store.ts";
+import type { Database } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 
 export const testChainKey = "a key for tests and benchmarks, and for nothing else";

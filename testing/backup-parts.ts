@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
-import { entriesOf } from "#core/runtime/backup/tar-entries.ts";
+import { entriesOf } from "#core/backup/self/tar-entries.ts";
 
 /** The files in a part of a database backup, or in an archive. */
 export async function unpack(packed: Buffer): Promise<Map<string, Buffer>> {

@@ -5,8 +5,8 @@ import { bundleInto } from "../scripts/lib/bundle.mjs";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const cacheFolder = fileURLToPath(new URL("../.cache", import.meta.url));
-const thread = "core/archive/thread/worker.ts";
-const driver = "core/db/postgresql/driver.ts";
+const thread = "core/engine/archive/thread/worker.ts";
+const driver = "core/engine/db/postgresql/driver.ts";
 /**
  * Each program needs the thread and PostgreSQL's driver next to it. The command has the same depth as its source, because
  * it locates the migrations from there.
@@ -15,7 +15,7 @@ const programs = {
   "killable-entry": "testing/killable-entry.ts",
   "lease-entry": "testing/lease-entry.ts",
   "archive-thread": thread,
-  "year-thread": "core/retention/year-thread.ts",
+  "year-thread": "core/backup/retention/year-thread.ts",
   "postgresql-driver": driver,
   "cli/snapkeep-admin": "core/cli/admin/main.ts",
   "cli/archive-thread": thread,

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll } from "vitest";
-import type { SaveDestinationInput } from "#core/copies/contract.ts";
+import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "./consul-cluster.ts";
 import { writeKey } from "./consul-http.ts";

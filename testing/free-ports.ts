@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { isUdpFree } from "#core/throwaway/ports.ts";
+import { isUdpFree } from "#core/restore/temp-consul/ports.ts";
 
 /**
  * Ports below the range for outgoing connections in Linux (32768) and macOS (49152). The port of a killed server must

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { applyMigrations } from "#core/db/migrations.ts";
+import { applyMigrations } from "#core/engine/db/migrations.ts";
 
 /** Relative to the folder where the tests start, because bundled programs are elsewhere. */
 export const migrationsFolder = path.resolve("prisma", "migrations");

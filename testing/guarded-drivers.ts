@@ -1,14 +1,14 @@
 import path from "node:path";
-import { openDatabase } from "#core/db/index.ts";
-import { createDeletion } from "#core/deletion/index.ts";
+import { openDatabase } from "#core/engine/db/index.ts";
+import { createDeletion } from "#core/backup/deletion/index.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { driverConfig } from "#core/storage/contract.ts";
-import { type Driver, openDriver, type RemovableDriver } from "#core/storage/index.ts";
-import { createLocalStore } from "#core/storage/local/index.ts";
+import { driverConfig } from "#core/engine/storage/contract.ts";
+import { type Driver, openDriver, type RemovableDriver } from "#core/engine/storage/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
-/** Destinations for `core/copies` without a complete Snapkeep. */
+/** Destinations for `core/backup/destinations` without a complete Snapkeep. */
 export async function startGuardedDrivers(clock = { nowMs: Date.now, monotonicMs: () => performance.now() }) {
   const folder = makeTempFolder("snapkeep-places-");
   const file = path.join(folder, "records.db");

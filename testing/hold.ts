@@ -1,4 +1,4 @@
-import type { ArchiveWriter, RemovableStore } from "#core/storage/index.ts";
+import type { ArchiveWriter, RemovableStore } from "#core/engine/storage/index.ts";
 
 /** Steps of the archive store where an operation can be paused: before or right after the step. */
 export type HoldPoint =

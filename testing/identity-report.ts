@@ -1,4 +1,4 @@
-import type { IdentityReport } from "#core/archive/identity/index.ts";
+import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 
 /** The report of a comparison with nine equal records. `more` overrides fields. */
 export const identityReport = (more: Partial<IdentityReport> = {}): IdentityReport => ({

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { Secret, TOTP } from "otpauth";
-import { createAccessService } from "#core/access/index.ts";
+import { createAccessService } from "#core/platform/access/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";

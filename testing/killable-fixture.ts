@@ -1,4 +1,4 @@
-import { preflightNames, type RestoreDetail } from "#core/restore/contract.ts";
+import { preflightNames, type RestoreDetail } from "#core/restore/full/contract.ts";
 import { startConsulServer } from "./consul-cluster.ts";
 import { readKey, writeKey } from "./consul-http.ts";
 import { seedKeys } from "./consul-seed.ts";

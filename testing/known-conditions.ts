@@ -1,4 +1,4 @@
-import type { Known } from "#core/notifications/condition.ts";
+import type { Known } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: Known["ask"] = {

@@ -1,6 +1,6 @@
-// A process for tests of the lease. Once it is active, it writes rows as core/db does: each transaction locks the fence.
+// A process for tests of the lease. Once it is active, it writes rows as core/engine/db does: each transaction locks the fence.
 import pg from "pg";
-import { holdLease } from "#core/db/postgresql/lease.ts";
+import { holdLease } from "#core/engine/db/postgresql/lease.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 
 const { DATABASE_URL: url = "", NAME: name = "", PAUSE_MS: pauseMs = "20" } = process.env;

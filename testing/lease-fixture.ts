@@ -2,8 +2,8 @@
 import { EventEmitter, once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import pg from "pg";
-import { holdLease, type Lease, type Seen } from "#core/db/index.ts";
-import { answerMs } from "#core/db/postgresql/lease-connection.ts";
+import { holdLease, type Lease, type Seen } from "#core/engine/db/index.ts";
+import { answerMs } from "#core/engine/db/postgresql/lease-connection.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Timer } from "#core/kernel/timer.ts";
 import { makeTempFolder } from "./leftovers.ts";

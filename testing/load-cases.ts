@@ -1,4 +1,4 @@
-import type { LoadRuleName } from "#core/archive/loadable/rules.ts";
+import type { LoadRuleName } from "#core/engine/archive/loadable/rules.ts";
 import { encodeMsgpack, kvsEntry, type MsgpackValue, type TestRecord } from "./archive-writer.ts";
 import { configEntry, goTime } from "./record-samples.ts";
 

@@ -1,6 +1,6 @@
 import type { TestProject } from "vitest/node";
-import { withConnection } from "#core/db/postgresql/connect.ts";
-import { migratePostgresql } from "#core/db/postgresql/migrations.ts";
+import { withConnection } from "#core/engine/db/postgresql/connect.ts";
+import { migratePostgresql } from "#core/engine/db/postgresql/migrations.ts";
 import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import bundlePrograms from "./bundled-programs.ts";
 import { createDatabase, startPostgres } from "./postgres.ts";

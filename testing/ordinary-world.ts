@@ -14,7 +14,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { restoreFromDestination } from "#core/runtime/backup/from-destination.ts";
+import { restoreFromDestination } from "#core/backup/self/from-destination.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "./consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "./consul-http.ts";
 import { joinWan } from "./consul-wan.ts";

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import type { PartialRestore, PartialRestoreItem, PartialRestoreState, Selection } from "#core/recoveries/contract.ts";
+import type { PartialRestore, PartialRestoreItem, PartialRestoreState, Selection } from "#core/restore/partial/contract.ts";
 import { startConsulServer } from "./consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "./consul-http.ts";
 import { startFaultProxy } from "./fault-proxy.ts";

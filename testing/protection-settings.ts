@@ -5,8 +5,8 @@ import type {
   RetentionSettings,
   ScheduleSettings,
   Settings,
-} from "#core/protection/protection.ts";
-import { noRules } from "#core/retention/names.ts";
+} from "#core/monitoring/protection/protection.ts";
+import { noRules } from "#core/backup/retention/names.ts";
 
 const stored = { updatedAt: "2027-01-01T00:00:00.000Z", clusterId: "c", datacenter: null, enabled: true };
 

@@ -1,5 +1,5 @@
 // One record of each type that Consul writes into state.bin, and encoders that only tests need. It shares no code with
-// core/archive.
+// core/engine/archive.
 import { Encoded, encodeMsgpack, kvsEntry, type MsgpackValue, type TestRecord } from "./archive-writer.ts";
 
 const goYearOne = 62_135_596_800n;

@@ -4,7 +4,7 @@ import {
   type RestoreDetail,
   type StartPreflightInput,
   type StartRestoreInput,
-} from "#core/restore/contract.ts";
+} from "#core/restore/full/contract.ts";
 import { type ConsulTarget, readKey, writeKey } from "./consul-http.ts";
 import { seedKeys } from "./consul-seed.ts";
 import { createToken } from "./consul-token.ts";

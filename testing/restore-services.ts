@@ -1,17 +1,17 @@
 // The services that restores need, without the rest of the runtime, which takes seconds to load.
 import path from "node:path";
-import { createAuditService } from "#core/audit/index.ts";
+import { createAuditService } from "#core/platform/audit/index.ts";
 import {
   createClusterService,
   createClusterStore,
   createHealthMonitor,
   createSeenDatacenters,
-} from "#core/clusters/index.ts";
-import { createComparisonService } from "#core/comparisons/index.ts";
-import { readProxies } from "#core/consul/index.ts";
-import { createContentsService } from "#core/contents/index.ts";
-import type { Database } from "#core/db/index.ts";
-import { createDeletion } from "#core/deletion/index.ts";
+} from "#core/platform/clusters/index.ts";
+import { createComparisonService } from "#core/inspect/comparisons/index.ts";
+import { readProxies } from "#core/engine/consul/index.ts";
+import { createContentsService } from "#core/inspect/contents/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { createDeletion } from "#core/backup/deletion/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -19,15 +19,15 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { createPartialRestoreService, createPartialRestoreStore } from "#core/recoveries/index.ts";
+import { createPartialRestoreService, createPartialRestoreStore } from "#core/restore/partial/index.ts";
 import {
   createPreflightChecks,
   createPreflights,
   createRestoreService,
   createRestoreStore,
-} from "#core/restore/index.ts";
-import { createSnapshotService } from "#core/snapshots/index.ts";
-import { createLocalStore } from "#core/storage/local/index.ts";
+} from "#core/restore/full/index.ts";
+import { createSnapshotService } from "#core/backup/snapshots/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 
 const key = "a key for tests, and for nothing else";
 const none = async () => [];

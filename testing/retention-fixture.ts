@@ -1,16 +1,16 @@
-import { createAuditService } from "#core/audit/index.ts";
-import { createClusterService, createClusterStore } from "#core/clusters/index.ts";
-import { noProxies } from "#core/consul/proxies.ts";
-import { createCopyStore } from "#core/copies/store.ts";
+import { createAuditService } from "#core/platform/audit/index.ts";
+import { createClusterService, createClusterStore } from "#core/platform/clusters/index.ts";
+import { noProxies } from "#core/engine/consul/proxies.ts";
+import { createCopyStore } from "#core/backup/destinations/store.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { noRules } from "#core/retention/names.ts";
-import { createOldDatabase } from "#core/retention/old-database.ts";
-import { createRetentionService, type Full } from "#core/retention/service.ts";
-import { createRetentionStore, type RetentionRecord } from "#core/retention/store.ts";
-import { createSnapshotService } from "#core/snapshots/service.ts";
+import { noRules } from "#core/backup/retention/names.ts";
+import { createOldDatabase } from "#core/backup/retention/old-database.ts";
+import { createRetentionService, type Full } from "#core/backup/retention/service.ts";
+import { createRetentionStore, type RetentionRecord } from "#core/backup/retention/store.ts";
+import { createSnapshotService } from "#core/backup/snapshots/service.ts";
 import { testChainKey } from "./audit-log.ts";
 import { type DeletionFixture, daysAgo } from "./deletion-fixture.ts";
 

@@ -1,4 +1,4 @@
-import { createRoutine, routineMs, type Summary } from "#core/changes/routine.ts";
+import { createRoutine, routineMs, type Summary } from "#core/inspect/changes/routine.ts";
 import {
   type Counted,
   findLost,
@@ -6,7 +6,7 @@ import {
   referencesAt,
   type Standing,
   usualDays,
-} from "#core/changes/rule.ts";
+} from "#core/inspect/changes/rule.ts";
 import { day, type SimulatedDatacenter, stepMs, type World } from "./simulated-datacenters.ts";
 
 type State = Pick<World, "keys" | "records">;

@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
-import { type Database, openDatabase } from "#core/db/index.ts";
-import { numbered } from "#core/db/postgresql/numbered.ts";
-import { openPostgresql } from "#core/db/postgresql/open.ts";
+import { type Database, openDatabase } from "#core/engine/db/index.ts";
+import { numbered } from "#core/engine/db/postgresql/numbered.ts";
+import { openPostgresql } from "#core/engine/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { askPostgres } from "./postgres.ts";
 

@@ -1,7 +1,7 @@
 // Small archives for tests of the verdict.
 import { Readable } from "node:stream";
-import { idOfRecord } from "#core/archive/identity/index.ts";
-import type { Side } from "#core/verdict/index.ts";
+import { idOfRecord } from "#core/engine/archive/identity/index.ts";
+import type { Side } from "#core/restore/verdict/index.ts";
 import { kvsEntry, type TestRecord, writeArchive } from "./archive-writer.ts";
 
 export const key = (name: string, value: string, index: number): TestRecord => ({

@@ -10,7 +10,7 @@ import { requestNonce } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyActsScript } from "#app/early-acts-script.tsx";
 import { Providers } from "#app/providers.tsx";
-import { neededRoles, permissionsOfRole, reachOf, type Viewer } from "#core/access/contract.ts";
+import { neededRoles, permissionsOfRole, reachOf, type Viewer } from "#core/platform/access/contract.ts";
 import { Shell } from "./_shell/shell.tsx";
 import { VersionProvider } from "./_shell/version.tsx";
 

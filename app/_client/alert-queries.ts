@@ -1,4 +1,4 @@
-import type { AlertView, AlertList } from "#core/notifications/contract.ts";
+import type { AlertView, AlertList } from "#core/monitoring/alerts/contract.ts";
 import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 

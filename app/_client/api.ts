@@ -1,4 +1,4 @@
-import { backgroundHeader } from "#core/access/names.ts";
+import { backgroundHeader } from "#core/platform/access/names.ts";
 import type { PublicError } from "#core/kernel/errors.ts";
 import { endSession, sessionEnded } from "./session-end.ts";
 

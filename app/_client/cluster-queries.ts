@@ -1,4 +1,4 @@
-import type { clusterList, DatacenterList } from "#core/clusters/contract.ts";
+import type { clusterList, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { apiQuery } from "./api-query.ts";
 
 type ClusterList = ReturnType<(typeof clusterList)["parse"]>;

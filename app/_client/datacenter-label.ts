@@ -1,4 +1,4 @@
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 
 type Listed = Pick<DatacenterHealth, "clusterId" | "clusterName" | "datacenter">;

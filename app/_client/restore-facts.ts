@@ -1,4 +1,4 @@
-import type { RestoreRow } from "#core/restore/contract.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** In these states, the page polls every second. */
 export function isMoving(row: Pick<RestoreRow, "state">): boolean {

@@ -1,4 +1,4 @@
-import type { RestorePage, RestoreRow } from "#core/restore/contract.ts";
+import type { RestorePage, RestoreRow } from "#core/restore/full/contract.ts";
 import { apiListQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { isMoving, isWatched } from "./restore-facts.ts";

@@ -1,4 +1,4 @@
-import type { ScheduleList } from "#core/schedules/contract.ts";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { apiQuery } from "./api-query.ts";
 
 /** Every schedule, with the next and the last run in each datacenter. */

@@ -1,5 +1,5 @@
-import type { SnapshotRow, SnapshotState } from "#core/snapshots/contract.ts";
-import { isMissing, keptStates, lastContactQuietMs } from "#core/snapshots/names.ts";
+import type { SnapshotRow, SnapshotState } from "#core/backup/snapshots/contract.ts";
+import { isMissing, keptStates, lastContactQuietMs } from "#core/backup/snapshots/names.ts";
 
 /** The row changes soon, so the page polls every second. */
 export function isInProgress(row: { state: SnapshotState }): boolean {

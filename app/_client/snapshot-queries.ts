@@ -1,4 +1,4 @@
-import type { ChangeAnswer } from "#core/changes/contract.ts";
+import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import type {
   ChartsInput,
   ListInput,
@@ -7,7 +7,7 @@ import type {
   SnapshotPage,
   SnapshotRow,
   SnapshotStatus,
-} from "#core/snapshots/contract.ts";
+} from "#core/backup/snapshots/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { isInProgress } from "./snapshot-facts.ts";

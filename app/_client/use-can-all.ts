@@ -1,5 +1,5 @@
 "use client";
-import type { Verdict } from "#core/access/contract.ts";
+import type { Verdict } from "#core/platform/access/contract.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import { type Permission, useCan, useCanIn } from "./viewer.tsx";
 

@@ -1,7 +1,7 @@
 "use client";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
-import type { Preview } from "#core/schedules/contract.ts";
+import type { Preview } from "#core/backup/schedules/contract.ts";
 import { type Timetable, timetableQuery } from "./timetable-query.ts";
 
 export type { Timetable };

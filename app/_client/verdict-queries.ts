@@ -1,5 +1,5 @@
-import type { VerdictList } from "#core/datacenters/contract.ts";
-import { troubleListed } from "#core/datacenters/names.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import { apiQuery } from "./api-query.ts";
 
 /** The verdict and the five facts of every datacenter, and the alerts by cause. */

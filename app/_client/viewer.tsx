@@ -1,6 +1,6 @@
 "use client";
 import { createContext, type ReactNode, useContext } from "react";
-import type { evaluate, Verdict, Viewer } from "#core/access/contract.ts";
+import type { evaluate, Verdict, Viewer } from "#core/platform/access/contract.ts";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;

@@ -4,7 +4,7 @@ import { parseSetCookieHeader } from "better-auth/cookies";
 import { cookies, headers } from "next/headers";
 import { redirect } from "next/navigation";
 import { cache } from "react";
-import { backgroundHeader, nextPath, type Viewer } from "#core/access/contract.ts";
+import { backgroundHeader, nextPath, type Viewer } from "#core/platform/access/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { UserCaller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Runtime } from "#core/runtime/index.ts";

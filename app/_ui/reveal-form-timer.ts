@@ -1,7 +1,7 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { revealSeconds } from "#core/contents/names.ts";
+import { revealSeconds } from "#core/inspect/contents/names.ts";
 
 type Shown<T> = { value: T; untilMs: number };
 

@@ -3,7 +3,7 @@ import { Button, TextInput } from "@mantine/core";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { reasonCharsMax, reasonCharsMin } from "#core/contents/names.ts";
+import { reasonCharsMax, reasonCharsMin } from "#core/inspect/contents/names.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import { ErrorNote } from "./error-panel.tsx";
 import css from "./reveal-form.module.css";

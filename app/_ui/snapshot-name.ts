@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
-import type { SnapshotSource } from "#core/snapshots/names.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotSource } from "#core/backup/snapshots/names.ts";
 import { utcShort, utcTime } from "./format-time.ts";
 
 type Named = Pick<SnapshotRow, "clusterName" | "datacenter" | "takenAt">;

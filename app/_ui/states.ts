@@ -18,8 +18,8 @@ import {
   IconShieldX,
   IconUsers,
 } from "@tabler/icons-react";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
-import { isMissing } from "#core/snapshots/names.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { isMissing } from "#core/backup/snapshots/names.ts";
 
 /** Colour means state. `run` is work in progress. */
 export type Tone = "good" | "warn" | "late" | "bad" | "idle" | "run";

@@ -6,7 +6,7 @@ import { asResult } from "#app/_server/action.ts";
 import { requestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { passCookies, toViewer } from "#app/_server/session.ts";
-import { recommendedPolicy, type SetupInput, type Viewer } from "#core/access/contract.ts";
+import { recommendedPolicy, type SetupInput, type Viewer } from "#core/platform/access/contract.ts";
 
 /** @param withPolicy also turns on the recommended sign-in policy. */
 export async function createFirstAdmin(

@@ -1,6 +1,6 @@
 import { queryOptions } from "@tanstack/react-query";
 import { ApiError, getJson } from "#app/_client/api.ts";
-import type { Viewer } from "#core/access/contract.ts";
+import type { Viewer } from "#core/platform/access/contract.ts";
 
 /** The signed-in user; null at the start of the setup. */
 export const sessionQuery = queryOptions({

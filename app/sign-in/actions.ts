@@ -11,7 +11,7 @@ import type {
   SecondFactorInput,
   SignInInput,
   SignInStep,
-} from "#core/access/contract.ts";
+} from "#core/platform/access/contract.ts";
 
 type Sessions = ReturnType<typeof getRuntime>["sessions"];
 type RequestContext = Parameters<Sessions["signIn"]>[2];

@@ -1,5 +1,5 @@
 import { unwrapped } from "#app/_client/action-result.ts";
-import type { PasskeySignInInput } from "#core/access/contract.ts";
+import type { PasskeySignInInput } from "#core/platform/access/contract.ts";
 import { beginPasskey } from "./actions.ts";
 
 /** @returns the browser's response; null if the user closed the browser's dialog, which isn't an error. */

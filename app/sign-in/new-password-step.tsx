@@ -2,7 +2,7 @@
 import type { FormEvent } from "react";
 import { PlainButton } from "#app/_ui/plain-button.tsx";
 import { PlainPasswordField } from "#app/_ui/plain-field.tsx";
-import type { SignInStep } from "#core/access/contract.ts";
+import type { SignInStep } from "#core/platform/access/contract.ts";
 import { signIn } from "./actions.ts";
 import { SignInError } from "./sign-in-error.tsx";
 import { useStep } from "./use-step.ts";

@@ -5,7 +5,7 @@ import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts
 import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { TlsState } from "#app/_ui/tls-state.tsx";
-import { nextPath, providerProblems, providerProblemWords } from "#core/access/contract.ts";
+import { nextPath, providerProblems, providerProblemWords } from "#core/platform/access/contract.ts";
 import { SignIn } from "./sign-in.tsx";
 
 export const metadata: Metadata = { title: "Sign in" };

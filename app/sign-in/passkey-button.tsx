@@ -2,7 +2,7 @@
 import { IconKey } from "@tabler/icons-react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { PlainButton } from "#app/_ui/plain-button.tsx";
-import type { SignInStep } from "#core/access/contract.ts";
+import type { SignInStep } from "#core/platform/access/contract.ts";
 import { passkey } from "./actions.ts";
 import { askForPasskey } from "./ask-for-passkey.ts";
 import { SignInError } from "./sign-in-error.tsx";

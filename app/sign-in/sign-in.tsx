@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { SignInOffer, SignInStep } from "#core/access/contract.ts";
+import type { SignInOffer, SignInStep } from "#core/platform/access/contract.ts";
 import { CodeStep } from "./code-step.tsx";
 import { NewPasswordStep } from "./new-password-step.tsx";
 import { PasskeyButton } from "./passkey-button.tsx";

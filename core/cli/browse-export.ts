@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { createArchiveVerifier, type KvRecord } from "#core/archive/index.ts";
+import { createArchiveVerifier, type KvRecord } from "#core/engine/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";

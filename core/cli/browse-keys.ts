@@ -1,7 +1,7 @@
-import type { ContentsIndex, KvChild, KvChildrenPage, KvEntry } from "#core/archive/contents-index/index.ts";
-import { ContentsQueryError } from "#core/archive/contents-index/index.ts";
-import { credentialRule } from "#core/archive/redaction/index.ts";
-import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/contents/names.ts";
+import type { ContentsIndex, KvChild, KvChildrenPage, KvEntry } from "#core/engine/archive/contents-index/index.ts";
+import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
+import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/inspect/contents/names.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openContents } from "./contents.ts";

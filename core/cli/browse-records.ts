@@ -1,6 +1,6 @@
-import type { RecordKind } from "#core/archive/contract.ts";
-import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/archive/index.ts";
-import { redactRecord } from "#core/archive/redaction/index.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
+import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
+import { redactRecord } from "#core/engine/archive/redaction/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { openBeside } from "./contents.ts";

@@ -1,6 +1,6 @@
-import { isSameNamespace, keyIdIn, type WantedKey } from "#core/archive/contents-index/index.ts";
-import { verifyArchive } from "#core/archive/index.ts";
-import { namespaceWords } from "#core/contents/names.ts";
+import { isSameNamespace, keyIdIn, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
+import { verifyArchive } from "#core/engine/archive/index.ts";
+import { namespaceWords } from "#core/inspect/contents/names.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";

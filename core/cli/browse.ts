@@ -1,4 +1,4 @@
-import { parseKeyId, type WantedKey } from "#core/archive/contents-index/index.ts";
+import { parseKeyId, type WantedKey } from "#core/engine/archive/contents-index/index.ts";
 import { findArchive, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { browse } from "./commands/files.ts";

@@ -3,8 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { recordSamples } from "#testing/record-samples.ts";
-import { createContentsIndexWriter } from "../archive/contents-index/index.ts";
-import { verifyArchive } from "../archive/index.ts";
+import { createContentsIndexWriter } from "../engine/archive/contents-index/index.ts";
+import { verifyArchive } from "../engine/archive/index.ts";
 
 const slow = { timeout: 60_000 };
 let fixture: CommandFixture;

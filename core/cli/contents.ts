@@ -5,8 +5,8 @@ import {
   createContentsIndexWriter,
   type IndexSource,
   openContentsIndex,
-} from "#core/archive/contents-index/index.ts";
-import { createArchiveVerifier, type VerifyReport, verifyArchive } from "#core/archive/index.ts";
+} from "#core/engine/archive/contents-index/index.ts";
+import { createArchiveVerifier, type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { createRunFingerprinter } from "./fingerprinter.ts";
 

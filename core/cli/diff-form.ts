@@ -1,5 +1,5 @@
-import type { CompareResult, KindCounts } from "#core/archive/compare/index.ts";
-import type { VerifyReport } from "#core/archive/contract.ts";
+import type { CompareResult, KindCounts } from "#core/engine/archive/compare/index.ts";
+import type { VerifyReport } from "#core/engine/archive/contract.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type FullDifference, toJsonDifference, toTextDifference } from "./diff-lines.ts";
 import type { DiffQuestion } from "./diff-question.ts";

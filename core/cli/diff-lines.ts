@@ -1,4 +1,4 @@
-import type { Difference, DifferenceChange, KvSide, RecordSide } from "#core/archive/compare/index.ts";
+import type { Difference, DifferenceChange, KvSide, RecordSide } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceValues } from "./diff-values.ts";
 import { toJsonValues, toTextValues } from "./diff-values-text.ts";
 import { formatBytes } from "./numbers.ts";

@@ -1,5 +1,5 @@
-import type { Difference } from "#core/archive/compare/index.ts";
-import type { RecordKind } from "#core/archive/contract.ts";
+import type { Difference } from "#core/engine/archive/compare/index.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { diff } from "./commands/files.ts";
 import { UsageError } from "./exit.ts";

@@ -1,4 +1,4 @@
-import { createArchiveVerifier, type RecordFields } from "#core/archive/index.ts";
+import { createArchiveVerifier, type RecordFields } from "#core/engine/archive/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { UsageError } from "./exit.ts";
 

@@ -5,9 +5,9 @@ import {
   diffTexts,
   type FieldDifference,
   type TextDiff,
-} from "#core/archive/compare/index.ts";
-import { toPlainJson, virtualAddress } from "#core/archive/index.ts";
-import { isRedactedValue } from "#core/archive/redaction/index.ts";
+} from "#core/engine/archive/compare/index.ts";
+import { toPlainJson, virtualAddress } from "#core/engine/archive/index.ts";
+import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import type { DifferenceValues, ShownValue } from "./diff-values.ts";
 import { formatBytes } from "./numbers.ts";
 import { visible, visibleLine } from "./visible-text.ts";

@@ -1,5 +1,5 @@
-import { type Difference, diffFields, type FieldDifference } from "#core/archive/compare/index.ts";
-import { credentialRule, redactFields, type Fingerprinter } from "#core/archive/redaction/index.ts";
+import { type Difference, diffFields, type FieldDifference } from "#core/engine/archive/compare/index.ts";
+import { credentialRule, redactFields, type Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import type { DiffQuestion } from "./diff-question.ts";
 import { createSideReader, type FoundRecord, type SideReader } from "./diff-side.ts";

@@ -3,7 +3,7 @@ import {
   type CompareResult,
   compareArchives,
   type Difference,
-} from "#core/archive/compare/index.ts";
+} from "#core/engine/archive/compare/index.ts";
 import { type ArchiveFile, findArchive, unreadable } from "./archive-file.ts";
 import { createDiffForm, type DiffForm } from "./diff-form.ts";
 import { type DiffQuestion, isWanted, parseDiffQuestion } from "./diff-question.ts";

@@ -1,5 +1,5 @@
 import { formatCount } from "#core/kernel/words.ts";
-import type { TempConsulReport, TempConsulResult } from "#core/throwaway/index.ts";
+import type { TempConsulReport, TempConsulResult } from "#core/restore/temp-consul/index.ts";
 import { writeTable } from "./table.ts";
 import { visible } from "./visible-text.ts";
 

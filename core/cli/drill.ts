@@ -12,7 +12,7 @@ import {
   findConsulBinary,
   runTempConsul,
   type TempConsulPhase,
-} from "#core/throwaway/index.ts";
+} from "#core/restore/temp-consul/index.ts";
 import { type ArchiveFile, findArchive, readEnvOf, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";
 import { drill as command } from "./commands/files.ts";

@@ -1,4 +1,4 @@
-import type { ArchiveFinding, ArchiveFindingCode } from "#core/archive/contract.ts";
+import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { type CommandIo, complain } from "./io.ts";
 import { type Row, writeTable } from "./table.ts";

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
-import type { Fingerprinter } from "#core/archive/redaction/index.ts";
-import { createFingerprinter } from "#core/archive/thread/index.ts";
+import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
+import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 
 /**
  * Creates fingerprints for this run. Equal secrets have equal fingerprints in both archives of a comparison. The key is

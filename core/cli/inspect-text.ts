@@ -4,7 +4,7 @@ import {
   type SnapshotMeta,
   toConsulInspectTable,
   type VerifyReport,
-} from "#core/archive/index.ts";
+} from "#core/engine/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { writeLoadProblem } from "./load-text.ts";
 import { formatBytes } from "./numbers.ts";

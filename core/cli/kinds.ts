@@ -1,4 +1,4 @@
-import { type RecordKind, recordKinds } from "#core/archive/contract.ts";
+import { type RecordKind, recordKinds } from "#core/engine/archive/contract.ts";
 import { UsageError } from "./exit.ts";
 
 /** Short names for users, in singular. A trailing s is removed before the lookup. */

@@ -1,5 +1,5 @@
-import type { Inspection } from "#core/archive/index.ts";
-import { describeOwnLoad } from "#core/archive/loadable/index.ts";
+import type { Inspection } from "#core/engine/archive/index.ts";
+import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
 import { visible } from "./visible-text.ts";
 
 /** Why the Consul that wrote a snapshot can't load it, or null. */

@@ -1,7 +1,7 @@
-import { isCutValue } from "#core/archive/contents-index/index.ts";
-import { portWords, type RecordKind, virtualAddress } from "#core/archive/contract.ts";
-import { type FieldValue, type RecordFields, toPlainJson } from "#core/archive/index.ts";
-import { isRedactedValue } from "#core/archive/redaction/index.ts";
+import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
+import { portWords, type RecordKind, virtualAddress } from "#core/engine/archive/contract.ts";
+import { type FieldValue, type RecordFields, toPlainJson } from "#core/engine/archive/index.ts";
+import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { formatBytes } from "./numbers.ts";
 import type { Row } from "./table.ts";
 import { visible } from "./visible-text.ts";

@@ -1,6 +1,6 @@
 import { Writable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { toPlainJson } from "#core/archive/index.ts";
+import { toPlainJson } from "#core/engine/archive/index.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { PipeClosed } from "./exit.ts";
 import { createHeldOutput } from "./held-output.ts";

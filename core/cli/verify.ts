@@ -1,4 +1,4 @@
-import { type Inspection, inspectArchive, type VerifyReport } from "#core/archive/index.ts";
+import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { findArchive, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments } from "./arguments.ts";

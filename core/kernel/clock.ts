@@ -10,7 +10,7 @@ export type Clock = {
  * A clock that also knows how much time passed while Snapkeep was running. Minimum ages and lifetimes use it.
  */
 export type SeenClock = Clock & {
-  /** Increases only while Snapkeep runs, whatever the wall clock is set to. See core/db/seen-time.ts. */
+  /** Increases only while Snapkeep runs, whatever the wall clock is set to. See core/engine/db/seen-time.ts. */
   seenMs(): number;
 };
 

@@ -30,17 +30,17 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
   });
   expect(Object.fromEntries(calls)).toEqual({
     // In `encryptedColumns`.
-    "core/approvals/service.ts": 1,
-    "core/clusters/credentials.ts": 1,
-    "core/copies/drivers.ts": 2,
-    "core/notifications/service.ts": 2,
-    "core/restore/auth-methods/kept.ts": 1,
+    "core/platform/approvals/service.ts": 1,
+    "core/platform/clusters/credentials.ts": 1,
+    "core/backup/destinations/drivers.ts": 2,
+    "core/monitoring/alerts/service.ts": 2,
+    "core/restore/full/auth-methods/kept.ts": 1,
     // `changeSignInKey` encrypts them again.
-    "core/access/second-factor.ts": 1,
+    "core/platform/access/second-factor.ts": 1,
     // Plan files keep their generation until they expire.
-    "core/recoveries/files.ts": 1,
+    "core/restore/partial/files.ts": 1,
     // The rotation itself.
-    "core/access/key-change.ts": 1,
+    "core/platform/access/key-change.ts": 1,
     "core/runtime/keyring/encrypt-again.ts": 1,
     "core/runtime/keyring/keyring.ts": 1,
   });

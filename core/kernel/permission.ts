@@ -1,4 +1,4 @@
-/** All permissions. `core/access/contract.ts` assigns them to roles. Unknown permissions are refused. */
+/** All permissions. `core/platform/access/contract.ts` assigns them to roles. Unknown permissions are refused. */
 export const permissions = [
   "cluster.read",
   "cluster.manage",

@@ -1,7 +1,7 @@
 import { isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 import path from "node:path";
-import { checkPostgresql, holdLease, type Lease, type Seen } from "#core/db/index.ts";
+import { checkPostgresql, holdLease, type Lease, type Seen } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";

@@ -1,5 +1,5 @@
-import type { Receiver } from "#core/audit/index.ts";
-import { sendHttp } from "#core/channels/index.ts";
+import type { Receiver } from "#core/platform/audit/index.ts";
+import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 

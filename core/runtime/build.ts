@@ -1,8 +1,8 @@
-import { createApprovalService } from "#core/approvals/index.ts";
-import { systemRequest } from "#core/audit/index.ts";
-import { explainDamage } from "#core/db/index.ts";
+import { createApprovalService } from "#core/platform/approvals/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { explainDamage } from "#core/engine/db/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
-import { createApprovalGuard } from "#core/protection/index.ts";
+import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { allOrNone } from "./all-or-none.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";

@@ -1,4 +1,4 @@
-import type { AuditService } from "#core/audit/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 
 const firstAfterMs = 5_000;

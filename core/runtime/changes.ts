@@ -1,4 +1,4 @@
-import type { TableName } from "#core/db/index.ts";
+import type { TableName } from "#core/engine/db/index.ts";
 
 /** The topics of changes, which are the first part of the browser's query keys. */
 export type Topic =

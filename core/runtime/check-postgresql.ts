@@ -1,4 +1,4 @@
-import { examinePostgresql } from "#core/db/index.ts";
+import { examinePostgresql } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Finding } from "./finding.ts";

@@ -1,5 +1,5 @@
-import { readOidcSettings } from "#core/access/index.ts";
-import { renewedConnectionFromEnv } from "#core/consul/index.ts";
+import { readOidcSettings } from "#core/platform/access/index.ts";
+import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readSettings } from "./settings-file/form.ts";
 

@@ -3,7 +3,7 @@ import { cleanText } from "#core/kernel/clean-text.ts";
 import { parseTokenOfUser } from "#core/kernel/command-access.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { tokenPrefix } from "#core/tokens/contract.ts";
+import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
 const hashOf = (text: string): Buffer => createHash("sha256").update(text).digest();
 

@@ -1,16 +1,16 @@
-import { evaluate, reachOf, touches } from "#core/access/contract.ts";
-import type { AuditService } from "#core/audit/index.ts";
-import type { AgentQuestion } from "#core/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/clusters/index.ts";
-import { readAgentSelf, readDatacenters } from "#core/consul/index.ts";
+import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import type { SnapshotService } from "#core/snapshots/index.ts";
-import { snapshotLabel } from "#core/snapshots/index.ts";
-import type { TokenService } from "#core/tokens/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { ExecuteByName } from "./operations.ts";
 
 /** The values in the address of a request; null: not given. */

@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import { evaluate, type Reach, reachOf, readsForeignWords, type Verdict } from "#core/access/contract.ts";
-import { refusalOfSession } from "#core/access/index.ts";
-import type { AuditService } from "#core/audit/index.ts";
-import type { ActContext, Database, Tx } from "#core/db/index.ts";
+import { evaluate, type Reach, reachOf, readsForeignWords, type Verdict } from "#core/platform/access/contract.ts";
+import { refusalOfSession } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { ActContext, Database, Tx } from "#core/engine/db/index.ts";
 import { toChanges } from "#core/kernel/audit-changes.ts";
 import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";

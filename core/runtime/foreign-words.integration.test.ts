@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type ChannelKind, channelKinds } from "#core/channels/names.ts";
-import type { SaveDestinationInput } from "#core/copies/contract.ts";
+import { type ChannelKind, channelKinds } from "#core/monitoring/channels/names.ts";
+import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { SaveChannelInput } from "#core/notifications/contract.ts";
-import { type DestinationKind, destinationKinds } from "#core/storage/names.ts";
+import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
+import { type DestinationKind, destinationKinds } from "#core/engine/storage/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { echoWord, inAllForms, startEchoServer } from "#testing/echo-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";

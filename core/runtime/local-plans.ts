@@ -1,12 +1,12 @@
-import { createClusterOperations } from "#core/clusters/index.ts";
+import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import {
   createCopyOperations,
   createCopyService,
   createCopyStore,
   createDrivers,
-} from "#core/copies/index.ts";
-import type { Database } from "#core/db/index.ts";
-import type { Deletion } from "#core/deletion/index.ts";
+} from "#core/backup/destinations/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { noSuch } from "#core/kernel/errors.ts";
@@ -15,14 +15,14 @@ import {
   createRetentionOperations,
   createRetentionService,
   createRetentionStore,
-} from "#core/retention/index.ts";
+} from "#core/backup/retention/index.ts";
 import {
   createScheduleOperations,
   createScheduleService,
   createScheduleStore,
-} from "#core/schedules/index.ts";
-import { createBackupStates } from "./backup/state.ts";
-import { databaseUrl } from "#core/db/index.ts";
+} from "#core/backup/schedules/index.ts";
+import { createBackupStates } from "#core/backup/self/index.ts";
+import { databaseUrl } from "#core/engine/db/index.ts";
 import type { createRecords } from "./records.ts";
 
 const nobody = () => Promise.reject(noSuch("snapshot"));

@@ -1,12 +1,12 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type Database, readKeyMark, writeKeyMark } from "#core/db/index.ts";
+import { type Database, readKeyMark, writeKeyMark } from "#core/engine/db/index.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
-import { isKeyFileOf, markOfKey, keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "#core/db/index.ts";
+import { isKeyFileOf, markOfKey, keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "#core/engine/db/index.ts";
 import { type Keyring, readKeyring } from "./keyring/keyring.ts";
 
 type Installation = { env: Env; dataFolder: string };

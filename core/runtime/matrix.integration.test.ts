@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { evaluate, roles } from "#core/access/contract.ts";
+import { evaluate, roles } from "#core/platform/access/contract.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";

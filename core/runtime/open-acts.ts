@@ -1,5 +1,5 @@
-import type { TicketService } from "#core/access/index.ts";
-import type { AuditService } from "#core/audit/index.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 

@@ -10,11 +10,11 @@ import {
   lockInstance,
   openDatabase,
   openPostgresql,
-} from "#core/db/index.ts";
+} from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { databaseUrl } from "#core/db/index.ts";
+import { databaseUrl } from "#core/engine/db/index.ts";
 import { assertKeyOf } from "./master-key.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";

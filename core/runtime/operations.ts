@@ -1,28 +1,28 @@
 import type { z } from "zod";
-import { createAccountOperations, createUserOperations } from "#core/access/index.ts";
-import { type ApprovalService, createApprovalOperations } from "#core/approvals/index.ts";
-import { createAuditOperations } from "#core/audit/index.ts";
+import { createAccountOperations, createUserOperations } from "#core/platform/access/index.ts";
+import { type ApprovalService, createApprovalOperations } from "#core/platform/approvals/index.ts";
+import { createAuditOperations } from "#core/platform/audit/index.ts";
 import {
   createChangeOperations,
   createLossOperations,
   createRemovalOperations,
-} from "#core/changes/index.ts";
-import { createClusterOperations } from "#core/clusters/index.ts";
-import { createComparisonOperations } from "#core/comparisons/index.ts";
-import { createContentsOperations } from "#core/contents/index.ts";
-import { createCopyOperations } from "#core/copies/index.ts";
-import { createDatacenterOperations } from "#core/datacenters/index.ts";
-import { createDrillOperations } from "#core/drills/index.ts";
-import { createEvidenceOperations } from "#core/evidence/index.ts";
+} from "#core/inspect/changes/index.ts";
+import { createClusterOperations } from "#core/platform/clusters/index.ts";
+import { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
+import { createContentsOperations } from "#core/inspect/contents/index.ts";
+import { createCopyOperations } from "#core/backup/destinations/index.ts";
+import { createDatacenterOperations } from "#core/monitoring/datacenters/index.ts";
+import { createDrillOperations } from "#core/restore/drills/index.ts";
+import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
-import { createAlertOperations, createSilenceOperations } from "#core/notifications/index.ts";
-import { createProtectionOperations } from "#core/protection/index.ts";
-import { createPartialRestoreOperations } from "#core/recoveries/index.ts";
-import { createRestoreOperations } from "#core/restore/index.ts";
-import { createOutlookOperations, createRetentionOperations } from "#core/retention/index.ts";
-import { createScheduleOperations } from "#core/schedules/index.ts";
-import { createSnapshotOperations, snapshotTarget } from "#core/snapshots/index.ts";
-import { createTokenOperations } from "#core/tokens/index.ts";
+import { createAlertOperations, createSilenceOperations } from "#core/monitoring/alerts/index.ts";
+import { createProtectionOperations } from "#core/monitoring/protection/index.ts";
+import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
+import { createRestoreOperations } from "#core/restore/full/index.ts";
+import { createOutlookOperations, createRetentionOperations } from "#core/backup/retention/index.ts";
+import { createScheduleOperations } from "#core/backup/schedules/index.ts";
+import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { named } from "./named.ts";
 import type { Services } from "./services.ts";
 

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import type { Source } from "#core/db/index.ts";
+import type { Source } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 

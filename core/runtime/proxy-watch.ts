@@ -1,4 +1,4 @@
-import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";

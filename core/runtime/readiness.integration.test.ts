@@ -1,7 +1,7 @@
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, expect, it } from "vitest";
-import { openDatabase } from "#core/db/index.ts";
+import { openDatabase } from "#core/engine/db/index.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createReadiness } from "./readiness.ts";

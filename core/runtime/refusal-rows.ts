@@ -1,4 +1,4 @@
-import { networkOf } from "#core/access/index.ts";
+import { networkOf } from "#core/platform/access/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 
 const windowMs = 5 * 60_000;

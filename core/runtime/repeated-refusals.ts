@@ -1,4 +1,4 @@
-import type { AuditService } from "#core/audit/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, it } from "vitest";
-import type { ActContext } from "#core/db/index.ts";
+import type { ActContext } from "#core/engine/db/index.ts";
 import { runShared } from "./run-shared.ts";
 
 it("only equal calls of one caller share a run, never one that has begun, and a failed run stops no other", async () => {

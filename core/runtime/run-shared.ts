@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { ActContext } from "#core/db/index.ts";
+import type { ActContext } from "#core/engine/db/index.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 
 type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, ActContext>, "run" | "sharesRun">;

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { createApprovalStore } from "#core/approvals/index.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import {
   createChangeService,
   createChangeStore,
@@ -9,10 +9,10 @@ import {
   createRemovalStore,
   createRemovals,
   createSummaries,
-} from "#core/changes/index.ts";
-import { createHealthMonitor, createSeenDatacenters } from "#core/clusters/index.ts";
-import { createComparisonService } from "#core/comparisons/index.ts";
-import { createContentsService } from "#core/contents/index.ts";
+} from "#core/inspect/changes/index.ts";
+import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import { createComparisonService } from "#core/inspect/comparisons/index.ts";
+import { createContentsService } from "#core/inspect/contents/index.ts";
 import {
   createCopyService,
   createCopyStore,
@@ -21,9 +21,9 @@ import {
   createOwnership,
   createDrivers,
   homeOf,
-} from "#core/copies/index.ts";
-import { createDatacenterService, createDatacenterStore } from "#core/datacenters/index.ts";
-import { createDrillService, createDrillStore } from "#core/drills/index.ts";
+} from "#core/backup/destinations/index.ts";
+import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
+import { createDrillService, createDrillStore } from "#core/restore/drills/index.ts";
 import {
   createDeliveries,
   createHeartbeats,
@@ -32,29 +32,29 @@ import {
   createSilences,
   createSnapshotSummaries,
   createStatusReader,
-} from "#core/notifications/index.ts";
+} from "#core/monitoring/alerts/index.ts";
 import {
   createProtectionService,
   createProtectionStore,
   createSettingsReader,
-} from "#core/protection/index.ts";
-import { createPartialRestoreService, createPartialRestoreStore } from "#core/recoveries/index.ts";
+} from "#core/monitoring/protection/index.ts";
+import { createPartialRestoreService, createPartialRestoreStore } from "#core/restore/partial/index.ts";
 import {
   createPreflightChecks,
   createPreflights,
   createRestoreService,
   createRestoreStore,
-} from "#core/restore/index.ts";
+} from "#core/restore/full/index.ts";
 import {
   createOldDatabase,
   createOutlook,
   createRetentionService,
   createRetentionStore,
-} from "#core/retention/index.ts";
-import { createScheduleService, createScheduleStore } from "#core/schedules/index.ts";
-import { createSnapshotService } from "#core/snapshots/index.ts";
-import { createLocalStore } from "#core/storage/local/index.ts";
-import { createDestinationBackups, noBackups } from "./backup/to-destinations.ts";
+} from "#core/backup/retention/index.ts";
+import { createScheduleService, createScheduleStore } from "#core/backup/schedules/index.ts";
+import { createSnapshotService } from "#core/backup/snapshots/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
 import type { Base, RuntimeOptions } from "./base.ts";
 import { createOwnWrites } from "./own-writes.ts";
 import { createProxyWatch } from "./proxy-watch.ts";

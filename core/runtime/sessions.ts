@@ -9,9 +9,9 @@ import {
   secondFactorInput,
   setupInput,
   signInInput,
-} from "#core/access/contract.ts";
-import type { AccessService, SignedIn, SignInAnswer } from "#core/access/index.ts";
-import type { AuditService } from "#core/audit/index.ts";
+} from "#core/platform/access/contract.ts";
+import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";

@@ -1,4 +1,4 @@
-import { type Contents, readContents } from "#core/db/index.ts";
+import { type Contents, readContents } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
 

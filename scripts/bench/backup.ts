@@ -3,11 +3,11 @@
 import { statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { createAuditService, systemSubject } from "#core/audit/index.ts";
-import { createDatabaseImages, openDatabase } from "#core/db/index.ts";
+import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { createDatabaseImages, openDatabase } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { packPart } from "#core/runtime/backup/pack-part.ts";
+import { packPart } from "#core/backup/self/pack-part.ts";
 import { testChainKey } from "#testing/audit-log.ts";
 
 const folder = process.argv[2] ?? "";

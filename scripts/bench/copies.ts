@@ -7,8 +7,8 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { driverConfig } from "#core/storage/contract.ts";
-import { createEncryptingDriver, openDriver, encryptedSuffix } from "#core/storage/index.ts";
+import { driverConfig } from "#core/engine/storage/contract.ts";
+import { createEncryptingDriver, openDriver, encryptedSuffix } from "#core/engine/storage/index.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startS3Server } from "#testing/s3-server.ts";
 

@@ -2,10 +2,10 @@
 // verify, inspect, compare, index, changes, missing, or keys, which also measures the time to open a prefix.
 import { createReadStream, writeFileSync } from "node:fs";
 import { open as openFile } from "node:fs/promises";
-import { findMissingKeys, summarizeChanges } from "#core/archive/changes/index.ts";
-import { compareArchives } from "#core/archive/compare/index.ts";
-import { createContentsIndexWriter, openContentsIndex } from "#core/archive/contents-index/index.ts";
-import { inspectArchive, verifyArchive } from "#core/archive/index.ts";
+import { findMissingKeys, summarizeChanges } from "#core/engine/archive/changes/index.ts";
+import { compareArchives } from "#core/engine/archive/compare/index.ts";
+import { createContentsIndexWriter, openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { inspectArchive, verifyArchive } from "#core/engine/archive/index.ts";
 
 const open = (file: string) => createReadStream(file, { highWaterMark: 1024 * 1024 });
 const [task = "verify", first = "", second = ""] = process.argv.slice(2);

@@ -2,9 +2,9 @@ import { linkSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import type Sqlite from "better-sqlite3";
-import { createContentsIndexWriter } from "#core/archive/contents-index/index.ts";
-import { verifyArchive } from "#core/archive/index.ts";
-import { createInspector } from "#core/archive/inspect/inspector.ts";
+import { createContentsIndexWriter } from "#core/engine/archive/contents-index/index.ts";
+import { verifyArchive } from "#core/engine/archive/index.ts";
+import { createInspector } from "#core/engine/archive/inspect/inspector.ts";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 
 const keys = 100_000;

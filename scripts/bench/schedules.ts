@@ -2,12 +2,12 @@
 // snapshot when all are due at once, and the planning of retention for many snapshots.
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openDatabase } from "#core/db/index.ts";
+import { openDatabase } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { type Candidate, plan } from "#core/retention/plan.ts";
-import { createScheduleClock, createScheduleStore } from "#core/schedules/index.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import { type Candidate, plan } from "#core/backup/retention/plan.ts";
+import { createScheduleClock, createScheduleStore } from "#core/backup/schedules/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 
 const schedules = Number(process.argv[2]);

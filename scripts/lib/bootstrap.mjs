@@ -12,7 +12,7 @@ import { Trouble } from "./trouble.mjs";
 const nodeMinimum = [20, 19];
 const packagesStamp = inRepo("node_modules", ".snapkeep-stamp");
 const downloadStamp = inRepo("node_modules", ".snapkeep-download");
-const generatedStamp = inRepo("core", "db", "generated", ".snapkeep-stamp");
+const generatedStamp = inRepo("core", "engine", "db", "generated", ".snapkeep-stamp");
 
 export function isNodeNewEnough(version = process.versions.node) {
   const [major, minor] = version.split(".").map(Number);
@@ -117,7 +117,7 @@ export function isClientReady() {
   return existsSync(inRepo("node_modules", "prisma")) && readStamp(generatedStamp) === wantedClient();
 }
 
-/** Generates the Prisma client into core/db/generated if the schema has changed. */
+/** Generates the Prisma client into core/engine/db/generated if the schema has changed. */
 export async function ensureGenerated() {
   if (isClientReady()) return;
   await withLock(

@@ -7,10 +7,10 @@ import { inRepo } from "./paths.mjs";
 /** The bundled programs by file name. */
 const programs = {
   main: "server/main.ts",
-  "archive-thread": "core/archive/thread/worker.ts",
-  "year-thread": "core/retention/year-thread.ts",
+  "archive-thread": "core/engine/archive/thread/worker.ts",
+  "year-thread": "core/backup/retention/year-thread.ts",
   "snapkeep-admin": "core/cli/admin/main.ts",
-  "postgresql-driver": "core/db/postgresql/driver.ts",
+  "postgresql-driver": "core/engine/db/postgresql/driver.ts",
 };
 /** Programs that consist of a single file and run on any Node without node_modules. */
 const lonePrograms = { snapkeep: "core/cli/main.ts" };

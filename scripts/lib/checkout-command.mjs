@@ -9,12 +9,12 @@ const sources = {
   "snapkeep-admin": ["core", "package-lock.json", "package.json"],
   snapkeep: [
     "core/cli",
-    "core/access/names.ts",
-    "core/snapshots/names.ts",
-    "core/archive",
-    "core/consul",
-    "core/throwaway",
-    "core/verdict",
+    "core/platform/access/names.ts",
+    "core/backup/snapshots/names.ts",
+    "core/engine/archive",
+    "core/engine/consul",
+    "core/restore/temp-consul",
+    "core/restore/verdict",
     "core/kernel",
     "package-lock.json",
     "package.json",
@@ -24,7 +24,7 @@ const sources = {
 const stampFile = (name) => inRepo("dist", `.${name}-stamp`);
 
 export function wantedStamp(name) {
-  const isBeside = (file) => /\.test\.ts$|\.md$|^core\/(testing|db\/generated)/.test(file);
+  const isBeside = (file) => /\.test\.ts$|\.md$|^core\/engine\/db\/generated/.test(file);
   return hashFiles(repoRoot, listFiles(repoRoot, sources[name], isBeside));
 }
 
@@ -69,7 +69,7 @@ export async function prepare(name) {
   // If the sources are newer but this user can't write here, the existing build is used.
   if (isThere && !mayWrite()) return;
   try {
-    if (name === recordsProgram && !existsSync(inRepo("core", "db", "generated"))) await generateClient();
+    if (name === recordsProgram && !existsSync(inRepo("core", "engine", "db", "generated"))) await generateClient();
     await bundleAnew(name, stamp);
   } catch (error) {
     const isBare = error.code === "ERR_MODULE_NOT_FOUND";

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { inRepo } from "./paths.mjs";
 import { Trouble } from "./trouble.mjs";
 
-const inClient = (...names) => inRepo("core", "db", "generated", ...names);
+const inClient = (...names) => inRepo("core", "engine", "db", "generated", ...names);
 
 /** The values of each text column whose comment starts with `a | b | c`, by table and column. `""` is the empty text. */
 function parseColumnValues(schema) {

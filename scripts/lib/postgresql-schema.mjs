@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { inRepo } from "./paths.mjs";
 import { Trouble } from "./trouble.mjs";
 
-const clientFolder = inRepo("core", "db", "generated", "internal");
+const clientFolder = inRepo("core", "engine", "db", "generated", "internal");
 
 /** The schema for PostgreSQL, because Prisma can't read the provider from the environment. */
 export const toPostgresqlSchema = (schema) =>

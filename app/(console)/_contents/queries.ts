@@ -9,7 +9,7 @@ import type {
   RecordsPage,
   SearchInput,
   SearchPage,
-} from "#core/contents/contract.ts";
+} from "#core/inspect/contents/contract.ts";
 
 export const contentsSummaryQuery = (id: string) => ({
   ...apiQuery<ContentsSummary>("contents", apiPath`/snapshots/${id}/contents`, { every: false }),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { FoundKey } from "#core/changes/contract.ts";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { FoundKey } from "#core/inspect/changes/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { findsOf } from "./finds.ts";
 
 const dc = (datacenter: string) =>

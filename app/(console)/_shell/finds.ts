@@ -6,9 +6,9 @@ import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
 import { plainText } from "#app/_ui/table/arrange.ts";
-import type { FoundKey } from "#core/changes/contract.ts";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
-import { datacenterHref } from "#core/clusters/names.ts";
+import type { FoundKey } from "#core/inspect/changes/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { areas, settings } from "./areas.ts";
 
 /** A search result: a page to open, or an action to start. */

@@ -4,9 +4,9 @@ import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { StateIcon } from "#app/_ui/state-text.tsx";
-import { datacenterHref } from "#core/clusters/names.ts";
-import type { VerdictList } from "#core/datacenters/contract.ts";
-import { troubleListed } from "#core/datacenters/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import { troubleListed } from "#core/monitoring/datacenters/names.ts";
 import css from "./shell.module.css";
 
 type Line = { id: string; href: string; name: string; cluster: string; label: string };

@@ -6,8 +6,8 @@ import { useViewer } from "#app/_client/use-viewer.ts";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
 import { toast } from "#app/_ui/toast.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
-import { isMissing } from "#core/snapshots/names.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { isMissing } from "#core/backup/snapshots/names.ts";
 
 /**
  * Announces the end of running snapshots on every page, with a notification and for screen readers. Compares two

@@ -8,7 +8,7 @@ import { jobWords } from "#app/_ui/restores/job-words.ts";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 type Job = { href: string; text: string };
 

@@ -1,9 +1,9 @@
 import { keepPreviousData, useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { apiPagesQuery } from "#app/_client/api-query.ts";
-import type { FoundKeys } from "#core/changes/contract.ts";
-import { bestKeysFirst } from "#core/changes/names.ts";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { FoundKeys } from "#core/inspect/changes/contract.ts";
+import { bestKeysFirst } from "#core/inspect/changes/names.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { keySearchOf } from "./finds.ts";
 
 const limit = 5;

@@ -3,7 +3,7 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { requireViewer } from "#app/_server/session.ts";
-import { callbackPath } from "#core/access/contract.ts";
+import { callbackPath } from "#core/platform/access/contract.ts";
 import { type AccessTab, accessTabs } from "./_components/access-frame.tsx";
 import { UsersView } from "./_components/users-view.tsx";
 import { RolesMatrix } from "./_components/roles-matrix.tsx";

@@ -1,5 +1,5 @@
 import { actionQuery, apiQuery } from "#app/_client/api-query.ts";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { getSignInPolicy, listUsers } from "./actions.ts";
 
 export const usersQuery = actionQuery("people", "people.list", listUsers);

@@ -4,7 +4,7 @@ import type {
   DeliveryListInput,
   DeliveryPage,
   SilenceList,
-} from "#core/notifications/contract.ts";
+} from "#core/monitoring/alerts/contract.ts";
 
 const every = 15_000;
 

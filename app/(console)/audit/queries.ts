@@ -6,7 +6,7 @@ import type {
   AuditListInput,
   AuditPage,
   LastChainReport,
-} from "#core/audit/contract.ts";
+} from "#core/platform/audit/contract.ts";
 
 /** Only the newest page is refreshed, because older entries never change. */
 export function auditListQuery(input: AuditListInput) {

@@ -3,7 +3,7 @@
 import { action } from "#app/_server/action.ts";
 import { followedAction } from "#app/_server/followed-action.ts";
 import { readPageUrl } from "#app/_server/read-url.ts";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { pageQueries } from "./_lib/listed.ts";
 import { compareParams } from "./_lib/params.ts";
 import { comparisonQuery } from "./queries.ts";

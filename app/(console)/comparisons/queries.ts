@@ -8,8 +8,8 @@ import type {
   DifferencesPage,
   RecordDifference,
   ValueDifference,
-} from "#core/comparisons/contract.ts";
-import { selectionsMax } from "#core/recoveries/names.ts";
+} from "#core/inspect/comparisons/contract.ts";
+import { selectionsMax } from "#core/restore/partial/names.ts";
 
 const watchMs = 500;
 const keepMs = 5 * 60_000;

@@ -5,8 +5,8 @@ import type {
   CopyPage,
   DestinationList,
   KeepPreviewInput,
-} from "#core/copies/contract.ts";
-import type { Effect } from "#core/retention/contract.ts";
+} from "#core/backup/destinations/contract.ts";
+import type { Effect } from "#core/backup/retention/contract.ts";
 
 export const destinationsQuery = apiQuery<DestinationList>("copies", "/destinations");
 

@@ -6,7 +6,7 @@ import type {
   DrillPage,
   DrillRow,
   drillScheduleList,
-} from "#core/drills/contract.ts";
+} from "#core/restore/drills/contract.ts";
 
 type DrillScheduleList = ReturnType<(typeof drillScheduleList)["parse"]>;
 

@@ -1,4 +1,4 @@
-export { selectionsMax } from "#core/recoveries/names.ts";
+export { selectionsMax } from "#core/restore/partial/names.ts";
 export { PartialRestoreBar, PartialRestoreButton } from "./_components/later.tsx";
 export type { InView } from "./_components/partial-restore-bar.tsx";
 export { Tray } from "./_components/tray.tsx";

@@ -5,7 +5,7 @@ import type {
   PartialRestoreItemsPage,
   PartialRestoreListInput,
   PartialRestorePage,
-} from "#core/recoveries/contract.ts";
+} from "#core/restore/partial/contract.ts";
 import { isMoving } from "./_lib/partial-restore-words.ts";
 
 const busyMs = 1_000;

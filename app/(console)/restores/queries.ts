@@ -1,7 +1,7 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
-import type { Preflight, RestoreDetail } from "#core/restore/contract.ts";
+import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 
 const movingMs = 1_000;
 const waitingMs = 2_000;

@@ -6,7 +6,7 @@ import { IconChevronDown, IconServer } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { Optional } from "../optional.tsx";
 import popup from "../popup.module.css";
 import { Popup } from "../popup.tsx";

@@ -1,4 +1,4 @@
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { StateText } from "../state-text.tsx";
 
 /** `leader 10.0.3.11:8300`, or the reason why there is none. */

@@ -1,4 +1,4 @@
-import type { IdentityView } from "#core/restore/contract.ts";
+import type { IdentityView } from "#core/restore/full/contract.ts";
 import { formatCount } from "../format.ts";
 import { keyWords } from "../key-name.tsx";
 

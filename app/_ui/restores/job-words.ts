@@ -1,6 +1,6 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import type { RestoreRow } from "#core/restore/contract.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
 import { formatAge } from "../format.ts";
 
 /** `8 min left`; empty if unknown or nearly over. */

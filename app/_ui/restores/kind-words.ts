@@ -1,4 +1,4 @@
-import type { RecordKind } from "#core/archive/contract.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
 
 const parts: { readonly [kind in RecordKind]?: string } = {
   node: "nodes",

@@ -1,5 +1,5 @@
 import { Textarea } from "@mantine/core";
-import { reasonCharsMax, reasonCharsMin } from "#core/restore/names.ts";
+import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 
 export const missingReason = (reason: string): string | null =>
   reason.trim().length < reasonCharsMin ? "Enter a reason" : null;

@@ -1,4 +1,4 @@
-import type { RestoreRow, RestoreState } from "#core/restore/contract.ts";
+import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
 import { utcShort, utcTime } from "../format-time.ts";
 import { type Shown, type StateName, states } from "../states.ts";
 

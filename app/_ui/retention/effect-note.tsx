@@ -1,6 +1,6 @@
 import { formatBytes, formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
-import type { Effect } from "#core/retention/contract.ts";
+import type { Effect } from "#core/backup/retention/contract.ts";
 
 type Props = {
   effect: Effect;

@@ -1,5 +1,5 @@
 import { WholeNumber } from "#app/_ui/whole-number.tsx";
-import { leastDaysMax, type RuleName, ruleMax, ruleNames } from "#core/retention/names.ts";
+import { leastDaysMax, type RuleName, ruleMax, ruleNames } from "#core/backup/retention/names.ts";
 import css from "./rule-fields.module.css";
 import { ruleWords } from "./rule-words.ts";
 

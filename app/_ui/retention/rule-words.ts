@@ -1,4 +1,4 @@
-import type { RuleName } from "#core/retention/names.ts";
+import type { RuleName } from "#core/backup/retention/names.ts";
 
 export const ruleWords = {
   last: "Last",

@@ -1,5 +1,5 @@
 import type { ExplainedCode } from "#core/kernel/manual.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 
 const alert: Record<AlertView["condition"], string> = {
   "no-snapshot": "/manual/troubleshooting#no-recent-snapshot",

@@ -14,7 +14,7 @@ import {
   useClusterForm,
   useConnectionTest,
 } from "#app/(console)/clusters/index.ts";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 

@@ -10,8 +10,8 @@ import { Note } from "#app/_ui/note.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
 import { draftOf, ObjectiveField, toInput, updateCluster } from "#app/(console)/clusters/index.ts";
 import { minuteOfDay, saveSchedule } from "#app/(console)/schedules/index.ts";
-import type { ClusterView } from "#core/clusters/contract.ts";
-import { cronFor } from "#core/schedules/names.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { cronFor } from "#core/backup/schedules/names.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 

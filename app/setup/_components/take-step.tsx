@@ -8,7 +8,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { takeSnapshot } from "#app/(console)/snapshots/index.ts";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 

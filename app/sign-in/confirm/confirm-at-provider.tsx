@@ -6,7 +6,7 @@ import { useEffect } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { ConfirmationView } from "#core/access/contract.ts";
+import type { ConfirmationView } from "#core/platform/access/contract.ts";
 import { beginProviderAgain } from "../actions.ts";
 import { getConfirmation } from "./actions.ts";
 

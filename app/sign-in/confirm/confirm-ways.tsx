@@ -7,7 +7,7 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { fieldErrors, formError } from "#app/_client/field-errors.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { ConfirmationView, Proof } from "#core/access/contract.ts";
+import type { ConfirmationView, Proof } from "#core/platform/access/contract.ts";
 import { askForPasskey } from "../ask-for-passkey.ts";
 import { confirmIdentity } from "./actions.ts";
 import { ConfirmAtProvider } from "./confirm-at-provider.tsx";

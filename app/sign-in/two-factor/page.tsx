@@ -7,7 +7,7 @@ import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { TlsState } from "#app/_ui/tls-state.tsx";
 import { Providers } from "#app/providers.tsx";
-import { nextPath } from "#core/access/contract.ts";
+import { nextPath } from "#core/platform/access/contract.ts";
 import { TwoFactorStep } from "./two-factor-step.tsx";
 
 export const metadata: Metadata = { title: "Two-factor authentication" };

@@ -6,7 +6,7 @@ import { useHydrated } from "#app/_client/use-hydrated.ts";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import { AddPasskeyDialog, SetUpAppDialog } from "#app/(console)/account/index.ts";
-import type { ConfirmationView } from "#core/access/contract.ts";
+import type { ConfirmationView } from "#core/platform/access/contract.ts";
 import { ConfirmWays } from "../confirm/confirm-ways.tsx";
 import { leave } from "../leave.ts";
 

@@ -1,4 +1,4 @@
-import type { ChainReport } from "#core/audit/contract.ts";
+import type { ChainReport } from "#core/platform/audit/contract.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
 import { audit } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";

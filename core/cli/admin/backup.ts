@@ -12,8 +12,8 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import type { DriverConfig } from "#core/storage/contract.ts";
-import { configOfAddress } from "#core/storage/index.ts";
+import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import { configOfAddress } from "#core/engine/storage/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { chmodSync, cpSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compareIdentity } from "#core/archive/identity/index.ts";
+import { compareIdentity } from "#core/engine/archive/identity/index.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import { findConsul } from "#testing/consul-binary.mjs";

@@ -1,4 +1,4 @@
-import { evidenceInput } from "#core/evidence/contract.ts";
+import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";

@@ -1,4 +1,4 @@
-import { roles } from "#core/access/contract.ts";
+import { roles } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 

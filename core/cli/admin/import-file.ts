@@ -7,9 +7,9 @@ import {
   mayWrap,
   startBytes,
   unwrap,
-} from "#core/archive/index.ts";
+} from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Imported } from "#core/snapshots/index.ts";
+import type { Imported } from "#core/backup/snapshots/index.ts";
 import type { FileToImport } from "./files-to-import.ts";
 
 /** The result for one file, as printed by `--format json`. */

@@ -13,7 +13,7 @@ import {
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { writeTar } from "#testing/archive-writer.ts";
 import { archiveCases } from "#testing/broken-archives.ts";
 import { runInProcess } from "#testing/command-in-process.ts";

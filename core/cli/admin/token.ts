@@ -1,4 +1,4 @@
-import { lifeDaysMax, type TokenView } from "#core/tokens/contract.ts";
+import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "../arguments.ts";
 import { token as command } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";

@@ -1,4 +1,4 @@
-import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/access/names.ts";
+import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { user } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";

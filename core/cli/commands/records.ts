@@ -1,4 +1,4 @@
-import { roles, twoFactorScopes } from "#core/access/names.ts";
+import { roles, twoFactorScopes } from "#core/platform/access/names.ts";
 import { type Command, choice, dataFlags, exitCodesText, textOrJson, toggle, valued } from "./definition.ts";
 
 // The commands that work on Snapkeep's database, also while the server runs.

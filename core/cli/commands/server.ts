@@ -1,4 +1,4 @@
-import { snapshotStates } from "#core/snapshots/names.ts";
+import { snapshotStates } from "#core/backup/snapshots/names.ts";
 import { type Command, textOrJson, toggle, valued } from "./definition.ts";
 
 // The commands that ask the running server.

@@ -1,12 +1,12 @@
-import type { RestoreFacts } from "#core/archive/identity/index.ts";
-import type { Inspection } from "#core/archive/index.ts";
+import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import type { Inspection } from "#core/engine/archive/index.ts";
 import {
   describeLoadFaults,
   findUnknownRecords,
   hasDowngradeMode,
   judgeLoad,
   newestOf,
-} from "#core/archive/loadable/index.ts";
+} from "#core/engine/archive/loadable/index.ts";
 import { isEnterprise, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { someOf } from "#core/kernel/words.ts";

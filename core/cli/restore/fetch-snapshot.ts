@@ -1,6 +1,6 @@
 import { open, rm } from "node:fs/promises";
-import { type VerifyReport, verifyArchive } from "#core/archive/index.ts";
-import { createTransfer, explainSilence, fromFault } from "#core/consul/index.ts";
+import { type VerifyReport, verifyArchive } from "#core/engine/archive/index.ts";
+import { createTransfer, explainSilence, fromFault } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { RestoreTarget } from "./target.ts";
 

@@ -1,4 +1,4 @@
-import { verifyArchive } from "#core/archive/index.ts";
+import { verifyArchive } from "#core/engine/archive/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, someOf } from "#core/kernel/words.ts";
@@ -14,9 +14,9 @@ import {
   replacedWarning,
   staleText,
   type Where,
-} from "#core/new-servers/index.ts";
-import { unsyncedText } from "#core/new-servers/names.ts";
-import type { NextStep } from "#core/verdict/index.ts";
+} from "#core/restore/new-servers/index.ts";
+import { unsyncedText } from "#core/restore/new-servers/names.ts";
+import type { NextStep } from "#core/restore/verdict/index.ts";
 import type { ArchiveFile } from "../archive-file.ts";
 import type { RestoreOptions } from "./options.ts";
 

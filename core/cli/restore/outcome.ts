@@ -1,5 +1,5 @@
-import type { IdentityReport } from "#core/archive/identity/index.ts";
-import type { Outcome } from "#core/consul/index.ts";
+import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
+import type { Outcome } from "#core/engine/consul/index.ts";
 import { shellQuote } from "#core/kernel/words.ts";
 import {
   type Found,
@@ -10,7 +10,7 @@ import {
   type Unexamined,
   unexaminedText,
   type Verdict,
-} from "#core/verdict/index.ts";
+} from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { visible } from "../visible-text.ts";

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { compareIdentity } from "#core/archive/identity/index.ts";
+import { compareIdentity } from "#core/engine/archive/identity/index.ts";
 import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
 import {

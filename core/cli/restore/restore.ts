@@ -1,8 +1,8 @@
 import { writeSync } from "node:fs";
 import { Readable } from "node:stream";
-import { type RestoreFacts, readRestoreFacts } from "#core/archive/identity/index.ts";
-import { inspectArchive } from "#core/archive/index.ts";
-import { assertUnchanged, type Outcome, readClusterId, sendArchive } from "#core/consul/index.ts";
+import { type RestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
+import { inspectArchive } from "#core/engine/archive/index.ts";
+import { assertUnchanged, type Outcome, readClusterId, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
 import { type ArchiveFile, findArchive, unreadable } from "../archive-file.ts";

@@ -8,7 +8,7 @@ import {
   readPrimary,
   renewedConnectionFromEnv,
   tokenHelp,
-} from "#core/consul/index.ts";
+} from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { sentence } from "#core/kernel/sentence.ts";

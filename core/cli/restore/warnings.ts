@@ -1,7 +1,7 @@
-import type { RestoreFacts } from "#core/archive/identity/index.ts";
-import type { LoadFault } from "#core/archive/index.ts";
-import { describeLoadFaults, downgradeMode, judgeLoad } from "#core/archive/loadable/index.ts";
-import { vaultWarning } from "#core/consul/index.ts";
+import type { RestoreFacts } from "#core/engine/archive/identity/index.ts";
+import type { LoadFault } from "#core/engine/archive/index.ts";
+import { describeLoadFaults, downgradeMode, judgeLoad } from "#core/engine/archive/loadable/index.ts";
+import { vaultWarning } from "#core/engine/consul/index.ts";
 import { enterpriseFault } from "./crashes.ts";
 import type { RestoreTarget } from "./target.ts";
 

@@ -1,5 +1,5 @@
-import { readKeys, withNewIdentity } from "#core/copies/index.ts";
-import type { Tx } from "#core/db/index.ts";
+import { readKeys, withNewIdentity } from "#core/backup/destinations/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 

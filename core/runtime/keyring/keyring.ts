@@ -1,6 +1,6 @@
-import { markOf } from "#core/db/index.ts";
+import { markOf } from "#core/engine/db/index.ts";
 import { z } from "zod";
-import { type Database, readKeyMark, readSetting, writeKeyMark, writeSetting } from "#core/db/index.ts";
+import { type Database, readKeyMark, readSetting, writeKeyMark, writeSetting } from "#core/engine/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { createSecretBox, openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 

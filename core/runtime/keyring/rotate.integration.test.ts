@@ -10,8 +10,8 @@ import {
 import path from "node:path";
 import { Decrypter } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { readKeys } from "#core/copies/index.ts";
-import { lockInstance } from "#core/db/index.ts";
+import { readKeys } from "#core/backup/destinations/index.ts";
+import { lockInstance } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";

@@ -1,8 +1,8 @@
-import { markOf, markOfKey } from "#core/db/index.ts";
+import { markOf, markOfKey } from "#core/engine/db/index.ts";
 import path from "node:path";
-import { changeSignInKey } from "#core/access/index.ts";
-import { systemRequest, systemSubject } from "#core/audit/index.ts";
-import { type Database, readKeyMark } from "#core/db/index.ts";
+import { changeSignInKey } from "#core/platform/access/index.ts";
+import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
+import { type Database, readKeyMark } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -14,7 +14,7 @@ import { instanceKeyOf, newKey } from "../master-key.ts";
 import { createRecords } from "../records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
-import { prepareKeyFile, settleKeyFile } from "#core/db/index.ts";
+import { prepareKeyFile, settleKeyFile } from "#core/engine/db/index.ts";
 import {
   chainKeyOf,
   createKeyring,

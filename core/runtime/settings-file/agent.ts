@@ -1,6 +1,6 @@
-import { caOfFile, caOfFolder, readPem } from "#core/consul/index.ts";
+import { caOfFile, caOfFolder, readPem } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { noRules } from "#core/retention/names.ts";
+import { noRules } from "#core/backup/retention/names.ts";
 import {
   agentDestinations,
   isInUse,

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { z } from "zod";
-import type { ClusterService } from "#core/clusters/index.ts";
-import { type Database, readSetting, writeSetting } from "#core/db/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Keyring } from "../keyring/keyring.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { readSetting, type Tx, writeSetting } from "#core/db/index.ts";
+import { readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 
 const key = "settings-file-applied";
 

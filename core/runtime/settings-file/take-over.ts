@@ -1,6 +1,6 @@
-import { createDrivers } from "#core/copies/index.ts";
+import { createDrivers } from "#core/backup/destinations/index.ts";
 import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
-import { createSettingsReader, weakenings } from "#core/protection/index.ts";
+import { createSettingsReader, weakenings } from "#core/monitoring/protection/index.ts";
 import { allOrNone } from "../all-or-none.ts";
 import { createLocalPlans } from "../local-plans.ts";
 import { named } from "../named.ts";

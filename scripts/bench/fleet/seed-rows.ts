@@ -1,5 +1,5 @@
-import { Prisma } from "#core/db/generated/client.ts";
-import type { Database } from "#core/db/index.ts";
+import { Prisma } from "#core/engine/db/generated/client.ts";
+import type { Database } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 

@@ -1,4 +1,4 @@
-import type { Database } from "#core/db/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
 
 const pragmas = ["synchronous = OFF", "journal_mode = MEMORY", "cache_size = -500000", "threads = 2"];
 /** `replica` skips the checks of foreign keys. */

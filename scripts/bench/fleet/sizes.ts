@@ -1,4 +1,4 @@
-import type { Database } from "#core/db/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
 
 const tablesSql = {
   sqlite: `SELECT "tbl_name" AS "table", sum("pgsize") AS "bytes" FROM "sqlite_schema"

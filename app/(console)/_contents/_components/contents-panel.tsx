@@ -6,7 +6,7 @@ import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/for
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { ContentsSummary } from "#core/contents/contract.ts";
+import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";
 

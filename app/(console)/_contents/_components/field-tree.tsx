@@ -6,7 +6,7 @@ import { keyWords } from "#app/_ui/key-name.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { fromBase64, showUnseenInLine } from "#app/_ui/value-view-text.ts";
 import { VisibleText } from "#app/_ui/visible-text.tsx";
-import { virtualAddress } from "#core/archive/contract.ts";
+import { virtualAddress } from "#core/engine/archive/contract.ts";
 import { bytesOf, cutBytesOf, type Field, type Fields, isObject, isRedacted } from "./field-values.ts";
 import css from "./records.module.css";
 

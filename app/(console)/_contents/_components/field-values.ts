@@ -1,6 +1,6 @@
 import { fromBase64 } from "#app/_ui/value-view-text.ts";
-import { virtualAddress } from "#core/archive/contract.ts";
-import type { RecordRow, RedactedValue } from "#core/contents/contract.ts";
+import { virtualAddress } from "#core/engine/archive/contract.ts";
+import type { RecordRow, RedactedValue } from "#core/inspect/contents/contract.ts";
 
 export type Fields = RecordRow["fields"];
 export type Field = Fields[string];

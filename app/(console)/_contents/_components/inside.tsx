@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { whyNoArchive } from "#app/_client/snapshot-facts.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
 import { ContentsPanel } from "./contents-panel.tsx";

@@ -14,8 +14,8 @@ import { errorText } from "#app/_ui/error-panel.tsx";
 import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { KeyName } from "#app/_ui/key-name.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import type { KeyChild } from "#core/contents/contract.ts";
-import { namespaceWords } from "#core/contents/names.ts";
+import type { KeyChild } from "#core/inspect/contents/contract.ts";
+import { namespaceWords } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 

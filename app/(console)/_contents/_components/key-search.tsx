@@ -4,7 +4,7 @@ import { useCallback, useEffect } from "react";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { KeyEntry } from "#core/contents/contract.ts";
+import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { KeyTree } from "./key-tree.tsx";

@@ -1,4 +1,4 @@
-import type { RecordKind } from "#core/archive/contract.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
 
 /** The titles of the tables. Keys have their own browser. */
 export const kindWords: Record<Exclude<RecordKind, "kv">, string> = {

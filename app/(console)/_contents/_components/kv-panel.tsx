@@ -7,7 +7,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PatternField } from "#app/_ui/pattern-field.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { type InView, prefixOfPattern, PartialRestoreBar } from "#app/(console)/recoveries/index.ts";
-import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
+import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";

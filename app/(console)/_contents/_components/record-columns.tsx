@@ -3,8 +3,8 @@ import { formatDuration, formatNumber, unknownText } from "#app/_ui/format.ts";
 import { KeyName } from "#app/_ui/key-name.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import { portWords } from "#core/archive/contract.ts";
-import type { RecordRow } from "#core/contents/contract.ts";
+import { portWords } from "#core/engine/archive/contract.ts";
+import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { addressAt, type Fields, fieldAt, isObject, momentAt, namesAt, textAt } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 

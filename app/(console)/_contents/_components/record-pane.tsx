@@ -11,7 +11,7 @@ import { RevealedBar, RevealForm } from "#app/_ui/reveal-form.tsx";
 import { useReveal } from "#app/_ui/reveal-form-timer.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { isRestorable, PartialRestoreButton, recordChoice } from "#app/(console)/recoveries/index.ts";
-import type { RecordRow } from "#core/contents/contract.ts";
+import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
 import { FieldTree } from "./field-tree.tsx";
 import { textAt } from "./field-values.ts";

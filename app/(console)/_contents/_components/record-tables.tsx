@@ -9,7 +9,7 @@ import pageFill from "#app/_ui/page-fill.module.css";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PatternField } from "#app/_ui/pattern-field.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { RecordRow } from "#core/contents/contract.ts";
+import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { kindWords, type TableKind, tableKinds } from "./kinds.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { KeyChild } from "#core/contents/contract.ts";
+import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { type PageState, toTreeRows } from "./tree-rows.ts";
 
 const child = (path: string, isFolder = false): KeyChild => ({

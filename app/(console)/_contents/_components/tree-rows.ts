@@ -1,4 +1,4 @@
-import type { ChildrenPage, KeyChild, KeyEntry } from "#core/contents/contract.ts";
+import type { ChildrenPage, KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 
 /** A loaded page of a folder's children. */
 export type PageState = { data: ChildrenPage | undefined; error: Error | null; retry: () => void };

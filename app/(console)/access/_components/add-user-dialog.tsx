@@ -4,7 +4,7 @@ import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import type { OneTimePassword } from "#core/access/contract.ts";
+import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
 import { firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { PasswordShown } from "./password-shown.tsx";

@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { CliStrip, CliTabs } from "#app/_ui/cli-strip.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { backupCommands } from "../_lib/backup-script.ts";
 import type { Givable } from "../_lib/role-names.ts";
 import { curlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";

@@ -1,4 +1,4 @@
-import type { OneTimePassword } from "#core/access/contract.ts";
+import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { DoneFooter } from "./done-footer.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 

@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { SignInPolicy } from "#core/access/contract.ts";
-import { twoFactorScopes } from "#core/access/names.ts";
+import type { SignInPolicy } from "#core/platform/access/contract.ts";
+import { twoFactorScopes } from "#core/platform/access/names.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
 import { setSignInPolicy } from "../actions.ts";
 

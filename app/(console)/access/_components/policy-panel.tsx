@@ -9,7 +9,7 @@ import { Facts } from "#app/_ui/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { SignInPolicy } from "#core/access/contract.ts";
+import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";

@@ -2,7 +2,7 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { revokeToken } from "../actions.ts";
 
 type Props = { token: TokenView; opened: boolean; onClose: () => void };

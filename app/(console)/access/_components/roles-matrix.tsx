@@ -2,7 +2,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { Panel, PanelFooter } from "#app/_ui/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { permissionsOfRole, type Role, roles } from "#core/access/contract.ts";
+import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";
 import type { Grant, Permission } from "#core/kernel/permission.ts";
 import { permissionGroups } from "../_lib/permission-words.ts";
 import { roleWords } from "../_lib/role-names.ts";

@@ -7,7 +7,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Utc, useNow } from "#app/_ui/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { endsSoon, isOver } from "../_lib/token-words.ts";
 import { GrantList } from "./grant-list.tsx";
 

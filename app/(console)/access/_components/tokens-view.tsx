@@ -16,7 +16,7 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tip } from "#app/_ui/tip.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { Givable } from "../_lib/role-names.ts";
 import { isOver } from "../_lib/token-words.ts";
 import { tokensQuery } from "../queries.ts";

@@ -6,7 +6,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { UserView } from "#core/access/contract.ts";
+import type { UserView } from "#core/platform/access/contract.ts";
 import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/user-words.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";

@@ -14,7 +14,7 @@ import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tip } from "#app/_ui/tip.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { UserList, UserView } from "#core/access/contract.ts";
+import type { UserList, UserView } from "#core/platform/access/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { usersQuery } from "../queries.ts";
 import { AccessFrame } from "./access-frame.tsx";

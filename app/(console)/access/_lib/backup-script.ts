@@ -1,6 +1,6 @@
 import type { CliCommand } from "#app/_ui/cli-strip.tsx";
 import { shellQuote } from "#core/kernel/words.ts";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { ClusterScopes } from "./use-scopes.ts";
 
 /**

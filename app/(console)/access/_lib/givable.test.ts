@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { roles } from "#core/access/contract.ts";
+import { roles } from "#core/platform/access/contract.ts";
 import { givableBy } from "./givable.ts";
 
 const grant = (role: string, clusterId: string | null = null, datacenter: string | null = null) => ({

@@ -1,4 +1,4 @@
-import { isWithin, roles } from "#core/access/contract.ts";
+import { isWithin, roles } from "#core/platform/access/contract.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import type { Givable } from "./role-names.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { permissionsOfRole } from "#core/access/contract.ts";
+import { permissionsOfRole } from "#core/platform/access/contract.ts";
 import { permissionGroups } from "./permission-words.ts";
 
 it("explains every permission there is, once", () => {

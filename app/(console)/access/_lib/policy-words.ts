@@ -1,4 +1,4 @@
-import type { TwoFactorScope } from "#core/access/names.ts";
+import type { TwoFactorScope } from "#core/platform/access/names.ts";
 
 export const scopeWords: Record<TwoFactorScope, string> = {
   off: "Optional",

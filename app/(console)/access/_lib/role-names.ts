@@ -1,4 +1,4 @@
-import type { Role } from "#core/access/contract.ts";
+import type { Role } from "#core/platform/access/contract.ts";
 
 /** The roles in the order of the select field, without importing the contract. A new role must be added here, too. */
 export const roleWords = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { curlExample, endsSoon } from "./token-words.ts";
 
 const now = Date.parse("2026-07-23T00:00:00Z");

@@ -1,5 +1,5 @@
 import { shellQuote } from "#core/kernel/words.ts";
-import type { TokenView } from "#core/tokens/contract.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
 
 /** The lifetime of a new token in days. null: no expiry, which is never the default. */
 export const lives = [

@@ -1,5 +1,5 @@
 import { formatCount } from "#app/_ui/format.ts";
-import type { UserView } from "#core/access/contract.ts";
+import type { UserView } from "#core/platform/access/contract.ts";
 
 /** Actions on a user besides changing roles. */
 export type UserAction =

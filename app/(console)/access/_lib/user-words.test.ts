@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { UserView } from "#core/access/contract.ts";
+import type { UserView } from "#core/platform/access/contract.ts";
 import { isWeaklyGuarded, refusals, secondFactorWords, waysWords } from "./user-words.ts";
 
 const local = { password: true, code: false, passkeys: 0, provider: null };

@@ -1,4 +1,4 @@
-import type { UserView } from "#core/access/contract.ts";
+import type { UserView } from "#core/platform/access/contract.ts";
 
 /** A user's sign-in methods: `password`, `Okta`, `password, 2 passkeys`. */
 export function waysWords({ password, passkeys, provider }: UserView["ways"]): string {

@@ -7,7 +7,7 @@ import { Note } from "#app/_ui/note.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { AccountView } from "#core/access/contract.ts";
+import type { AccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
 const SetUpAppDialog = lazy(() =>

@@ -9,7 +9,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { AccountView, PasskeyView } from "#core/access/contract.ts";
+import type { AccountView, PasskeyView } from "#core/platform/access/contract.ts";
 import { passkeysQuery } from "../queries.ts";
 import css from "./account.module.css";
 

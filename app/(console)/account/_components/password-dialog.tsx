@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { formatCount } from "#app/_ui/format.ts";
 import { toast } from "#app/_ui/toast.ts";
-import { passwordCharsMin } from "#core/access/names.ts";
+import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
 
 const fields = ["currentPassword", "newPassword"] as const;

@@ -4,7 +4,7 @@ import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { AccountView } from "#core/access/contract.ts";
+import type { AccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
 const PasswordDialog = lazy(() =>

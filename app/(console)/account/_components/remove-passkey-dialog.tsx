@@ -1,6 +1,6 @@
 "use client";
 import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
-import type { PasskeyView } from "#core/access/contract.ts";
+import type { PasskeyView } from "#core/platform/access/contract.ts";
 import { removePasskey } from "../actions.ts";
 
 type Props = { passkey: PasskeyView; opened: boolean; onClose: () => void };

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import type { PasskeyView } from "#core/access/contract.ts";
+import type { PasskeyView } from "#core/platform/access/contract.ts";
 import { renamePasskey } from "../actions.ts";
 
 type Props = { passkey: PasskeyView; opened: boolean; onClose: () => void };

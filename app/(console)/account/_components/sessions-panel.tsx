@@ -13,7 +13,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { SessionView } from "#core/access/contract.ts";
+import type { SessionView } from "#core/platform/access/contract.ts";
 import { agentWords } from "../_lib/agent-words.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";

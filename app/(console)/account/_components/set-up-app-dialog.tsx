@@ -7,7 +7,7 @@ import { FormDialog } from "#app/_ui/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/action-form.tsx";
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { Stepper } from "#app/_ui/stepper.tsx";
-import type { TotpBegun } from "#core/access/contract.ts";
+import type { TotpBegun } from "#core/platform/access/contract.ts";
 import { beginTotp, confirmTotp } from "../actions.ts";
 import css from "./account.module.css";
 import { ConfirmPasswordStep } from "./confirm-password.tsx";

@@ -4,7 +4,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";
-import type { AccountView } from "#core/access/contract.ts";
+import type { AccountView } from "#core/platform/access/contract.ts";
 
 /** The user's name and roles, and where the roles come from. */
 export function WhoPanel({ account }: { account: AccountView }) {

@@ -1,5 +1,5 @@
 import type { PublicKeyCredentialCreationOptionsJSON } from "@simplewebauthn/browser";
-import type { FinishPasskeyInput } from "#core/access/contract.ts";
+import type { FinishPasskeyInput } from "#core/platform/access/contract.ts";
 
 /**
  * Lets the browser create a passkey. The library is loaded on its first use.

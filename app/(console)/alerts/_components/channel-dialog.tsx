@@ -6,14 +6,14 @@ import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Fold } from "#app/_ui/fold.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
-import { type ChannelKind, channelKinds, type Severity } from "#core/channels/names.ts";
+import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import type {
   ChannelList,
   ChannelView,
   ConditionName,
   SaveChannelInput,
-} from "#core/notifications/contract.ts";
-import { isChosen } from "#core/notifications/names.ts";
+} from "#core/monitoring/alerts/contract.ts";
+import { isChosen } from "#core/monitoring/alerts/names.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { saveChannel } from "../actions.ts";
 import css from "./alerts.module.css";

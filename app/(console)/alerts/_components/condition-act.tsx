@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import { openTake, showTakeProgress } from "#app/(console)/snapshots/index.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 
 type Props = { alert: Pick<AlertView, "action" | "clusterId" | "datacenter">; primary?: boolean };
 

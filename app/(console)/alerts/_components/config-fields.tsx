@@ -1,6 +1,6 @@
 "use client";
 import { PasswordInput, Select, TextInput } from "@mantine/core";
-import { type ChannelKind, channelFields, pagerdutyUrl } from "#core/channels/names.ts";
+import { type ChannelKind, channelFields, pagerdutyUrl } from "#core/monitoring/channels/names.ts";
 import { fieldWords } from "../_lib/channel-words.ts";
 import css from "./alerts.module.css";
 

@@ -6,7 +6,7 @@ import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Utc } from "#app/_ui/time.tsx";
-import type { DeliveryPage } from "#core/notifications/contract.ts";
+import type { DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { deliveryState } from "../_lib/channel-words.ts";
 import { deliveriesQuery } from "../queries.ts";
 

@@ -12,7 +12,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";

@@ -1,6 +1,6 @@
 "use client";
 import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
-import type { ChannelView } from "#core/notifications/contract.ts";
+import type { ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { removeChannel } from "../actions.ts";
 
 type Props = { channel: ChannelView; opened: boolean; onClose: () => void };

@@ -4,7 +4,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { ShortTimes } from "#app/_ui/short-times.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { AlertView } from "#core/notifications/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import css from "./alerts.module.css";
 
 /** The recently resolved alerts. */

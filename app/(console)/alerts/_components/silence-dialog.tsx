@@ -13,7 +13,7 @@ import { minuteMs } from "#core/kernel/durations.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { utcDayKey } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
-import { silenceLimits } from "#core/notifications/names.ts";
+import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,
   type NamedScope,

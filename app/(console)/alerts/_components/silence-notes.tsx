@@ -8,7 +8,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { covers, type Scope } from "#core/kernel/permission.ts";
-import type { SilenceView } from "#core/notifications/contract.ts";
+import type { SilenceView } from "#core/monitoring/alerts/contract.ts";
 import { endSilence } from "../actions.ts";
 import { silencesQuery } from "../queries.ts";
 

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { useAction } from "#app/_client/use-action.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { ChannelView, TryChannelInput } from "#core/notifications/contract.ts";
+import type { ChannelView, TryChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { testChannel, tryChannel } from "../actions.ts";
 
 type Props = {

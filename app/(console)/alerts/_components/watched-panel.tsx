@@ -9,8 +9,8 @@ import { stateSpec } from "#app/_ui/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import { worstFirst } from "#core/channels/names.ts";
-import type { ChannelList, ChannelView } from "#core/notifications/contract.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { hears, isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 

@@ -1,5 +1,5 @@
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
-import { commonScope } from "#core/notifications/names.ts";
+import { commonScope } from "#core/monitoring/alerts/names.ts";
 
 export type NamedScope = Scope & { clusterName: string };
 export type AlertRef = NamedScope & { id: string };

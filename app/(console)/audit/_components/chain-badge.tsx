@@ -5,7 +5,7 @@ import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { formatCount, formatDigest, formatNumber } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { BrokenEntry, ChainReport } from "#core/audit/contract.ts";
+import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
 
 type Props = { report: ChainReport | null; unchecked: number; checking: boolean };

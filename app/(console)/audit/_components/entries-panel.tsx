@@ -5,7 +5,7 @@ import { useRef } from "react";
 import { Empty } from "#app/_ui/empty.tsx";
 import { pageFill } from "#app/_ui/page-fill.ts";
 import { Panel } from "#app/_ui/panel.tsx";
-import type { AuditPage, AuditRow } from "#core/audit/contract.ts";
+import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";
 import { EntriesWaiting } from "./entries-waiting.tsx";

@@ -6,7 +6,7 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import { reportPeriod } from "#core/evidence/names.ts";
+import { reportPeriod } from "#core/monitoring/evidence/names.ts";
 import { filteredDays } from "../_lib/filtered-days.ts";
 import { parseTime } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";

@@ -9,7 +9,7 @@ import { ApiError } from "#app/_client/api.ts";
 import popup from "#app/_ui/popup.module.css";
 import { Popup } from "#app/_ui/popup.tsx";
 import { toast } from "#app/_ui/toast.ts";
-import type { ExportFormat } from "#core/audit/contract.ts";
+import type { ExportFormat } from "#core/platform/audit/contract.ts";
 import { exportEntries } from "../actions.ts";
 import type { AuditUrl } from "./use-audit-url.ts";
 

@@ -7,7 +7,7 @@ import bar from "#app/_ui/filter-bar.module.css";
 import { formatNumber } from "#app/_ui/format.ts";
 import { StateIcon } from "#app/_ui/state-text.tsx";
 import { states } from "#app/_ui/states.ts";
-import type { AuditPage } from "#core/audit/contract.ts";
+import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";

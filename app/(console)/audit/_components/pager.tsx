@@ -4,7 +4,7 @@ import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
 import { formatNumber } from "#app/_ui/format.ts";
 import { PanelFooter } from "#app/_ui/panel.tsx";
-import type { AuditPage } from "#core/audit/contract.ts";
+import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { newerPage, olderPage } from "../_lib/pages.ts";
 import type { PageCursor } from "./use-audit-url.ts";
 

@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import type { SentencePart } from "#core/audit/contract.ts";
+import type { SentencePart } from "#core/platform/audit/contract.ts";
 
 const classes = { name: "med", code: "mono" } as const;
 

@@ -1,5 +1,5 @@
 import { browserOf } from "#app/_ui/browser-of.ts";
-import type { AuditEntry } from "#core/audit/contract.ts";
+import type { AuditEntry } from "#core/platform/audit/contract.ts";
 
 const entryPointWords: Record<string, string> = {
   action: "web",

@@ -1,5 +1,5 @@
 import { utcDayKey } from "#app/_ui/format-time.ts";
-import type { AuditRow } from "#core/audit/contract.ts";
+import type { AuditRow } from "#core/platform/audit/contract.ts";
 
 export type AuditDay = { day: string; rows: AuditRow[] };
 

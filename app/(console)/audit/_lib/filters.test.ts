@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { auditListInput, auditOutcomes, exportInput } from "#core/audit/contract.ts";
+import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit/contract.ts";
 import {
   type AuditFilters,
   filterOutcomes,

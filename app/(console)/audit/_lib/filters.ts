@@ -1,6 +1,6 @@
 import { fieldParam, numberParam, oneOf, textParam } from "#app/_client/url-params.ts";
-import type { AuditListInput, AuditOutcome, ExportInput } from "#core/audit/contract.ts";
-import { actorKinds } from "#core/audit/names.ts";
+import type { AuditListInput, AuditOutcome, ExportInput } from "#core/platform/audit/contract.ts";
+import { actorKinds } from "#core/platform/audit/names.ts";
 import { parseTime } from "./time-range.ts";
 
 /** The outcomes in the filter, with the start of actions last. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { AuditPage, AuditRow } from "#core/audit/contract.ts";
+import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
 import { newerPage, olderPage, stepFrom } from "./pages.ts";
 

@@ -1,4 +1,4 @@
-import type { AuditPage } from "#core/audit/contract.ts";
+import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { rowsPerPage } from "./filters.ts";
 
 type Cursor = { before: string } | { newer: string } | null;

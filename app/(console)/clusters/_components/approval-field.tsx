@@ -1,6 +1,6 @@
 "use client";
 import { Switch } from "@mantine/core";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 
 type Policy = ClusterView["restoreApproval"];
 type Props = { value: Policy; onChange: (value: Policy) => void };

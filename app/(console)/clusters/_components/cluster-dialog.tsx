@@ -2,7 +2,7 @@
 import { FormDialog } from "#app/_ui/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/action-form.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
 import { ClusterFields } from "./cluster-fields.tsx";
 import { ConnectionTest } from "./connection-test.tsx";

@@ -1,4 +1,4 @@
-import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/clusters/contract.ts";
+import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 
 /** What to do with a stored secret. The server never returns it, so it can't be shown or edited. */
 export type SecretDraft = { act: "keep" } | { act: "replace"; value: string } | { act: "remove" };

@@ -3,7 +3,7 @@ import { Checkbox, Textarea, TextInput } from "@mantine/core";
 import { Fold } from "#app/_ui/fold.tsx";
 import { utcDate } from "#app/_ui/format-time.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import css from "./cluster-form.module.css";
 import { PemField } from "./pem-field.tsx";

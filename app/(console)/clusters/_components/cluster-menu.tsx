@@ -2,7 +2,7 @@
 import { IconPencil, IconPlugConnected, IconTrash } from "@tabler/icons-react";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu } from "#app/_ui/action-menu.tsx";
-import type { ClusterView, DatacenterHealth } from "#core/clusters/contract.ts";
+import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 export type ClusterAct =
   | { act: "edit" | "remove" | "test"; cluster: ClusterView }

@@ -8,7 +8,7 @@ import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import type { ClusterView, DatacenterHealth } from "#core/clusters/contract.ts";
+import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { type ClusterAct, ClusterMenu } from "./cluster-menu.tsx";
 
 type Act = (act: ClusterAct) => void;

@@ -6,7 +6,7 @@ import { formatDuration } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import type { ConnectionCheck, ConnectionReport } from "#core/clusters/contract.ts";
+import type { ConnectionCheck, ConnectionReport } from "#core/platform/clusters/contract.ts";
 import css from "./connection-test.module.css";
 
 type Props = {

@@ -1,7 +1,7 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { ActionForm } from "#app/_ui/action-form.tsx";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ObjectiveField } from "./objective-field.tsx";
 import { RemovalFields } from "./removal-fields.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";

@@ -1,6 +1,6 @@
 "use client";
 import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeCluster } from "../actions.ts";
 
 type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };

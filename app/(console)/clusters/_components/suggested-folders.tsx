@@ -4,7 +4,7 @@ import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/api-query.ts";
-import type { SuggestedFolders as Suggested } from "#core/changes/contract.ts";
+import type { SuggestedFolders as Suggested } from "#core/inspect/changes/contract.ts";
 import { countOf } from "#core/kernel/words.ts";
 
 type Props = {

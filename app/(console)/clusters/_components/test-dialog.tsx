@@ -1,7 +1,7 @@
 "use client";
 import { Modal } from "@mantine/core";
 import { useEffect } from "react";
-import type { ClusterView } from "#core/clusters/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { testInputOf } from "./cluster-draft.ts";
 import { ConnectionTest } from "./connection-test.tsx";
 import { useConnectionTest } from "./use-connection-test.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import type { ConnectionReport, TestConnectionInput } from "#core/clusters/contract.ts";
+import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 
 export type ConnectionTesting = {

@@ -4,7 +4,7 @@ import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import type { DifferenceRow } from "#core/comparisons/contract.ts";
+import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import type { Change } from "../_lib/rows.ts";
 import { ChangeSign } from "./change-sign.tsx";
 import classes from "./reader.module.css";

@@ -7,7 +7,7 @@ import { ErrorPanel } from "#app/_ui/error-panel.tsx";
 import { LazyContent } from "#app/_ui/lazy.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import { CompareHead } from "./compare-head.tsx";
 import { FailedPanel } from "./failed-panel.tsx";

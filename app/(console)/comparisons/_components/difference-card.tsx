@@ -7,7 +7,7 @@ import { Note } from "#app/_ui/note.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/text-diff.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Chosen } from "../_lib/rows.ts";
 import { CardHead, MetaLine, ofRow } from "./card-head.tsx";
 import { KeyDifference } from "./key-difference.tsx";

@@ -7,7 +7,7 @@ import { useWindow } from "#app/_client/use-window.ts";
 import { formatNumber } from "#app/_ui/format.ts";
 import { keyWords } from "#app/_ui/key-name.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import type { DifferenceRow } from "#core/comparisons/contract.ts";
+import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { type ListItem, rowKey, sizeWords } from "../_lib/rows.ts";
 import { ChangeSign } from "./change-sign.tsx";
 import classes from "./differences.module.css";

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
 import { Link } from "#app/_ui/link.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 
 type Props = { comparison: Comparison; isLive: boolean; onAgain: () => void };
 

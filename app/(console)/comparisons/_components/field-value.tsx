@@ -1,8 +1,8 @@
 import { formatBytes, formatDigest } from "#app/_ui/format.ts";
 import { fromBase64, showUnseenInLine } from "#app/_ui/value-view-text.ts";
-import { virtualAddress } from "#core/archive/contract.ts";
-import type { FieldDifference } from "#core/comparisons/contract.ts";
-import type { RedactedValue } from "#core/contents/contract.ts";
+import { virtualAddress } from "#core/engine/archive/contract.ts";
+import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
+import type { RedactedValue } from "#core/inspect/contents/contract.ts";
 
 type Value = NonNullable<FieldDifference["before"]> | null;
 

@@ -5,7 +5,7 @@ import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { KindDifference } from "#core/comparisons/contract.ts";
+import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { byConsulWords, differing, hiddenChurn, kindSuffix } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import classes from "./kinds-panel.module.css";

@@ -6,7 +6,7 @@ import { Empty } from "#app/_ui/empty.tsx";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel } from "#app/_ui/panel.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { hiddenChurn } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";
 import type { ChangeParams } from "../_lib/params.ts";

@@ -13,7 +13,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Ago, useNow } from "#app/_ui/time.tsx";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { live } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
 import { othersQuery } from "../queries.ts";

@@ -1,7 +1,7 @@
 "use client";
 
 import { Drawer } from "@mantine/core";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Chosen } from "../_lib/rows.ts";
 import { DifferenceCard } from "./difference-card.tsx";
 import classes from "./reader.module.css";

@@ -5,7 +5,7 @@ import { useStored } from "#app/_client/use-stored.ts";
 import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/text-diff.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Chosen } from "../_lib/rows.ts";
 import { DifferenceCard } from "./difference-card.tsx";
 import classes from "./reader.module.css";

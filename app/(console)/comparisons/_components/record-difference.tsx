@@ -7,7 +7,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatCount } from "#app/_ui/format.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { showUnseen } from "#app/_ui/value-view-text.ts";
-import type { FieldDifference } from "#core/comparisons/contract.ts";
+import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import { toLeaves } from "../_lib/fields.ts";
 import type { Kind } from "../_lib/kinds.ts";
 import type { Change } from "../_lib/rows.ts";

@@ -14,8 +14,8 @@ import {
   recordChoice,
   selectionsMax,
 } from "#app/(console)/recoveries/index.ts";
-import type { Comparison, DifferenceRow, KindDifference } from "#core/comparisons/contract.ts";
-import { isAclKind } from "#core/recoveries/names.ts";
+import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
+import { isAclKind } from "#core/restore/partial/names.ts";
 import { removedQuery } from "../queries.ts";
 
 /**

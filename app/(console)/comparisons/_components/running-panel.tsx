@@ -5,7 +5,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { type Phase, Phases, ProgressBar } from "#app/_ui/phases.tsx";
 import { RemoteArchiveNote } from "#app/_ui/remote-archive-note.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { Comparison } from "#core/comparisons/contract.ts";
+import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import classes from "./compare.module.css";
 
 /** The current step and its progress. The comparison continues if the user leaves the page. */

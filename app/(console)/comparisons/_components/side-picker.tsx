@@ -13,7 +13,7 @@ import { StateIcon } from "#app/_ui/state-text.tsx";
 import { snapshotState, stateSpec } from "#app/_ui/states.ts";
 import { useNow } from "#app/_ui/time.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { live as liveChoice } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName, toSide } from "../_lib/side-words.ts";
 import classes from "./side-picker.module.css";

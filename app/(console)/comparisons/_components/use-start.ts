@@ -4,7 +4,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
-import type { StartInput } from "#core/comparisons/contract.ts";
+import type { StartInput } from "#core/inspect/comparisons/contract.ts";
 import { startComparison } from "../actions.ts";
 
 type Asked = { pair: string; input: StartInput };

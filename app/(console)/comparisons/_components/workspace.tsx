@@ -7,7 +7,7 @@ import { LazyContent } from "#app/_ui/lazy.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tray } from "#app/(console)/recoveries/index.ts";
-import type { Comparison, DifferenceRow, KindDifference } from "#core/comparisons/contract.ts";
+import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { chosenKind, isHidden, listQuery } from "../_lib/listed.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";
 import { type Chosen, rowKey } from "../_lib/rows.ts";

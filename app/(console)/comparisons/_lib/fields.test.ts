@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { FieldDifference } from "#core/comparisons/contract.ts";
+import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import { toLeaves } from "./fields.ts";
 
 it("splits a record into its values and skips empty ones", () => {

@@ -1,4 +1,4 @@
-import type { FieldDifference } from "#core/comparisons/contract.ts";
+import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 
 type Value = NonNullable<FieldDifference["before"]> | null;
 type Map = { [name: string]: Value };

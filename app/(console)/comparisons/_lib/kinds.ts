@@ -1,6 +1,6 @@
 import { formatNumber } from "#app/_ui/format.ts";
-import { kindWords } from "#core/archive/names.ts";
-import type { KindDifference } from "#core/comparisons/contract.ts";
+import { kindWords } from "#core/engine/archive/names.ts";
+import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 
 export type Kind = KindDifference["kind"];
 

@@ -1,5 +1,5 @@
 import { snapshotListQuery } from "#app/_client/snapshot-queries.ts";
-import type { Comparison, KindDifference } from "#core/comparisons/contract.ts";
+import type { Comparison, KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { differencesQuery } from "../queries.ts";
 import { differing, isListed, isOftenChurn } from "./kinds.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { DifferenceRow } from "#core/comparisons/contract.ts";
+import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { bytesWords, folderOf, sizeWords, toItems } from "./rows.ts";
 
 function key(label: string, over: Partial<DifferenceRow> = {}): DifferenceRow {

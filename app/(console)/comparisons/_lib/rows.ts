@@ -1,5 +1,5 @@
 import { formatBytes } from "#app/_ui/format.ts";
-import type { DifferenceRow } from "#core/comparisons/contract.ts";
+import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import type { Kind } from "./kinds.ts";
 
 /** The difference shown on the right. `row` is null if it is known only from the link. */

@@ -2,8 +2,8 @@ import { formatAge, formatBytes, formatBytesChange, formatChange } from "#app/_u
 import { utcShort, utcTime } from "#app/_ui/format-time.ts";
 import { datacenterOf, sourceWords } from "#app/_ui/snapshot-name.ts";
 import { snapshotState } from "#app/_ui/states.ts";
-import type { ComparisonSide } from "#core/comparisons/contract.ts";
-import type { SnapshotDetail, SnapshotRow } from "#core/snapshots/contract.ts";
+import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
+import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type Side = ComparisonSide;
 

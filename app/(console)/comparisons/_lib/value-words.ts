@@ -1,6 +1,6 @@
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
-import type { ValueDifference } from "#core/comparisons/contract.ts";
-import type { KeyEntry, KeyValue } from "#core/contents/contract.ts";
+import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
+import type { KeyEntry, KeyValue } from "#core/inspect/contents/contract.ts";
 import type { Change } from "./rows.ts";
 
 type Values = Pick<ValueDifference, "before" | "after" | "text" | "without">;

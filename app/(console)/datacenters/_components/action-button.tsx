@@ -10,7 +10,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { toast } from "#app/_ui/toast.ts";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
-import type { DatacenterAction } from "#core/datacenters/contract.ts";
+import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { usePlan } from "../_lib/use-plan.ts";
 import css from "./verdict.module.css";

@@ -8,7 +8,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Ago } from "#app/_ui/time.tsx";
 import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";
-import type { RestoreRow } from "#core/restore/contract.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** Everything that waits for this user's approval. */
 export function Approvals() {

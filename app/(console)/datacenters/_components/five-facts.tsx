@@ -13,7 +13,7 @@ import { Panel } from "#app/_ui/panel.tsx";
 import { StateIcon } from "#app/_ui/state-text.tsx";
 import { Ago } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { DatacenterRow, Fact } from "#core/datacenters/contract.ts";
+import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { stateOfFact } from "../_lib/tones.ts";
 import { markNeeded, runDrill } from "../actions.ts";

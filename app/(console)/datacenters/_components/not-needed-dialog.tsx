@@ -4,8 +4,8 @@ import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import type { DatacenterRow, Fact } from "#core/datacenters/contract.ts";
-import { factLabels } from "#core/protection/names.ts";
+import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
+import { factLabels } from "#core/monitoring/protection/names.ts";
 import { markNotNeeded } from "../actions.ts";
 
 type Props = { fact: Fact; row: DatacenterRow; opened: boolean; onClose: () => void };

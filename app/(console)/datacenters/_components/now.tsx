@@ -6,7 +6,7 @@ import { KeyName } from "#app/_ui/key-name.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { LiveState, ServerState, Timeline } from "#core/datacenters/contract.ts";
+import type { LiveState, ServerState, Timeline } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
 function Row({ children }: { children: ReactNode }) {

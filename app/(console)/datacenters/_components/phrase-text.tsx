@@ -1,5 +1,5 @@
 import { KeyName } from "#app/_ui/key-name.tsx";
-import type { Phrase } from "#core/datacenters/contract.ts";
+import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
 /** A text from the server, with the names of keys and records as code. */
 export function PhraseText({ phrase }: { phrase: Phrase }) {

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { formatNumber } from "#app/_ui/format.ts";
 import { KeyName } from "#app/_ui/key-name.tsx";
 import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
-import type { PickGroup } from "#core/datacenters/contract.ts";
+import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./picked.module.css";
 

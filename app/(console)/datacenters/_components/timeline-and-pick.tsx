@@ -4,7 +4,7 @@ import { useInfiniteQuery } from "@tanstack/react-query";
 import { useRef } from "react";
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import type { DatacenterPage } from "#core/datacenters/contract.ts";
+import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { pickedIdOf } from "../_lib/picked-id.ts";
 import { timelineQuery } from "../queries.ts";

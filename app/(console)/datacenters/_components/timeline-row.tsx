@@ -21,7 +21,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
-import type { TimelineRow } from "#core/datacenters/contract.ts";
+import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";

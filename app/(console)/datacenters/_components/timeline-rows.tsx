@@ -6,7 +6,7 @@ import { Fragment, useState } from "react";
 import { errorText } from "#app/_ui/error-panel.tsx";
 import { utcDay, utcDayKey } from "#app/_ui/format-time.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { TimelineRow } from "#core/datacenters/contract.ts";
+import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./timeline.module.css";

@@ -8,7 +8,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { formatCount } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { DatacenterPage, Timeline as TimelinePage } from "#core/datacenters/contract.ts";
+import type { DatacenterPage, Timeline as TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { looks } from "./action-button.tsx";
 import { FindKey } from "./find-key.tsx";
 import { KeyNow, Now } from "./now.tsx";

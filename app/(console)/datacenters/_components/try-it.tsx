@@ -5,7 +5,7 @@ import { useStored } from "#app/_client/use-stored.ts";
 import { CliStrip } from "#app/_ui/cli-strip.tsx";
 import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { datacenterHref } from "#core/clusters/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import css from "./try-it.module.css";
 

@@ -1,4 +1,4 @@
-import type { VerdictList } from "#core/datacenters/contract.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 
 /** The datacenter whose page is the overview, because there is no other one and no cluster that never responded. */

@@ -1,5 +1,5 @@
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
-import type { DatacenterPage, Timeline } from "#core/datacenters/contract.ts";
+import type { DatacenterPage, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 /**
  * The snapshot beside the timeline: the user's choice, the last one with the searched key, or the server's choice. null

@@ -1,5 +1,5 @@
 import type { StateName, Tone } from "#app/_ui/states.ts";
-import type { Fact, Tone as VerdictTone } from "#core/datacenters/contract.ts";
+import type { Fact, Tone as VerdictTone } from "#core/monitoring/datacenters/contract.ts";
 
 export const toneOf: Record<VerdictTone, Tone> = {
   good: "good",

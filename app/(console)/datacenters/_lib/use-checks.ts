@@ -2,8 +2,8 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { backgroundHeader } from "#core/access/names.ts";
-import type { DatacenterPage } from "#core/datacenters/contract.ts";
+import { backgroundHeader } from "#core/platform/access/names.ts";
+import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { pageQuery } from "../queries.ts";
 

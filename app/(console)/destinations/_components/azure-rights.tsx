@@ -1,4 +1,4 @@
-import { azureRights } from "#core/storage/names.ts";
+import { azureRights } from "#core/engine/storage/names.ts";
 import { NeededRights } from "./key-policy.tsx";
 
 const yearMs = 365 * 86_400_000;

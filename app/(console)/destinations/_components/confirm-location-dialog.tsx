@@ -1,7 +1,7 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { confirmDestination } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };

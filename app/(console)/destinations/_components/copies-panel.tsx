@@ -10,7 +10,7 @@ import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Utc } from "#app/_ui/time.tsx";
-import type { CopyPage } from "#core/copies/contract.ts";
+import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";
 import { bringBack } from "../actions.ts";
 import { LockWords } from "./lock-words.tsx";

@@ -6,7 +6,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { Coverage } from "#core/copies/contract.ts";
+import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";

@@ -6,7 +6,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { chooseDatabase } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import css from "./destinations.module.css";

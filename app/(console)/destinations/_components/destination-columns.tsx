@@ -5,7 +5,7 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { formatBytes, formatCount, formatNumber, unknownText } from "#app/_ui/format.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import css from "./destinations.module.css";

@@ -2,7 +2,7 @@
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { Enable } from "./encrypt-dialog.tsx";
 
 const DestinationDialog = lazy(() =>

@@ -12,7 +12,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, type Host, isHost } from "./destination-columns.tsx";
 import type { Act, Asked } from "./destination-dialogs.tsx";

@@ -9,7 +9,7 @@ import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { saveFile } from "#app/_ui/save-file.ts";
 import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 
 export type Enable = () => Promise<ActionResult<{ id: string }>>;

@@ -1,5 +1,5 @@
 import { PasswordInput, TextInput } from "@mantine/core";
-import type { DestinationKind } from "#core/storage/names.ts";
+import type { DestinationKind } from "#core/engine/storage/names.ts";
 import css from "./destinations.module.css";
 
 type Field = { name: string; label: string; placeholder?: string; secret?: true; rare?: true };

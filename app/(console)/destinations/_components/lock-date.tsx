@@ -4,8 +4,8 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { utcDay } from "#app/_ui/format-time.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import { firstLock } from "#core/copies/names.ts";
-import type { KeepRules, RetentionList } from "#core/retention/contract.ts";
+import { firstLock } from "#core/backup/destinations/names.ts";
+import type { KeepRules, RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../../schedules/index.ts";
 
 type Props = {

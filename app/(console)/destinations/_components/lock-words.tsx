@@ -1,5 +1,5 @@
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { CopyPage } from "#core/copies/contract.ts";
+import type { CopyPage } from "#core/backup/destinations/contract.ts";
 
 type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal"> };
 

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
-import type { HostLoss } from "#core/copies/contract.ts";
+import type { HostLoss } from "#core/backup/destinations/contract.ts";
 import { retryCopies } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { Asked } from "./destination-dialogs.tsx";

@@ -7,7 +7,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { Coverage } from "#core/copies/contract.ts";
+import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 

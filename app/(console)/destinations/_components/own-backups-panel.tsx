@@ -7,7 +7,7 @@ import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import type { Dialog } from "#app/_ui/use-dialog.ts";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { Asked } from "./destination-dialogs.tsx";
 import css from "./destinations.module.css";

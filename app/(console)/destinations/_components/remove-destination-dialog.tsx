@@ -1,6 +1,6 @@
 "use client";
 import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
-import type { Destination } from "#core/copies/contract.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
 import { removeDestination } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };

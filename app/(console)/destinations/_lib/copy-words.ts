@@ -1,6 +1,6 @@
 import type { Shown, StateName } from "#app/_ui/states.ts";
 import { states } from "#app/_ui/states.ts";
-import type { ListedCopyState, LostWith } from "#core/copies/names.ts";
+import type { ListedCopyState, LostWith } from "#core/backup/destinations/names.ts";
 
 const stateNames = {
   waiting: ["todo", "Waiting"],

@@ -17,7 +17,7 @@ import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { states } from "#app/_ui/states.ts";
 import { Utc } from "#app/_ui/time.tsx";
-import type { DrillRow } from "#core/drills/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillMeaning, drillState, drillVerdict, versionWords } from "../_lib/drill-words.ts";
 import { drillQuery } from "../queries.ts";
 import { DrillProgress } from "./drill-progress.tsx";

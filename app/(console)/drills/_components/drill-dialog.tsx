@@ -8,8 +8,8 @@ import { Note } from "#app/_ui/note.tsx";
 import { exactName } from "#app/_ui/snapshot-name.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { DrillAbility } from "#core/drills/contract.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { DrillAbility } from "#core/restore/drills/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { startDrill } from "../actions.ts";
 import { drillAbilityQuery } from "../queries.ts";
 

@@ -15,7 +15,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillListQuery, drillsOf } from "../queries.ts";
 import { DrillProgress } from "./drill-progress.tsx";
 import classes from "./drills.module.css";

@@ -2,7 +2,7 @@
 
 import { lazy } from "react";
 import { LazyContent } from "#app/_ui/lazy.tsx";
-import type { DrillRow } from "#core/drills/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
 
 const DrillSteps = lazy(() => import("./drill-steps.tsx").then((module) => ({ default: module.DrillSteps })));
 

@@ -5,8 +5,8 @@ import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { DrillRow } from "#core/drills/contract.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMeaning, drillState, drillVerdict, proofWords, versionWords } from "../_lib/drill-words.ts";
 import classes from "./drills.module.css";
 

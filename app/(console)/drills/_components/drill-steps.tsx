@@ -6,7 +6,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Phases } from "#app/_ui/phases.tsx";
 import { Ago } from "#app/_ui/time.tsx";
-import type { DrillRow } from "#core/drills/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillPhases, drillPhaseWords } from "../_lib/drill-words.ts";
 import { cancelDrill } from "../actions.ts";
 

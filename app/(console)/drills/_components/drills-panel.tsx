@@ -6,7 +6,7 @@ import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import type { DrillPage, DrillRow } from "#core/drills/contract.ts";
+import type { DrillPage, DrillRow } from "#core/restore/drills/contract.ts";
 import { drillPhaseWords, drillState } from "../_lib/drill-words.ts";
 
 type Props = { page: DrillPage; cursor: string | null; onCursor: (cursor: string | null) => void };

@@ -5,7 +5,7 @@ import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { DrillReport } from "#core/drills/contract.ts";
+import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 
 type Counts = Pick<

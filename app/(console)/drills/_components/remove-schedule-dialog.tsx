@@ -1,7 +1,7 @@
 "use client";
 
 import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
-import type { DrillSchedule } from "#core/drills/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";
 
 type Props = { schedule: DrillSchedule; opened: boolean; onClose: () => void };

@@ -6,7 +6,7 @@ import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { DrillSchedule } from "#core/drills/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";
 

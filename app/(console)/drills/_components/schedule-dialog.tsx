@@ -10,7 +10,7 @@ import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
-import type { DrillSchedule } from "#core/drills/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { saveDrillSchedule } from "../actions.ts";
 
 type Props = {

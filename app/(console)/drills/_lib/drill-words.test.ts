@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drillPhases as allPhases, type DrillReport, drillStates } from "#core/drills/contract.ts";
+import { drillPhases as allPhases, type DrillReport, drillStates } from "#core/restore/drills/contract.ts";
 import {
   drillMeaning,
   drillPhases,

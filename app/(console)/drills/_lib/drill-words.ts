@@ -2,7 +2,7 @@ import { formatCount, formatDuration, formatNumber } from "#app/_ui/format.ts";
 import type { Phase } from "#app/_ui/phases.tsx";
 import type { Shown } from "#app/_ui/states.ts";
 import { type StateName, states } from "#app/_ui/states.ts";
-import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/drills/contract.ts";
+import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {
   running: ["running", "Running"],

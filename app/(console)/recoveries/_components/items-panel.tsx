@@ -12,7 +12,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import type { PartialRestore, PartialRestoreItem } from "#core/recoveries/contract.ts";
+import type { PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import {
   actionWords,
   type Filter,

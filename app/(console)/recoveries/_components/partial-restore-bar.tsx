@@ -2,7 +2,7 @@
 
 import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { KeyName, keyWords } from "#app/_ui/key-name.tsx";
-import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
+import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 import { type Choice, folderChoice, keyChoice, prefixChoice } from "../_lib/choices.ts";
 import { PartialRestoreButton } from "./partial-restore-button.tsx";
 import classes from "./tray.module.css";

@@ -13,7 +13,7 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { StaleBanner } from "#app/_ui/stale-banner.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { OnePartialRestore, PartialRestoreState } from "#core/recoveries/contract.ts";
+import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";

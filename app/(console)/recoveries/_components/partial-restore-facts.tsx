@@ -5,7 +5,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
-import type { PartialRestore } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { keyTextOf, selectionWords } from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";
 

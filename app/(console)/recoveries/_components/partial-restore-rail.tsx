@@ -13,8 +13,8 @@ import { OwnToken } from "#app/_ui/own-token.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import type { OnePartialRestore } from "#core/recoveries/contract.ts";
-import { reasonCharsMax, reasonCharsMin } from "#core/restore/names.ts";
+import type { OnePartialRestore } from "#core/restore/partial/contract.ts";
+import { reasonCharsMax, reasonCharsMin } from "#core/restore/full/names.ts";
 import { partialRestoreSentence } from "../_lib/partial-restore-words.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 

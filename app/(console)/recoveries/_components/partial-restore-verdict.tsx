@@ -7,7 +7,7 @@ import { ProgressBar } from "#app/_ui/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { states } from "#app/_ui/states.ts";
 import { checkHref } from "#core/kernel/manual.ts";
-import type { PartialRestore } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";
 

@@ -4,7 +4,7 @@ import { datacenterColumn, startColumn, stateColumn } from "#app/_ui/lists/job-c
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import type { PartialRestore, PartialRestorePage } from "#core/recoveries/contract.ts";
+import type { PartialRestore, PartialRestorePage } from "#core/restore/partial/contract.ts";
 import { keyTextOf, partialRestoreState, partialRestoreVerdict, selectionWords } from "../_lib/partial-restore-words.ts";
 
 /** `checkout/… and 2 more` */

@@ -5,7 +5,7 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { OwnToken } from "#app/_ui/own-token.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import type { PartialRestore } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { undoSentence } from "../_lib/partial-restore-words.ts";
 import { undoPartialRestore } from "../actions.ts";
 

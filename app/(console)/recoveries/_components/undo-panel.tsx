@@ -9,7 +9,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { PartialRestore } from "#core/recoveries/contract.ts";
+import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { countOf } from "../_lib/partial-restore-words.ts";
 
 const UndoDialog = lazy(() => import("./undo-dialog.tsx").then((module) => ({ default: module.UndoDialog })));

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
-import { selectionsMax as mostOfContract } from "#core/recoveries/contract.ts";
-import { selectionsMax } from "#core/recoveries/names.ts";
+import { selectionsMax as mostOfContract } from "#core/restore/partial/contract.ts";
+import { selectionsMax } from "#core/restore/partial/names.ts";
 import { folderChoice, keyChoice, prefixChoice, prefixOfPattern, recordChoice } from "./choices.ts";
 import { choose, chosenOf, clearChosen, unchoose } from "./chosen-store.ts";
 

@@ -1,6 +1,6 @@
-import type { KeyChild, KeyEntry } from "#core/contents/contract.ts";
-import { isOneOfSeveral } from "#core/contents/names.ts";
-import type { RestorableKind } from "#core/recoveries/contract.ts";
+import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
+import { isOneOfSeveral } from "#core/inspect/contents/names.ts";
+import type { RestorableKind } from "#core/restore/partial/contract.ts";
 import type { Chosen } from "./chosen-store.ts";
 import { kindWords } from "./restorable.ts";
 

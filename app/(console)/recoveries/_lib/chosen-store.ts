@@ -1,6 +1,6 @@
 import { createStore } from "#app/_client/store.ts";
-import type { Selection } from "#core/recoveries/contract.ts";
-import { selectionsMax } from "#core/recoveries/names.ts";
+import type { Selection } from "#core/restore/partial/contract.ts";
+import { selectionsMax } from "#core/restore/partial/names.ts";
 
 /** An item selected in a snapshot, with its description. */
 export type Chosen = { id: string; selection: Selection; words: string };

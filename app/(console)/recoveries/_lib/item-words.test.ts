@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type PartialRestoreItem, partialRestoreActions, partialRestoreResults } from "#core/recoveries/contract.ts";
+import { type PartialRestoreItem, partialRestoreActions, partialRestoreResults } from "#core/restore/partial/contract.ts";
 import { filtersOf, isShow, partsWords, sizeWords } from "./item-words.ts";
 
 const item: PartialRestoreItem = {

@@ -1,6 +1,6 @@
 import { formatBytes } from "#app/_ui/format.ts";
 import type { StateName } from "#app/_ui/states.ts";
-import type { PartialRestoreCounts, PartialRestoreItem } from "#core/recoveries/contract.ts";
+import type { PartialRestoreCounts, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 
 type Action = PartialRestoreItem["action"];
 type Result = NonNullable<PartialRestoreItem["result"]>;

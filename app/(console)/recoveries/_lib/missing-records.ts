@@ -1,4 +1,4 @@
-import type { RestorableKind } from "#core/recoveries/contract.ts";
+import type { RestorableKind } from "#core/restore/partial/contract.ts";
 import type { Chosen } from "./chosen-store.ts";
 import { kindWords } from "./restorable.ts";
 

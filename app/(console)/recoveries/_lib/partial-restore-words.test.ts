@@ -5,7 +5,7 @@ import {
   type PartialRestoreCounts,
   partialRestoreStates,
   type Selection,
-} from "#core/recoveries/contract.ts";
+} from "#core/restore/partial/contract.ts";
 import { isRestorable } from "./restorable.ts";
 import {
   isMoving,

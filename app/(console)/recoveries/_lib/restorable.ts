@@ -1,4 +1,4 @@
-import type { consulsOwn, RestorableKind } from "#core/recoveries/contract.ts";
+import type { consulsOwn, RestorableKind } from "#core/restore/partial/contract.ts";
 
 export const kindWords = {
   "prepared-query": "Prepared query",

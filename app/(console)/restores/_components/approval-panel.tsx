@@ -18,7 +18,7 @@ import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { approveRestore } from "../actions.ts";
 
 const DeclineDialog = lazy(() =>

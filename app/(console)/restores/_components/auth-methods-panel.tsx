@@ -9,7 +9,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../actions.ts";
 
 const TokenActionDialog = lazy(() =>

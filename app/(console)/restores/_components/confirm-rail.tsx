@@ -12,7 +12,7 @@ import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { useNow } from "#app/_ui/time.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
-import type { Preflight } from "#core/restore/contract.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
   blockedBy,

@@ -5,7 +5,7 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { declineRestore } from "../actions.ts";
 
 type Props = { row: RestoreDetail; opened: boolean; onClose: () => void };

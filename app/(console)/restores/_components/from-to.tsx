@@ -12,7 +12,7 @@ import { datacenterOf } from "#app/_ui/snapshot-name.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { type StateName, states } from "#app/_ui/states.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { Preflight } from "#core/restore/contract.ts";
+import type { Preflight } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 import type { ReviewState } from "./use-review.ts";
 

@@ -10,7 +10,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { IdentityView, RestoreDetail } from "#core/restore/contract.ts";
+import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 
 /** Compares the records found after the restore with the expected ones. */

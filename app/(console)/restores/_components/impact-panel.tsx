@@ -15,7 +15,7 @@ import { Tag } from "#app/_ui/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { Impact, Preflight } from "#core/restore/contract.ts";
+import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
   fullDiffHref,
   groupNames,

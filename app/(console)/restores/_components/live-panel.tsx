@@ -9,7 +9,7 @@ import { formatNumber, unknownText } from "#app/_ui/format.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/time.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */
 export function LivePanel({ row }: { row: RestoreDetail }) {

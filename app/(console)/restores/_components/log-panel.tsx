@@ -5,7 +5,7 @@ import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/copy-button.tsx";
 import { formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { logText } from "../_lib/log-words.ts";
 import classes from "./restores.module.css";
 

@@ -13,7 +13,7 @@ import { ManualLink } from "#app/_ui/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { finishWatch } from "../actions.ts";
 import classes from "./restores.module.css";
 

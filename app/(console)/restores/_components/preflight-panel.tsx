@@ -18,7 +18,7 @@ import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
 import { checkHref } from "#core/kernel/manual.ts";
-import type { Preflight, PreflightLine } from "#core/restore/contract.ts";
+import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
 import { isOutdated, lineAct, preflightDoing, preflightSummary } from "../_lib/preflight-words.ts";
 import classes from "./restores.module.css";
 

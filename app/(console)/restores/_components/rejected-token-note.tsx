@@ -1,5 +1,5 @@
 import { Note } from "#app/_ui/note.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** For dialogs that need a working ACL token after a restore has removed the saved one. */
 export function RejectedTokenNote({ row: { openRepairs } }: { row: RestoreDetail }) {

@@ -12,8 +12,8 @@ import { Note } from "#app/_ui/note.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import { unsyncedText } from "#core/new-servers/names.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import { unsyncedText } from "#core/restore/new-servers/names.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { restorePreviousToken } from "../actions.ts";
 
 const RepairNodesDialog = lazy(() =>

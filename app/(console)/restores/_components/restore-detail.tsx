@@ -14,7 +14,7 @@ import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
 import { StaleBanner } from "#app/_ui/stale-banner.tsx";
 import { Stepper } from "#app/_ui/stepper.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { RestoreDetail as Detail } from "#core/restore/contract.ts";
+import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { stepPhases } from "../_lib/step-phases.tsx";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { verdictWords } from "../_lib/verdict-words.ts";

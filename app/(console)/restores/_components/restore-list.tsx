@@ -15,7 +15,7 @@ import { Note } from "#app/_ui/note.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import type { RestorePage, RestoreRow } from "#core/restore/contract.ts";
+import type { RestorePage, RestoreRow } from "#core/restore/full/contract.ts";
 import { BackTo, RowState, WaitingAct } from "./restore-row-parts.tsx";
 import classes from "./restores.module.css";
 

@@ -10,7 +10,7 @@ import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import { StateBadge, Tag } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { RestoreRow } from "#core/restore/contract.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** The state of a row. Only a request for approval has a filled badge. */
 export function RowState({ row }: { row: RestoreRow }) {

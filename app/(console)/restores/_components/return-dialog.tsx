@@ -9,7 +9,7 @@ import { formatNumber } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { Preflight, RestoreDetail } from "#core/restore/contract.ts";
+import type { Preflight, RestoreDetail } from "#core/restore/full/contract.ts";
 import { emptyDraft, missingInDraft, toReturnInput } from "../_lib/confirm-draft.ts";
 import { returnToSafety } from "../actions.ts";
 import { ActFields, SafetyField } from "./act-fields.tsx";

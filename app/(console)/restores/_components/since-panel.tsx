@@ -8,7 +8,7 @@ import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { RestoreDetail, RestoreSample } from "#core/restore/contract.ts";
+import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
 import { type ChecksChart, chartHeight, chartWidth, checksChart } from "../_lib/checks-chart.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";
 import classes from "./restores.module.css";

@@ -6,7 +6,7 @@ import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import type { TokenCheck } from "#core/restore/contract.ts";
+import type { TokenCheck } from "#core/restore/full/contract.ts";
 import { checkToken } from "../actions.ts";
 
 type Props = { preflightId: string; opened: boolean; onClose: () => void };

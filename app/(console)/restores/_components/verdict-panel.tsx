@@ -11,7 +11,7 @@ import { Panel } from "#app/_ui/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { states } from "#app/_ui/states.ts";
 import { Ago, Utc, useNow } from "#app/_ui/time.tsx";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";
 import { verdictWords } from "../_lib/verdict-words.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RestoreSample } from "#core/restore/contract.ts";
+import type { RestoreSample } from "#core/restore/full/contract.ts";
 import { checksChart } from "./checks-chart.ts";
 import { logText } from "./log-words.ts";
 

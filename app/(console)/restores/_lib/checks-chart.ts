@@ -1,7 +1,7 @@
 import { extent, linearScale, linePath, type Point, type Scale } from "#app/_ui/chart-math.ts";
 import { formatNumber } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
-import type { RestoreSample } from "#core/restore/contract.ts";
+import type { RestoreSample } from "#core/restore/full/contract.ts";
 
 export const chartWidth = 328;
 export const chartHeight = 70;

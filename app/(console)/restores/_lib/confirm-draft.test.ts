@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Preflight, PreflightLine } from "#core/restore/contract.ts";
-import { startRestoreInput } from "#core/restore/contract.ts";
+import type { Preflight, PreflightLine } from "#core/restore/full/contract.ts";
+import { startRestoreInput } from "#core/restore/full/contract.ts";
 import {
   type ActDraft,
   blockedBy,

@@ -1,5 +1,5 @@
-import type { Preflight, ReturnInput, StartRestoreInput } from "#core/restore/contract.ts";
-import { reasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/names.ts";
+import type { Preflight, ReturnInput, StartRestoreInput } from "#core/restore/full/contract.ts";
+import { reasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
 import { isOutdated, type PreflightName } from "./preflight-words.ts";
 
 /** The user's input before a restore or a rollback. */

@@ -1,4 +1,4 @@
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** `03:18:19.412  contents equal`, one line each, for copying. */
 export function logText(log: RestoreDetail["log"]): string {

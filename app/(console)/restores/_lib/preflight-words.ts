@@ -7,7 +7,7 @@ import type {
   PreflightLine,
   preflightNames,
   RestoreDetail,
-} from "#core/restore/contract.ts";
+} from "#core/restore/full/contract.ts";
 
 export type PreflightName = (typeof preflightNames)[number];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RestoreDetail, RestoreStepView } from "#core/restore/contract.ts";
+import type { RestoreDetail, RestoreStepView } from "#core/restore/full/contract.ts";
 import { appliedAt, stepPhases } from "./step-phases.tsx";
 
 const now = Date.parse("2026-07-23T03:20:00Z");

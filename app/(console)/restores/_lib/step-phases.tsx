@@ -14,7 +14,7 @@ import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
 import { formatBytes, formatDuration } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
 import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/phases.tsx";
-import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/contract.ts";
+import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";
 
 const icons: Record<RestoreStep, Icon> = {
   approval: IconUsers,

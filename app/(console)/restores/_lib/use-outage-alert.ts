@@ -1,8 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The alert that explains why a monitored datacenter is down, as in the overview; null: none. */
 export function useOutageAlert(row: RestoreDetail): AlertView | null {

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { jobWords, timeLeft } from "#app/_ui/restores/job-words.ts";
 import { restoreState, stageOf } from "#app/_ui/restores/restore-words.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
-import { restorePhases, restoreStates } from "#core/restore/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import { restorePhases, restoreStates } from "#core/restore/full/contract.ts";
 import { type VerdictFacts, verdictWords } from "./verdict-words.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");

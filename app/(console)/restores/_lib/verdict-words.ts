@@ -5,8 +5,8 @@ import { formatCount } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/states.ts";
-import type { AlertView } from "#core/notifications/contract.ts";
-import type { RestoreDetail } from "#core/restore/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 export type VerdictFacts = Pick<
   RestoreDetail,

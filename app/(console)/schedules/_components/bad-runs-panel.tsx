@@ -7,7 +7,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { RecentRuns } from "#core/schedules/contract.ts";
+import type { RecentRuns } from "#core/backup/schedules/contract.ts";
 import { runState } from "../_lib/run-words.ts";
 import { recentQuery } from "../queries.ts";
 import css from "./watch.module.css";

@@ -15,7 +15,7 @@ import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Until, Utc, useNow } from "#app/_ui/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
-import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/schedules/contract.ts";
+import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";

@@ -9,7 +9,7 @@ import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { Panel } from "#app/_ui/panel.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { Schedule } from "#core/schedules/contract.ts";
+import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { scheduledName } from "../_lib/run-words.ts";
 import { ScheduleForm } from "./schedule-form.tsx";
 

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { formatBytes, formatCount, formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { RetentionList } from "#core/retention/contract.ts";
+import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./retention.module.css";
 

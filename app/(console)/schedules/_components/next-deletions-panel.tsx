@@ -11,7 +11,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Until, Utc } from "#app/_ui/time.tsx";
 import { usePin } from "#app/(console)/snapshots/index.ts";
-import type { Outlook } from "#core/retention/contract.ts";
+import type { Outlook } from "#core/backup/retention/contract.ts";
 import { outlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 

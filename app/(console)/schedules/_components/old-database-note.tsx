@@ -7,7 +7,7 @@ import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Utc } from "#app/_ui/time.tsx";
 import { useDialog } from "#app/_ui/use-dialog.ts";
-import type { OldDatabaseView } from "#core/retention/contract.ts";
+import type { OldDatabaseView } from "#core/backup/retention/contract.ts";
 import { outlookQuery } from "../queries.ts";
 
 const ReleaseDialog = lazy(() =>

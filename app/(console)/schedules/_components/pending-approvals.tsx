@@ -6,7 +6,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Note } from "#app/_ui/note.tsx";
 import { Ago, Utc } from "#app/_ui/time.tsx";
-import type { ApprovalList } from "#core/approvals/contract.ts";
+import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";
 

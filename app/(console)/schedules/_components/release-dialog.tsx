@@ -2,7 +2,7 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/action-dialog.tsx";
 import { formatCount } from "#app/_ui/format.ts";
-import type { OldDatabaseView } from "#core/retention/contract.ts";
+import type { OldDatabaseView } from "#core/backup/retention/contract.ts";
 import { releaseSnapshots } from "../actions.ts";
 
 type Props = { old: OldDatabaseView; opened: boolean; onClose: () => void };

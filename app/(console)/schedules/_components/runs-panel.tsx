@@ -5,7 +5,7 @@ import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { Ago, Utc } from "#app/_ui/time.tsx";
-import type { ScheduleRun, ScheduleRunPage } from "#core/schedules/contract.ts";
+import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import { runState } from "../_lib/run-words.ts";
 
 type Props = { page: ScheduleRunPage; cursor: string | null; onCursor: (cursor: string | null) => void };

@@ -5,7 +5,7 @@ import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import type { ScheduleList } from "#core/schedules/contract.ts";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 
 type Props = {
   dc: DatacenterChoice | null;

@@ -2,8 +2,8 @@ import { utcDay, utcMinute } from "#app/_ui/format-time.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/states.ts";
 import { states } from "#app/_ui/states.ts";
-import type { RunMark } from "#core/schedules/contract.ts";
-import type { RunState } from "#core/schedules/names.ts";
+import type { RunMark } from "#core/backup/schedules/contract.ts";
+import type { RunState } from "#core/backup/schedules/names.ts";
 
 const stateNames = {
   running: ["running", "Taking"],

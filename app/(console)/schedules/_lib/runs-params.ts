@@ -1,5 +1,5 @@
 import { textParam } from "#app/_client/url-params.ts";
-import type { RunListInput } from "#core/schedules/contract.ts";
+import type { RunListInput } from "#core/backup/schedules/contract.ts";
 
 /** The page of runs, optionally for one datacenter. */
 export const runsParams = { cursor: textParam, clusterId: textParam, datacenter: textParam };

@@ -10,7 +10,7 @@ import { exactName } from "#app/_ui/snapshot-name.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { snapshotState } from "#app/_ui/states.ts";
 import { useNow } from "#app/_ui/time.tsx";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { totalBytes } from "../_lib/snapshot-words.ts";
 import { deleteSnapshot } from "../actions.ts";
 import classes from "./delete-dialog.module.css";

@@ -3,7 +3,7 @@
 import { CopyButton } from "#app/_ui/copy-button.tsx";
 import { utcTime } from "#app/_ui/format-time.ts";
 import { ErrorManualLink } from "#app/_ui/manual-link.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */

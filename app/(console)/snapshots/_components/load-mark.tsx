@@ -1,4 +1,4 @@
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** Marks an archive that Consul can't load, or may not, although its checksums are correct. */
 export function LoadMark({ problem }: { problem: SnapshotRow["loadProblem"] }) {

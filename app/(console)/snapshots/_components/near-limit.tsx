@@ -1,7 +1,7 @@
 import { formatDuration } from "#app/_ui/format.ts";
 import { Note } from "#app/_ui/note.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
-import { isNearLimit } from "#core/snapshots/names.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isNearLimit } from "#core/backup/snapshots/names.ts";
 
 /** Warns that a larger archive or a slower transfer will exceed Consul's time limit. */
 export function NearLimit({ row }: { row: SnapshotDetail }) {

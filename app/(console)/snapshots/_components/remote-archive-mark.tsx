@@ -1,5 +1,5 @@
 import { IconCloud } from "@tabler/icons-react";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** Marks a snapshot without a local archive. Opening it downloads the archive first. */
 export function RemoteArchiveMark({ awayAt }: Pick<SnapshotRow, "awayAt">) {

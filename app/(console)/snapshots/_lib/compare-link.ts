@@ -1,5 +1,5 @@
 import { isRestorable } from "#app/_client/snapshot-facts.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 type Row = Pick<SnapshotRow, "id" | "state" | "takenAt" | "clusterId" | "datacenter">;
 

@@ -1,4 +1,4 @@
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type DayGroup = {
   /** The UTC day, `2026-07-23`. */

@@ -1,5 +1,5 @@
 import type { StateName } from "#app/_ui/states.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type SnapshotDrill = NonNullable<SnapshotRow["drill"]>;
 

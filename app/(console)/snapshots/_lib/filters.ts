@@ -1,6 +1,6 @@
 import { fieldParam, flagParam, oneOf, textParam } from "#app/_client/url-params.ts";
-import type { ListInput } from "#core/snapshots/contract.ts";
-import { snapshotSources } from "#core/snapshots/names.ts";
+import type { ListInput } from "#core/backup/snapshots/contract.ts";
+import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { parseRange } from "./range.ts";
 import { filterStates } from "./vocabulary.ts";
 

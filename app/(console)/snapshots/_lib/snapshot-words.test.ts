@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { isContactLoud, progressShare } from "#app/_client/snapshot-facts.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "./day-groups.ts";
 import { bytesWords, contactWords, leftWords, selectionWords } from "./snapshot-words.ts";
 

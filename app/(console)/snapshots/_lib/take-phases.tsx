@@ -2,7 +2,7 @@ import { IconArchive, IconDownload, IconSend, IconShieldCheck } from "@tabler/ic
 import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
 import { formatBytes, formatDuration, formatRate } from "#app/_ui/format.ts";
 import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/phases.tsx";
-import type { SnapshotDetail, TakePhase } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail, TakePhase } from "#core/backup/snapshots/contract.ts";
 import { bytesWords, leftWords, stepWords } from "./snapshot-words.ts";
 
 /** Waiting comes before the first step. */

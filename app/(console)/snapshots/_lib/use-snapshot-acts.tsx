@@ -5,7 +5,7 @@ import { unwrapped } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { exactName } from "#app/_ui/snapshot-name.ts";
 import { toast } from "#app/_ui/toast.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
 
 type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">;

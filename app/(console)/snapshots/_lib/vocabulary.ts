@@ -1,4 +1,4 @@
-import { type SnapshotMode, snapshotStates } from "#core/snapshots/names.ts";
+import { type SnapshotMode, snapshotStates } from "#core/backup/snapshots/names.ts";
 
 export const modeWords: Record<SnapshotMode, string> = {
   consistent: "consistent",

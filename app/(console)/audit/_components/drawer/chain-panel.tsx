@@ -6,7 +6,7 @@ import { type Fact, Facts } from "#app/_ui/facts.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import type { AuditEntryDetail, ChainReport } from "#core/audit/contract.ts";
+import type { AuditEntryDetail, ChainReport } from "#core/platform/audit/contract.ts";
 import { digestEnds } from "../../_lib/digest.ts";
 import { chainQuery } from "../../queries.ts";
 import { EntryLink } from "../entry-link.tsx";

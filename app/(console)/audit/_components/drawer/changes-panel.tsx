@@ -5,7 +5,7 @@ import { formatCount } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import diff from "#app/_ui/text-diff.module.css";
 import { TextDiff } from "#app/_ui/text-diff.tsx";
-import type { AuditEntryDetail } from "#core/audit/contract.ts";
+import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { diffFields } from "../../_lib/change-diff.ts";
 import css from "./entry-drawer.module.css";
 

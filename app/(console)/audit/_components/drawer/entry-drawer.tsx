@@ -7,7 +7,7 @@ import { type ReactNode, useEffect } from "react";
 import { ErrorPanel } from "#app/_ui/error-panel.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { AuditEntryDetail, AuditPage } from "#core/audit/contract.ts";
+import type { AuditEntryDetail, AuditPage } from "#core/platform/audit/contract.ts";
 import { auditEntryQuery } from "../../queries.ts";
 import type { AuditUrl } from "../use-audit-url.ts";
 import { DrawerFooter } from "./drawer-footer.tsx";

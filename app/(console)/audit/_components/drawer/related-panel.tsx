@@ -4,7 +4,7 @@ import { formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { AuditEntryDetail } from "#core/audit/contract.ts";
+import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";
 import { Sentence } from "../sentence.tsx";
 import css from "./entry-drawer.module.css";

@@ -1,7 +1,7 @@
 "use client";
 
 import { useQueryClient } from "@tanstack/react-query";
-import type { AuditEntryDetail, AuditPage } from "#core/audit/contract.ts";
+import type { AuditEntryDetail, AuditPage } from "#core/platform/audit/contract.ts";
 import { type EntryStep, stepFrom } from "../../_lib/pages.ts";
 import { auditListQuery } from "../../queries.ts";
 import type { AuditUrl } from "../use-audit-url.ts";

@@ -1,7 +1,7 @@
 import { datacenterParams } from "#app/_client/datacenter-url.ts";
 import { oneOf, textParam } from "#app/_client/url-params.ts";
-import type { FleetRow, Tone } from "#core/datacenters/contract.ts";
-import { type FactName, factNames } from "#core/protection/names.ts";
+import type { FleetRow, Tone } from "#core/monitoring/datacenters/contract.ts";
+import { type FactName, factNames } from "#core/monitoring/protection/names.ts";
 
 /** The tones of verdicts, worst first, with their names in the address and on the page. */
 export const standings = [

@@ -5,7 +5,7 @@ import { IconBellOff } from "@tabler/icons-react";
 import { formatCount } from "#app/_ui/format.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { VerdictList } from "#core/datacenters/contract.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";
 import { demoDatacenter, TryIt } from "../try-it.tsx";
 import { VerdictHead } from "../verdict-head.tsx";

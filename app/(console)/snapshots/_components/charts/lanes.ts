@@ -1,5 +1,5 @@
 import type { Point } from "#app/_ui/chart-math.ts";
-import type { SnapshotCharts } from "#core/snapshots/contract.ts";
+import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
 
 export type Lane = {
   key: string;

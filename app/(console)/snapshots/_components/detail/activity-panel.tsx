@@ -11,7 +11,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { ActivityEvent } from "#core/audit/contract.ts";
+import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { activityQuery } from "../../queries.ts";
 import classes from "./activity.module.css";

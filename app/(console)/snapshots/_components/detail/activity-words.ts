@@ -20,7 +20,7 @@ import {
   IconUpload,
   IconUsers,
 } from "@tabler/icons-react";
-import type { ActivityEvent } from "#core/audit/contract.ts";
+import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 
 type Kind = {
   icon: Icon;

@@ -10,9 +10,9 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import { kindWords } from "#core/archive/names.ts";
-import type { PathChange, SnapshotChange } from "#core/changes/contract.ts";
-import { changeWords } from "#core/changes/names.ts";
+import { kindWords } from "#core/engine/archive/names.ts";
+import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";
+import { changeWords } from "#core/inspect/changes/names.ts";
 import classes from "./detail.module.css";
 
 /** Changes since the previous snapshot by record type, with the folders of removed keys. */

@@ -8,7 +8,7 @@ import { type StateName, snapshotState } from "#app/_ui/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 
 /** The SHA-256 of both members and of the whole file, to compare with a copy elsewhere. */

@@ -15,7 +15,7 @@ import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { snapshotState } from "#app/_ui/states.ts";
 import { Utc, useNow } from "#app/_ui/time.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { titleOf } from "../../_lib/snapshot-words.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { whyKeptQuery } from "../../queries.ts";

@@ -10,7 +10,7 @@ import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { sourceWords } from "#app/_ui/snapshot-name.ts";
 import { StateText } from "#app/_ui/state-text.tsx";
 import { Ago, Utc } from "#app/_ui/time.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import classes from "./detail.module.css";
 

@@ -2,7 +2,7 @@
 
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { fetchArchive } from "../../actions.ts";
 
 /** Downloads an archive from its destination before it is needed. */

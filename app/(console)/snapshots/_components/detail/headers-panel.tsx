@@ -6,7 +6,7 @@ import { formatDuration } from "#app/_ui/format.ts";
 import { utcTime } from "#app/_ui/format-time.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";
 

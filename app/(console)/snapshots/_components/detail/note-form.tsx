@@ -4,8 +4,8 @@ import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
-import { noteCharsMax } from "#core/snapshots/names.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { noteSnapshot } from "../../actions.ts";
 
 export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () => void }) {

@@ -6,7 +6,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
 import { Phases } from "#app/_ui/phases.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { stepWords } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
 import { cancelTake } from "../../actions.ts";

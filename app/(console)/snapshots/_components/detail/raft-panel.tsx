@@ -5,7 +5,7 @@ import { Facts } from "#app/_ui/facts.tsx";
 import { formatNumber } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { Tag } from "#app/_ui/state-badge.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 
 /** The raft facts and servers in the archive's meta.json. */

@@ -1,7 +1,7 @@
 "use client";
 
 import { RemoteArchiveNote } from "#app/_ui/remote-archive-note.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { NearLimit } from "../near-limit.tsx";
 import { FetchButton } from "./fetch-button.tsx";
 import { RemovalNote } from "./removal-note.tsx";

@@ -7,8 +7,8 @@ import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { utcShort } from "#app/_ui/format-time.ts";
 import { Link } from "#app/_ui/link.tsx";
 import { Note } from "#app/_ui/note.tsx";
-import { datacenterHref } from "#core/clusters/names.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 
 /**
  * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they

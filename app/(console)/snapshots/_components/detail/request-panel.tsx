@@ -5,7 +5,7 @@ import { Facts } from "#app/_ui/facts.tsx";
 import { formatDuration } from "#app/_ui/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { Utc } from "#app/_ui/time.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 
 /** The origin of the snapshot: the request, the server that answered, and the IDs used in the logs. */

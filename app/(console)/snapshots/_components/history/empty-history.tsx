@@ -14,7 +14,7 @@ import { Link } from "#app/_ui/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
 import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
-import type { DatacenterHealth } from "#core/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { consulCommand } from "../../_lib/commands.ts";
 import { openTake } from "../../_lib/take-store.ts";
 import { openUpload } from "../../_lib/upload-store.ts";

@@ -4,7 +4,7 @@ import { IconCamera, IconUpload } from "@tabler/icons-react";
 import { formatBytes, formatNumber } from "#app/_ui/format.ts";
 import { GuardedButton } from "#app/_ui/guarded-button.tsx";
 import { PageHead } from "#app/_ui/page-head.tsx";
-import type { SnapshotPage } from "#core/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { openTake } from "../../_lib/take-store.ts";
 import { openUpload } from "../../_lib/upload-store.ts";
 import classes from "./history-head.module.css";

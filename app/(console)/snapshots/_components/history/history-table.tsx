@@ -8,7 +8,7 @@ import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { useNow } from "#app/_ui/time.tsx";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
 import { cellContent } from "./cells.tsx";
 import { type ColumnChoices, columns, type Column as HistoryColumn, visibleColumns } from "./columns.ts";

@@ -13,7 +13,7 @@ import { StaleBanner } from "#app/_ui/stale-banner.tsx";
 import { useNow } from "#app/_ui/time.tsx";
 import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { SnapshotPage, SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { LateCharts } from "../charts/late-charts.tsx";

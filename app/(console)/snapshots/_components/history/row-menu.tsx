@@ -13,7 +13,7 @@ import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/action-menu.tsx";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
 import type { Scope } from "#core/kernel/permission.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /**
  * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.

@@ -5,7 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/link.tsx";
-import { datacenterHref } from "#core/clusters/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import classes from "./history-panel.module.css";
 
 /** A datacenter that is down adds no rows, so the latest snapshots can all be green during an outage. */

@@ -2,7 +2,7 @@
 
 import { type RefObject, useEffect } from "react";
 import { isTyping } from "#app/_client/is-typing.ts";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 type Input = {
   /** The element that contains the rows, each with `data-row-id`. */

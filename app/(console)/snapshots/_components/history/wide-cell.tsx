@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { isInProgress, progressShare } from "#app/_client/snapshot-facts.ts";
 import { formatRate } from "#app/_ui/format.ts";
 import { ProgressBar } from "#app/_ui/phases.tsx";
-import type { SnapshotRow } from "#core/snapshots/contract.ts";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { phaseWords } from "../../_lib/snapshot-words.ts";
 import type { ColumnKey } from "./columns.ts";
 import classes from "./history-table.module.css";

@@ -2,7 +2,7 @@
 
 import { Facts } from "#app/_ui/facts.tsx";
 import { unknownText } from "#app/_ui/format.ts";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./take.module.css";
 

@@ -6,8 +6,8 @@ import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { StateText } from "#app/_ui/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { ServerAnswer } from "#core/clusters/contract.ts";
-import { lastContactQuietMs } from "#core/snapshots/names.ts";
+import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
+import { lastContactQuietMs } from "#core/backup/snapshots/names.ts";
 import classes from "./take.module.css";
 
 type Props = {

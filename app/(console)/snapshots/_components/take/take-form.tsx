@@ -12,7 +12,7 @@ import { ErrorNote } from "#app/_ui/error-panel.tsx";
 import { ModalFooter } from "#app/_ui/modal-footer.tsx";
 import { Optional } from "#app/_ui/optional.tsx";
 import { OwnToken } from "#app/_ui/own-token.tsx";
-import { maxStaleMsDefault, noteCharsMax } from "#core/snapshots/names.ts";
+import { maxStaleMsDefault, noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { closeTake, showTakeProgress, type TakeSeed } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
 import { LastOne } from "./last-one.tsx";

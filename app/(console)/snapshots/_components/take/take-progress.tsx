@@ -16,7 +16,7 @@ import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
 import { datacenterOf } from "#app/_ui/snapshot-name.ts";
 import { StateBadge } from "#app/_ui/state-badge.tsx";
 import { useTicking } from "#app/_ui/time.tsx";
-import type { SnapshotDetail } from "#core/snapshots/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { stepWords } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";
 import { closeTake, openTake } from "../../_lib/take-store.ts";

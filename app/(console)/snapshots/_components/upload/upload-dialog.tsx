@@ -10,7 +10,7 @@ import { formatBytes, formatCount } from "#app/_ui/format.ts";
 import { ModalFooter } from "#app/_ui/modal-footer.tsx";
 import { Optional } from "#app/_ui/optional.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
-import { noteCharsMax } from "#core/snapshots/names.ts";
+import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import { addFiles, closeUpload, isMoving, type UploadItem, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";

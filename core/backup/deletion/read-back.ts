@@ -1,0 +1,38 @@
+import { createHash } from "node:crypto";
+import type { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { foreignFailure } from "#core/kernel/foreign-text.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+
+/** The result of reading a whole copy. `sealed`: it is encrypted, and no known key can decrypt it. */
+export type Found = "good" | "damaged" | "gone" | "sealed";
+
+/** Reads a copy from its first byte to its last and compares its hash with the archive's. */
+export async function readBack(
+  driver: Driver,
+  { objectName, sha256, version }: { objectName: string; sha256: string; version: string | null },
+): Promise<Found> {
+  const source = await driver.open(objectName, version);
+  if (source === null) return "gone";
+  try {
+    return (await digestOf(source, driver.signal)) === sha256 ? "good" : "damaged";
+  } catch (error) {
+    // All other errors concern the destination, not the copy.
+    if (isAppError(error) && error.code === "archive_invalid") return "damaged";
+    if (isAppError(error) && error.code === "conflict") return "sealed";
+    throw error;
+  }
+}
+
+/** @throws AppError if the stream ends early. */
+export async function digestOf(source: Readable, signal?: AbortSignal): Promise<string> {
+  const hash = createHash("sha256");
+  await pipeline(source, hash, signal === undefined ? {} : { signal }).catch((cause: unknown) => {
+    if (cause instanceof AppError) throw cause;
+    const said = cause instanceof Error ? cause.message : String(cause);
+    const own = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
+    throw foreignFailure(own, { said, secrets: [], cause });
+  });
+  return hash.digest("hex");
+}

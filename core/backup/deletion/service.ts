@@ -1,0 +1,162 @@
+import type { Database } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { conflict, isAppError } from "#core/kernel/errors.ts";
+import type {
+  ArchiveStore,
+  Driver,
+  Leftovers,
+  RemovableDriver,
+  RemovableStore,
+  Stored,
+} from "#core/engine/storage/index.ts";
+import { createFresh } from "./fresh.ts";
+import { digestOf, type Found, readBack } from "./read-back.ts";
+import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";
+
+/** The prefix of objects that *Test* writes to a destination and removes again. */
+export const trialPrefix = "snapkeep-test-";
+/** The folder for database backups in a destination. */
+export const backupPrefix = "snapkeep-database/";
+
+export type Deletion = ReturnType<typeof createDeletion>;
+
+/**
+ * The only code that deletes listed archives and copies. There are two reasons: a user or a retention rule has deleted
+ * the snapshot, or another copy of it was read in full within the last day, and its destination hasn't changed since.
+ * All other code gets stores and destinations without `remove`.
+ */
+export function createDeletion(deps: { db: Database; archives: RemovableStore; clock: Clock }) {
+  const { clock } = deps;
+  const store = createDeletionStore(deps.db);
+  const { remove: removeArchive, ...archives } = deps.archives;
+  const removers = new WeakMap<Driver, RemovableDriver & { location: Location }>();
+  /** Copies that this process has read in full, with their locations. After a restart, they are read again. */
+  const readings = createFresh<Location>(clock);
+  /** Archives that were read in full here, with the time of their file then. */
+  const wholeArchives = createFresh<number>(clock);
+
+  function removerOf(driver: Driver) {
+    const found = removers.get(driver);
+    if (found === undefined) throw new Error("a driver that was not opened through guardDriver");
+    return found;
+  }
+  async function readCopy(
+    driver: Driver,
+    copy: { id: string; objectName: string; sha256: string; version: string | null },
+  ): Promise<Found> {
+    const found = await readBack(driver, copy).catch((error: unknown) => {
+      readings.delete(copy.id);
+      throw error;
+    });
+    if (found === "good") readings.set(copy.id, removerOf(driver).location);
+    else readings.delete(copy.id);
+    return found;
+  }
+
+  /** Whether the local archive is complete and undamaged. */
+  async function isArchiveWhole(id: string): Promise<boolean> {
+    const row = await store.snapshot(id);
+    const file = await archives.stat(id);
+    if (row === null || row.awayAt !== null || file === null) return false;
+    if (wholeArchives.get(id) === file.changedAtMs) return true;
+    if ((await digestOf(await archives.open(id))) !== row.archiveSha256) return false;
+    wholeArchives.set(id, file.changedAtMs);
+    return true;
+  }
+
+  return {
+    /** The archive store for all other code. */
+    archives: archives as ArchiveStore,
+    /** Removes the functions that delete from an opened destination. */
+    guardDriver(whole: RemovableDriver, { id, sealedConfig, sealedKeys }: Location): Driver {
+      const { remove: _remove, endTrial: _endTrial, tidyUp: _tidyUp, ...driver } = whole;
+      removers.set(driver, { ...whole, location: { id, sealedConfig, sealedKeys } });
+      return driver;
+    },
+    readCopy,
+    /** Whether a copy was read in full within the last day. */
+    isFresh: (copyId: string): boolean => readings.get(copyId) !== null,
+
+    /** Finishes a deletion that a user or a rule has started: the row must have the state `deleting`. */
+    async removeSnapshot(id: string): Promise<void> {
+      if ((await store.snapshot(id))?.state !== "deleting")
+        throw conflict("The snapshot isn't being deleted.");
+      await removeArchive(id);
+      await store.removeSnapshot(id, new Date(clock.nowMs()));
+    },
+    deletedAt: store.deletedAt,
+    /** Removes the archives that a deletion on another host has left here. @returns their IDs. */
+    async removeDeleted(): Promise<string[]> {
+      const removed: string[] = [];
+      for (const id of await archives.list()) {
+        const deletedAt = await store.deletedAt(id);
+        const file = deletedAt === null ? null : await archives.stat(id);
+        // A later file was put back on purpose.
+        if (deletedAt === null || file === null || file.changedAtMs >= deletedAt.getTime()) continue;
+        await removeArchive(id);
+        removed.push(id);
+      }
+      return removed;
+    },
+    /** Removes an archive without a row, such as one that could not be stored completely. */
+    async removeStray(id: string): Promise<void> {
+      if (await store.isListed(id)) throw new Error(`the history lists ${id}`);
+      await removeArchive(id);
+    },
+
+    /** Deletes the local archive if a copy was read within the last day. @returns false if the archive must stay. */
+    async leaveTo({ id, snapshotId }: Pick<CopyToDelete, "id" | "snapshotId">): Promise<boolean> {
+      const location = readings.get(id);
+      if (location === null || !(await store.leaveTo(id, location, new Date(clock.nowMs())))) return false;
+      await removeArchive(snapshotId, "archive");
+      return true;
+    },
+
+    /**
+     * Marks a copy as deleted if its snapshot was deleted or another complete copy exists.
+     * @param readOther checks the location of a copy in another destination, and reads it with `readCopy` unless that
+     * happened within the last day. @returns whether the copy can be deleted.
+     */
+    async claimCopy(copy: CopyToDelete, readOther: (copy: CopyRecord) => Promise<void>): Promise<boolean> {
+      if (await store.claimLeft(copy)) return true;
+      if ((await store.snapshot(copy.snapshotId)) === null) return false;
+      if (await isArchiveWhole(copy.snapshotId).catch(() => false)) return store.claimBesideArchive(copy);
+      for (const other of await store.others(copy)) {
+        await readOther(other).catch(() => undefined);
+        const location = readings.get(other.id);
+        if (location !== null && (await store.claimBesideCopy(copy, other.id, location))) return true;
+      }
+      return false;
+    },
+    /** Deletes a copy that was claimed. */
+    async removeCopy(driver: Driver, { id, objectName, version }: CopyToDelete): Promise<void> {
+      if (!(await store.isClaimed(id))) throw conflict("The copy is still needed.");
+      await removerOf(driver).remove(objectName, version);
+    },
+    /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
+    async removeReplaced(
+      driver: Driver,
+      copyId: string,
+      old: { objectName: string; version?: string | null },
+    ): Promise<void> {
+      if (readings.get(copyId) === null) throw conflict("The new copy was not read back.");
+      await removerOf(driver).remove(old.objectName, old.version);
+    },
+    async removeTrial(driver: Driver, name: string, stored: Stored): Promise<void> {
+      if (!name.startsWith(trialPrefix)) throw new Error(`${name} is no trial`);
+      const { remove, endTrial } = removerOf(driver);
+      await (endTrial?.(name, stored) ?? remove(name, stored.version)).catch((error: unknown) => {
+        // A container that locks all objects also keeps test objects.
+        if (!isAppError(error) || error.code !== "conflict") throw error;
+      });
+    },
+    /** Removes an old database backup. */
+    async removeBackup(driver: Driver, name: string): Promise<void> {
+      if (!name.startsWith(backupPrefix)) throw new Error(`${name} is no backup`);
+      await removerOf(driver).remove(name);
+    },
+    /** Removes unfinished uploads and old test objects. @returns how many uploads there were. */
+    removeLeftovers: async (driver: Driver, which: Pick<Leftovers, "isOwn" | "before">): Promise<number> =>
+      (await removerOf(driver).tidyUp?.({ ...which, trialPrefix })) ?? 0,
+  };
+}

@@ -1,0 +1,98 @@
+import type { Copy, Destination } from "#core/engine/db/generated/client.ts";
+import type { Database } from "#core/engine/db/index.ts";
+
+/** The settings used for reading a copy. If they change, the result is no longer valid. */
+export type Location = Pick<Destination, "id" | "sealedConfig" | "sealedKeys">;
+export type CopyRecord = Copy;
+export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectName" | "version">;
+
+/** For destination "d": the settings haven't changed since a copy was read there. */
+const isSame = `"d"."heldFor" IS NULL AND "d"."sealedConfig" = ? AND "d"."sealedKeys" IS NOT DISTINCT FROM ?`;
+const listed = ["verified", "stale", "corrupt"] as const;
+
+/**
+ * Each statement contains the conditions for its change, because a separate check could be outdated by the time of the
+ * deletion.
+ */
+export function createDeletionStore({ prisma, transaction }: Database) {
+  const isDone = async (text: string, ...values: unknown[]): Promise<boolean> =>
+    (await prisma.$executeRawUnsafe(text, ...values)) === 1;
+
+  return {
+    snapshot: (id: string) =>
+      prisma.snapshot.findUnique({
+        where: { id },
+        select: { id: true, state: true, awayAt: true, archiveSha256: true },
+      }),
+    /** Replaces the snapshot's row by the record of its deletion. */
+    removeSnapshot: (id: string, at: Date): Promise<void> =>
+      transaction(async (tx) => {
+        const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
+        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at }, update: { at } });
+      }),
+    /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
+    async deletedAt(id: string): Promise<Date | null> {
+      const deletion = await prisma.deletion.findUnique({ where: { id } });
+      return deletion === null || (await prisma.snapshot.count({ where: { id } })) > 0 ? null : deletion.at;
+    },
+    /** Whether the history contains an archive with this ID. */
+    isListed: async (id: string): Promise<boolean> =>
+      (await prisma.snapshot.count({ where: { id, state: { in: listed } } })) > 0,
+
+    /**
+     * Records that an archive exists only as this copy. Copies managed by another program are only accepted for that
+     * program's own archives.
+     */
+    leaveTo: (copyId: string, location: Location, now: Date): Promise<boolean> =>
+      isDone(
+        `UPDATE "Snapshot" AS "s" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND NOT "pinned"
+          AND EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "d" ON "d"."id" = "c"."destinationId"
+            WHERE "c"."id" = ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good'
+              AND (NOT "c"."isFound" OR "s"."foundIn" = "d"."id") AND ${isSame})`,
+        now,
+        copyId,
+        location.sealedConfig,
+        location.sealedKeys,
+      ),
+
+    /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
+    claimLeft: (copy: CopyToDelete): Promise<boolean> =>
+      isDone(
+        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+          AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
+        copy.id,
+        copy.state,
+      ),
+    /** Marks a copy as deleted whose archive is here, and was read a moment ago. */
+    claimBesideArchive: (copy: CopyToDelete): Promise<boolean> =>
+      isDone(
+        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+          AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
+            AND "s"."awayAt" IS NULL AND NOT "s"."pinned")
+          AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
+        copy.id,
+        copy.state,
+      ),
+    /** Marks a copy as deleted if another one exists that was read completely. */
+    claimBesideCopy: (copy: CopyToDelete, otherId: string, location: Location): Promise<boolean> =>
+      isDone(
+        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
+          AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
+            WHERE "o"."id" = ? AND "o"."id" <> "c"."id" AND "o"."snapshotId" = "c"."snapshotId" AND "o"."state" = 'good'
+              AND NOT "o"."isFound" AND ${isSame})
+          AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
+        copy.id,
+        copy.state,
+        otherId,
+        location.sealedConfig,
+        location.sealedKeys,
+      ),
+    /** Snapkeep's other copies of the same snapshot. */
+    others: ({ id, snapshotId }: CopyToDelete) =>
+      prisma.copy.findMany({ where: { snapshotId, state: "good", isFound: false, NOT: { id } } }),
+    isClaimed: async (id: string): Promise<boolean> =>
+      (await prisma.copy.count({ where: { id, state: "expired" } })) > 0,
+  };
+}

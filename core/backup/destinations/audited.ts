@@ -1,0 +1,31 @@
+import { configSecrets, locationWords, shownConfig } from "#core/engine/storage/contract.ts";
+import type { Drivers } from "./drivers.ts";
+import type { DestinationRecord } from "./store.ts";
+
+/** The fields of a destination that the audit log shows. */
+export const auditFields = [
+  "name",
+  "kind",
+  "location",
+  "config",
+  "clusterId",
+  "datacenter",
+  "checkDays",
+  "outliveDays",
+  "giveUpDays",
+  "adopts",
+  "rulesJson",
+  "enabled",
+];
+
+/** A destination for the audit log, with its location unless the key of its settings is lost. */
+export function toAudited(drivers: Drivers, record: DestinationRecord) {
+  const config = drivers.knownConfigOf(record);
+  if (config === null) return record;
+  return {
+    ...record,
+    location: locationWords(config),
+    config: shownConfig(config),
+    secrets: configSecrets(config),
+  };
+}

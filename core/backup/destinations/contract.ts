@@ -1,0 +1,244 @@
+import { z } from "zod";
+import { keepRules, typedRules } from "#core/backup/retention/contract.ts";
+import { driverConfig, destinationKinds } from "#core/engine/storage/contract.ts";
+import {
+  coverageStates,
+  databaseUses,
+  heldReasons,
+  listedCopyStates,
+  lostWith,
+  restoreNeeds,
+} from "./names.ts";
+
+export * from "./names.ts";
+
+export const saveDestinationInput = z.object({
+  /** If unset, creates a destination. */
+  id: z.string().max(60).optional(),
+  name: z.string().trim().min(1, "Enter a name").max(60, "At most 60 characters"),
+  /** null: snapshots of every cluster. */
+  clusterId: z.string().min(1).max(60).nullable().default(null),
+  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  checkDays: z.number().int().min(1).max(3_650).default(30),
+  /**
+   * How long a copy stays after its snapshot was deleted. If the destination has its own rules, this only applies to
+   * archives without a datacenter.
+   */
+  outliveDays: z.number().int().min(0).max(3_650).default(30),
+  /** Older local archives with a good copy are removed and downloaded when needed. null: never. */
+  giveUpDays: z.number().int().min(0).max(3_650).nullable().default(null),
+  /** Whether archives of other programs are added to the history. */
+  adopts: z.boolean().default(false),
+  /**
+   * Rules for copies, independent of their snapshots. null: use outliveDays. If unset, a saved destination keeps its
+   * rules.
+   */
+  rules: keepRules.nullable().optional(),
+  enabled: z.boolean().default(true),
+  /** Write-only. If unset, a saved destination keeps its settings. */
+  config: driverConfig.optional(),
+  /** The changed fields of a saved destination, instead of `config`. All others stay, including secrets. */
+  placeChanges: z
+    .record(z.string().max(40), z.string().trim().max(2_000))
+    .refine((fields) => Object.keys(fields).length <= 100, "must have at most 100 fields")
+    .meta({ maxProperties: 100 })
+    .optional(),
+});
+export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
+export const destinationRef = z.object({ id: z.string().min(1).max(60) });
+
+export const chooseDatabaseInput = destinationRef.extend({
+  /**
+   * true: it gets Snapkeep's database, which has the addresses and encrypted tokens of all clusters, password hashes and
+   * the audit log. If it is encrypted, its recovery kit opens all of that. false: its backups of the database are deleted.
+   */
+  getsDatabase: z.boolean(),
+});
+
+export const destination = z.object({
+  id: z.string(),
+  name: z.string(),
+  kind: z.enum(destinationKinds),
+  /** The location without secrets. */
+  place: z.string(),
+  /** The same as separate fields, as entered. */
+  placeFields: z.record(z.string(), z.string()),
+  clusterId: z.string().nullable(),
+  datacenter: z.string().nullable(),
+  checkDays: z.number(),
+  outliveDays: z.number(),
+  giveUpDays: z.number().nullable(),
+  adopts: z.boolean(),
+  /** When other programs' archives were last searched there, and the error. */
+  searchedAt: z.string().nullable(),
+  searchText: z.string().nullable(),
+  /** null: copies stay as long as their snapshots, and outliveDays more. */
+  rules: keepRules.nullable(),
+  enabled: z.boolean(),
+  /** Whether copies are encrypted there. */
+  isSealed: z.boolean(),
+  /** Set if the destination is managed in the settings file and can't be changed here. */
+  fixed: z.string().nullable(),
+  byName: z.string(),
+  /** Whether the copies would be lost together with the archive disk or this host. null: neither. */
+  lostWith: z.enum(lostWith).nullable(),
+  counts: z.object({ good: z.number(), waiting: z.number(), bad: z.number() }),
+  bytes: z.number(),
+  /** In an encrypted destination, Snapkeep's files that weren't encrypted at the last listing. */
+  unencrypted: z.object({ copies: z.number(), backupFiles: z.number() }),
+  /** Whether and why it gets Snapkeep's own database. */
+  databaseUse: z.enum(databaseUses),
+  /** Backups of that database. Null if it gets none, as on PostgreSQL, whose administrator backs it up. */
+  backup: z
+    .object({
+      /** When the latest one was written, and why the next one can't be. */
+      lastAt: z.string().nullable(),
+      fault: z.string().nullable(),
+      needs: z.enum(restoreNeeds),
+    })
+    .nullable(),
+  /** Matching snapshots from before the destination was added. They are only copied on request. */
+  older: z.number(),
+  /** Snapshots with Snapkeep's names that were found there. No rule applies to them until they are accepted. */
+  unaccepted: z.number(),
+  /** When the latest copy was made. */
+  copiedAt: z.string().nullable(),
+  /** When the copy was read back that has waited longest. */
+  checkedAt: z.string().nullable(),
+  /** The latest end of all locks. */
+  lockedUntil: z.string().nullable(),
+  /** Why Snapkeep writes nothing there, and its copies don't count. null: it is in use. */
+  hold: z.object({ reason: z.enum(heldReasons), text: z.string(), since: z.string() }).nullable(),
+  /** The last unresolved error. */
+  fault: z.string().nullable(),
+});
+export type Destination = z.infer<typeof destination>;
+/**
+ * Unsaved rules. With `outliveDays`, the rules are ignored, and copies are deleted that many days after their
+ * snapshots.
+ */
+export const keepPreviewInput = z.object({
+  id: z.string().min(1).max(60),
+  ...typedRules,
+  outliveDays: z.coerce.number().int().min(0).max(3_650).optional(),
+});
+export type KeepPreviewInput = z.input<typeof keepPreviewInput>;
+
+/** The key of the recovery kit, shown this once. */
+export const recoveryKit = z.object({ recoveryKey: z.string() });
+export const confirmKitInput = z.object({
+  id: z.string().min(1).max(60),
+  recoveryKey: z.string().trim().min(1, "Enter the key from the recovery kit").max(200),
+});
+
+export const destinationList = z.object({
+  destinations: z.array(destination),
+  /** The folder of the local archives. */
+  archivesFolder: z.string(),
+  /** false: Snapkeep's database is on PostgreSQL, and isn't backed up to destinations. */
+  backsUpDatabase: z.boolean(),
+});
+export type DestinationList = z.infer<typeof destinationList>;
+
+/** What would be left after the loss of this host. */
+export const coverage = z.object({
+  destinations: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      lostWith: z.enum(lostWith).nullable(),
+      /** Whether its copies can only be decrypted with a recovery kit. */
+      isSealed: z.boolean(),
+    }),
+  ),
+  /** Each that has snapshots. `datacenter` null: uploaded archives that name none. */
+  datacenters: z.array(
+    z.object({
+      clusterId: z.string().nullable(),
+      clusterName: z.string(),
+      datacenter: z.string().nullable(),
+      snapshots: z.number(),
+      /** How many of them have no good copy outside of this host. */
+      onlyHere: z.number(),
+      /** The latest good snapshot, and the latest one with a good copy outside of this host. */
+      latestAt: z.string().nullable(),
+      latestAwayAt: z.string().nullable(),
+      copies: z.array(
+        z.object({
+          destinationId: z.string(),
+          state: z.enum(coverageStates),
+          /** The latest snapshot with a good copy there, and the number of newer ones without. */
+          latestAt: z.string().nullable(),
+          behind: z.number(),
+        }),
+      ),
+    }),
+  ),
+  /** Damaged, missing and failed copies, grouped by destination and datacenter. */
+  troubles: z.array(
+    z.object({
+      destinationId: z.string(),
+      clusterName: z.string(),
+      datacenter: z.string().nullable(),
+      state: z.enum(listedCopyStates),
+      copies: z.number(),
+      bytes: z.number(),
+      /** The latest of these snapshots, and the problem of its copy. */
+      takenAt: z.string(),
+      text: z.string().nullable(),
+      nextTryAt: z.string().nullable(),
+    }),
+  ),
+});
+export type Coverage = z.infer<typeof coverage>;
+
+/** Whether everything could be restored after the loss of this host. */
+export const hostLossAnswer = z.object({
+  tone: z.enum(["good", "warn", "idle"]),
+  title: z.string(),
+  detail: z.string(),
+  /** The best fix for an existing destination. */
+  help: z.object({ act: z.enum(["edit", "older", "retry"]), destinationId: z.string() }).nullable(),
+});
+export type HostLoss = z.infer<typeof hostLossAnswer>;
+export const answeredCoverage = coverage.extend({ answer: hostLossAnswer });
+export type AnsweredCoverage = z.infer<typeof answeredCoverage>;
+
+export const copy = z.object({
+  id: z.string(),
+  destinationId: z.string(),
+  destinationName: z.string(),
+  /** Whether the copy survives the loss of this host: in a bucket, or in a folder on a file server. */
+  isElsewhere: z.boolean(),
+  snapshotId: z.string(),
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  takenAt: z.string(),
+  bytes: z.number(),
+  state: z.enum(listedCopyStates),
+  copiedAt: z.string().nullable(),
+  checkedAt: z.string().nullable(),
+  /** When its snapshot was deleted. It can be restored to the history. */
+  leftAt: z.string().nullable(),
+  /** Until when the bucket prevents a deletion. */
+  lockedUntil: z.string().nullable(),
+  /** Whether even users with a special permission can't remove the lock. */
+  isLockFinal: z.boolean(),
+  text: z.string().nullable(),
+});
+export const copyPage = z.object({ rows: z.array(copy), nextCursor: z.string().nullable() });
+export type CopyPage = z.infer<typeof copyPage>;
+export const copyListInput = z.object({
+  snapshotId: z.string().max(60).optional(),
+  destinationId: z.string().max(60).optional(),
+  clusterId: z.string().max(60).optional(),
+  datacenter: z.string().max(200).optional(),
+  /** Only damaged, missing or unreadable copies. */
+  bad: z.union([z.boolean(), z.enum(["true", "false"]).transform((text) => text === "true")]).optional(),
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});
+export type CopyListInput = z.input<typeof copyListInput>;
+export const copyRef = z.object({ id: z.string().min(1).max(200) });
+export const broughtBack = z.object({ snapshotId: z.string() });

@@ -1,0 +1,80 @@
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import { locationWords, shownConfig } from "#core/engine/storage/contract.ts";
+import type { Destination, HeldReason } from "./contract.ts";
+import { lostKeysText } from "./keys.ts";
+import { badCopyStates, type CopyState, type LostWith } from "./names.ts";
+import { ownRules } from "./own-rules.ts";
+import type { Drivers } from "./drivers.ts";
+import type { CopyStore, DestinationRecord } from "./store.ts";
+import { faultText, isOnHold } from "./views.ts";
+
+const lostConfigText =
+  "Its settings were encrypted with an instance key that is lost. Edit the destination and enter them again.";
+
+/** A destination and its copies for pages, without secrets. */
+export function createDestinationView(deps: {
+  store: Pick<CopyStore, "counts" | "newestFault" | "older" | "unaccepted" | "unencrypted">;
+  drivers: Pick<Drivers, "isEncrypted" | "keysOf" | "knownConfigOf">;
+  managed: Managed;
+  /** For Snapkeep's database. */
+  backups: { viewOf(destination: DestinationRecord): Promise<Pick<Destination, "backup" | "databaseUse">> };
+  lostWith: (record: DestinationRecord) => Promise<LostWith | null>;
+}) {
+  const { store, drivers, managed, backups, lostWith } = deps;
+  return async (record: DestinationRecord): Promise<Destination> => {
+    const {
+      sealedConfig: _,
+      sealedKeys: _keys,
+      databaseChoice: _choice,
+      since: __,
+      createdAt: ___,
+      updatedAt: ____,
+      placedAt: _placedAt,
+      marker: _marker,
+      nextMarker: _nextMarker,
+      heldFor,
+      heldText,
+      heldSince,
+      ...rest
+    } = record;
+    const counts = await store.counts(record.id);
+    const config = drivers.knownConfigOf(record);
+    const plain = await store.unencrypted(record.id);
+    const isHeld = isOnHold(record);
+    const lostText = config === null ? lostConfigText : drivers.keysOf(record)?.areLost ? lostKeysText : null;
+    const count = (...states: CopyState[]) =>
+      counts.filter(({ state }) => states.includes(state)).reduce((sum, one) => sum + one._count, 0);
+    const good = counts.find(({ state }) => state === "good");
+    return {
+      ...rest,
+      place: config === null ? "unknown" : locationWords(config),
+      placeFields: config === null ? {} : shownConfig(config),
+      fixed: managed.why(record.id),
+      isSealed: drivers.isEncrypted(record),
+      rules: ownRules(record),
+      lostWith: await lostWith(record),
+      counts: {
+        good: isHeld ? 0 : count("good"),
+        waiting: count("waiting", "copying") + (isHeld ? count("good") : 0),
+        bad: count(...badCopyStates),
+      },
+      searchedAt: record.searchedAt?.toISOString() ?? null,
+      bytes: Number(good?._sum.bytes ?? 0n),
+      older: await store.older(record),
+      unaccepted: await store.unaccepted(record.id),
+      copiedAt: good?._max.copiedAt?.toISOString() ?? null,
+      checkedAt: good?._min.checkedAt?.toISOString() ?? null,
+      lockedUntil: good?._max.lockedUntil?.toISOString() ?? null,
+      ...(await backups.viewOf(record)),
+      unencrypted: { copies: plain?.copies ?? 0, backupFiles: plain?.backupFiles ?? 0 },
+      hold: !isHeld
+        ? null
+        : {
+            reason: heldFor as HeldReason,
+            text: heldText ?? "",
+            since: (heldSince ?? new Date(0)).toISOString(),
+          },
+      fault: lostText ?? heldText ?? faultText(await store.newestFault(record.id), true),
+    };
+  };
+}

@@ -1,0 +1,74 @@
+import { createHash } from "node:crypto";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { type DriverConfig, storedConfig } from "#core/engine/storage/contract.ts";
+import { type Driver, createReadOnlyDriver, createEncryptingDriver, openDriver } from "#core/engine/storage/index.ts";
+import { type DestinationKeys, lostKeys, driverKeysOf, readKeys } from "./keys.ts";
+import type { DestinationRecord } from "./store.ts";
+
+export type Drivers = ReturnType<typeof createDrivers>;
+
+/** Opens destinations and decrypts their settings. */
+export function createDrivers({
+  box,
+  targets,
+  deletion,
+  isRehearsal,
+}: {
+  box: SecretBox;
+  targets: TargetPolicy;
+  deletion: Pick<Deletion, "guardDriver">;
+  isRehearsal: boolean;
+}) {
+  const { sealedConfig: contextOf, sealedKeys: keysContextOf } = encryptedColumns.Destination;
+  const configOf = ({ id, sealedConfig }: DestinationRecord): DriverConfig =>
+    storedConfig(box.decrypt(sealedConfig, contextOf(id)));
+  const keysOf = ({
+    id,
+    sealedKeys,
+  }: Pick<DestinationRecord, "id" | "sealedKeys">): DestinationKeys | null => {
+    if (sealedKeys === null) return null;
+    const text = openIfFits(box, sealedKeys, keysContextOf(id));
+    return text === null ? lostKeys : readKeys(text);
+  };
+  return {
+    configOf,
+    keysOf,
+    /** Whether copies are encrypted there. */
+    isEncrypted(destination: DestinationRecord): boolean {
+      const keys = keysOf(destination);
+      return keys !== null && (keys.areLost || keys.used.length > 0);
+    },
+    /** Identifies the current recovery kit. null: there is none. */
+    kitOf(destination: DestinationRecord): string | null {
+      const recipient = keysOf(destination)?.used[0]?.recovery;
+      return recipient === undefined
+        ? null
+        : createHash("sha256").update(recipient).digest("hex").slice(0, 8);
+    },
+    /** null where the key of its settings is lost. */
+    knownConfigOf({ id, sealedConfig }: DestinationRecord): DriverConfig | null {
+      const text = openIfFits(box, sealedConfig, contextOf(id));
+      return text === null ? null : storedConfig(text);
+    },
+    /** Whether locks follow the retention rules. */
+    locksByRules(destination: DestinationRecord): boolean {
+      const config = configOf(destination);
+      return "lockBy" in config && config.lockBy === "rules";
+    },
+    encryptKeys: (id: string, keys: DestinationKeys): string =>
+      box.encrypt(JSON.stringify(keys), keysContextOf(id)),
+    encrypt: (id: string, config: DriverConfig): string => box.encrypt(JSON.stringify(config), contextOf(id)),
+    /** @param signal aborts all its operations. */
+    async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
+      const whole = await openDriver(configOf(destination), { targets, signal });
+      const driver = isRehearsal ? createReadOnlyDriver(whole, () => notInRehearsal("destinations")) : whole;
+      const keys = keysOf(destination);
+      const held = keys === null ? null : await driverKeysOf(keys);
+      return deletion.guardDriver(held === null ? driver : createEncryptingDriver(driver, held), destination);
+    },
+  };
+}

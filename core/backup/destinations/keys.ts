@@ -1,0 +1,83 @@
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
+import { z } from "zod";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import type { DriverKeys } from "#core/engine/storage/index.ts";
+
+const pair = z.object({
+  /** Decrypts copies on this host. It never leaves it. */
+  identity: z.string(),
+  /** For the recovery kit. Its private key is never stored here. */
+  recovery: z.string(),
+});
+const keys = z.object({
+  /** Latest first. The others are needed for copies from before a change. */
+  used: z.array(pair),
+  /** Created, but unused until a user proves that they have the recovery kit. */
+  begun: pair.nullable(),
+  /**
+   * The keys can't be decrypted, because their instance key is lost. Nothing is written unencrypted there until there
+   * are new ones.
+   */
+  areLost: z.boolean().default(false),
+});
+export const lostKeysText =
+  "The encryption key of this destination was protected by an instance key that is lost. Change the encryption keys. You can still decrypt older copies with their recovery kit.";
+export type DestinationKeys = z.infer<typeof keys>;
+
+export const readKeys = (text: string): DestinationKeys => keys.parse(JSON.parse(text));
+export const lostKeys: DestinationKeys = { used: [], begun: null, areLost: true };
+
+/** Creates new keys in addition to the current ones, and returns the recovery kit's key, which is only shown once. */
+export async function beginKeys(
+  before: DestinationKeys | null,
+): Promise<{ keys: DestinationKeys; recoveryIdentity: string }> {
+  const recoveryIdentity = await generateX25519Identity();
+  const begun = {
+    identity: await generateX25519Identity(),
+    recovery: await identityToRecipient(recoveryIdentity),
+  };
+  return { keys: { used: [], areLost: false, ...before, begun }, recoveryIdentity };
+}
+
+/** @throws AppError unless the identity is that of the kit. */
+export async function confirmKeys(before: DestinationKeys | null, typed: string): Promise<DestinationKeys> {
+  const begun = before?.begun ?? null;
+  if (before === null || begun === null)
+    throw new AppError({ code: "conflict", userMessage: "Create a recovery kit first." });
+  const recipient = await identityToRecipient(typed.trim().toUpperCase()).catch(() => "");
+  if (recipient !== begun.recovery)
+    throw new AppError({
+      code: "invalid_input",
+      field: "recoveryKey",
+      userMessage: "This is not the key from the recovery kit. The key starts with AGE-SECRET-KEY-1.",
+    });
+  return { used: [begun, ...before.used], begun: null, areLost: false };
+}
+
+/**
+ * Replaces the key of this host for new copies, because an old database and its instance key reveal it. The recovery kit
+ * stays valid.
+ */
+export async function withNewIdentity({ used, begun, areLost }: DestinationKeys): Promise<DestinationKeys> {
+  const renew = async ({ recovery }: z.infer<typeof pair>) => ({
+    identity: await generateX25519Identity(),
+    recovery,
+  });
+  const [current] = used;
+  return {
+    used: current === undefined ? [] : [await renew(current), ...used],
+    begun: begun === null ? null : await renew(begun),
+    areLost,
+  };
+}
+
+/** null if copies aren't encrypted. @throws AppError if the keys are lost. */
+export async function driverKeysOf({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
+  if (areLost) throw conflict(lostKeysText);
+  const [current] = used;
+  if (current === undefined) return null;
+  return {
+    recipients: [await identityToRecipient(current.identity), current.recovery],
+    identities: used.map(({ identity }) => identity),
+  };
+}

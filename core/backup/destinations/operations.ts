@@ -1,0 +1,243 @@
+import { readsForeignWords } from "#core/platform/access/contract.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { startedBy } from "#core/platform/jobs/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { effect } from "#core/backup/retention/contract.ts";
+import { auditFields } from "./audited.ts";
+import {
+  answeredCoverage,
+  broughtBack,
+  chooseDatabaseInput,
+  confirmKitInput,
+  copyListInput,
+  copyPage,
+  copyRef,
+  destinationList,
+  destinationRef,
+  keepPreviewInput,
+  recoveryKit,
+  saveDestinationInput,
+} from "./contract.ts";
+import type { CopyService } from "./service.ts";
+
+/** A destination receives all secrets of the copied clusters. */
+const own = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
+
+export function createCopyOperations(deps: { copies: CopyService }) {
+  const { copies } = deps;
+  const targetOf = async (id: string) => ({ ...own, id, label: (await copies.find(id)).name });
+  const managing = { permission: "destination.manage", output: destinationRef } as const;
+  return {
+    "copies.destinations": operation({
+      api: ["GET /destinations", "List destinations"],
+      sharesRun: true,
+      output: destinationList,
+      permission: "destination.manage",
+      audit: "none",
+      auditAction: "destination.list",
+      target: () => own,
+      run: () => copies.list(),
+    }),
+    "copies.coverage": operation({
+      api: ["GET /copies/coverage", "Get what would be left if the Snapkeep host was lost"],
+      sharesRun: true,
+      output: answeredCoverage,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "copy.coverage",
+      target: () => ({ kind: "copy", id: null, label: "copies" }),
+      run: ({ reach, caller }) => copies.coverage(reach, readsForeignWords(caller)),
+    }),
+    "copies.saveDestination": operation({
+      api: ["PUT /destinations", "Add or update a destination"],
+      ...managing,
+      input: saveDestinationInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.set",
+      auditFields,
+      target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
+      // The settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
+      before: async (input, caller) => (caller?.kind === "system" ? undefined : copies.checkMove(input)),
+      run: async (context, input) => {
+        const { before, after } = await copies.save(input, context.caller.name, context.tx);
+        context.changed(before && copies.toAudited(before), copies.toAudited(after));
+        return { id: after.id };
+      },
+    }),
+    "copies.preview": operation({
+      api: ["GET /destinations/{id}/preview", "Preview which copies new rules would delete"],
+      uses: "preview",
+      input: keepPreviewInput,
+      output: effect,
+      permission: "destination.manage",
+      audit: "none",
+      auditAction: "destination.preview",
+      target: () => own,
+      run: (_, input) => copies.preview(input),
+    }),
+    "copies.removeDestination": operation({
+      api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],
+      ...managing,
+      input: destinationRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.remove",
+      auditFields,
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        context.changed(copies.toAudited(await copies.remove(id, context.tx)), null);
+        return { id };
+      },
+    }),
+    "copies.copyOlder": operation({
+      api: ["POST /destinations/{id}/copy-older", "Copy existing snapshots to a destination"],
+      ...managing,
+      input: destinationRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.copy_older",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await copies.copyOlder(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.retry": operation({
+      api: ["POST /destinations/{id}/retry", "Retry the waiting copies of a destination now"],
+      ...managing,
+      input: destinationRef,
+      audit: "change",
+      auditAction: "destination.retry",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await copies.retry(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.confirmDestination": operation({
+      api: ["POST /destinations/{id}/confirm", "Confirm the location of a destination on hold"],
+      ...managing,
+      input: destinationRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.confirm",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await copies.confirm(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.accept": operation({
+      api: [
+        "POST /destinations/{id}/accept",
+        "Apply the rules to the snapshots that were found in a destination",
+      ],
+      ...managing,
+      input: destinationRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.accept",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await copies.accept(id, context.tx);
+        return { id };
+      },
+    }),
+    "copies.chooseDatabase": operation({
+      api: [
+        "POST /destinations/{id}/database",
+        "Decide whether a destination for one cluster gets Snapkeep's database, which has data of all clusters",
+      ],
+      ...managing,
+      input: chooseDatabaseInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.choose_database",
+      auditFields: ["databaseChoice"],
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id, getsDatabase }) => {
+        const { before, after } = await copies.chooseDatabase(id, getsDatabase, context.tx);
+        context.changed(before, after);
+        return { id };
+      },
+    }),
+    "copies.beginKeys": operation({
+      api: [
+        "POST /destinations/{id}/recovery-kit",
+        "Create encryption keys; the recovery key is returned only once",
+      ],
+      ...managing,
+      input: destinationRef,
+      output: recoveryKit,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.make_kit",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => ({ recoveryKey: await copies.beginKeys(id, context.tx) }),
+    }),
+    "copies.confirmKeys": operation({
+      api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
+      ...managing,
+      input: confirmKitInput,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "destination.encrypt",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id, recoveryKey }) => {
+        await copies.confirmKeys(id, recoveryKey, context.tx);
+        return { id };
+      },
+    }),
+    "copies.test": operation({
+      api: [
+        "POST /destinations/{id}/test",
+        "Test a destination by writing, reading and deleting a small file",
+      ],
+      ...managing,
+      uses: "answer",
+      input: destinationRef,
+      audit: "act",
+      auditAction: "destination.test",
+      target: (_, { id }) => targetOf(id),
+      run: async (_, { id }) => {
+        await copies.test(id);
+        return { id };
+      },
+    }),
+    "copies.list": operation({
+      api: ["GET /copies", "List copies, newest first"],
+      input: copyListInput,
+      output: copyPage,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "copy.list",
+      target: () => ({ kind: "copy", id: null, label: "copies" }),
+      run: (context, input) => copies.page(input, context.reach, readsForeignWords(context.caller)),
+    }),
+    "copies.bringBack": operation({
+      api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],
+      uses: "fetch",
+      input: copyRef,
+      output: broughtBack,
+      permission: "snapshot.upload",
+      audit: "act",
+      auditAction: "copy.bring_back",
+      seenWith: "snapshot.read",
+      target: async (_, { id }) => {
+        const { clusterId, datacenter, snapshotId } = await copies.findCopy(id);
+        return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
+      },
+      run: async (context, { id }) => ({
+        snapshotId: await copies.bringBack(id, context.subject, startedBy(context)),
+      }),
+    }),
+  };
+}

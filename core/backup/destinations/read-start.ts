@@ -1,0 +1,20 @@
+import type { Driver } from "#core/engine/storage/index.ts";
+
+/** Reads at most the first bytes of an object. @returns null if it doesn't exist. */
+export async function readStart(
+  driver: Driver,
+  name: string,
+  most: number,
+  version: string | null = null,
+): Promise<Buffer | null> {
+  const source = await driver.open(name, version);
+  if (source === null) return null;
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of source) {
+    chunks.push(chunk as Buffer);
+    bytes += (chunk as Buffer).length;
+    if (bytes >= most) break;
+  }
+  return Buffer.concat(chunks).subarray(0, most);
+}

@@ -1,0 +1,33 @@
+import { toJson } from "#core/engine/db/index.ts";
+import { fullText } from "#core/kernel/errors.ts";
+import { type CopyPage, copy } from "./contract.ts";
+import type { CopyRecord, DestinationRecord, ListedCopy } from "./store.ts";
+
+export const isOnHold = ({ heldFor }: Pick<DestinationRecord, "heldFor">): boolean =>
+  heldFor !== null && heldFor !== "confirmed";
+
+export const faultText = (
+  fault: Pick<CopyRecord, "text" | "said"> | null,
+  isInFull: boolean,
+): string | null =>
+  fault === null || fault.text === null
+    ? null
+    : fullText({ userMessage: fault.text, said: isInFull ? (fault.said ?? "") : "" });
+
+/** A good copy in a destination on hold doesn't count, and shows the reason. */
+export function toCopy(
+  row: ListedCopy,
+  holder: { record: DestinationRecord; isElsewhere: boolean } | undefined,
+  /** Whether to include the destination's own words. */
+  isInFull: boolean,
+): CopyPage["rows"][number] {
+  const destination = holder?.record;
+  const isHeld = destination !== undefined && isOnHold(destination);
+  return toJson(copy, {
+    ...row,
+    destinationName: destination?.name ?? "",
+    isElsewhere: holder?.isElsewhere ?? false,
+    state: isHeld && row.state === "good" ? "waiting" : row.state,
+    text: isHeld ? destination.heldText : faultText(row, isInFull),
+  });
+}

@@ -1,0 +1,160 @@
+import type { Readable } from "node:stream";
+import type { Deletion, Found } from "#core/backup/deletion/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { type AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Driver, type Stored, encryptedSuffix } from "#core/engine/storage/index.ts";
+import type { Checks } from "./checks.ts";
+import type { FromOtherCopies } from "./from-copies.ts";
+import type { Locks } from "./locks.ts";
+import type { Ownership } from "./ownership.ts";
+import type { Drivers } from "./drivers.ts";
+import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
+import { copyTo, removeBefore } from "./transfer.ts";
+
+/** After that, an unreachable destination is tried twice a day, without an end. */
+const waitsMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minuteMs);
+/** After this many failures, a file that is there but can't be read is no longer expected to pass. */
+const readsMost = 3;
+
+export type CopyWriterDeps = {
+  store: CopyStore;
+  drivers: Pick<Drivers, "isEncrypted">;
+  ownership: Pick<Ownership, "whyHeld">;
+  deletion: Pick<Deletion, "readCopy" | "removeReplaced">;
+  snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
+  clock: Clock;
+  log: Logger;
+};
+type Written = Stored & { objectName?: string; copiedAt: Date };
+
+/** Turns waiting copies into good ones. A file that is already there is read instead of written again. */
+export function createCopyWriter(
+  deps: CopyWriterDeps & { checks: Checks; locks: Locks; fromCopies: FromOtherCopies },
+) {
+  const { store, drivers, ownership, deletion, snapshots, checks, locks, clock, log } = deps;
+  const now = (): Date => new Date(clock.nowMs());
+  /** Snapshots that are currently read, and the destination that reads them. */
+  const busy = new Map<string, string>();
+  snapshots.addChangeGuard(async (id) => {
+    const name = busy.get(id);
+    return name === undefined ? null : `It is currently being copied to ${name}. Try again in a moment.`;
+  });
+  const snapshotOf = ({ snapshotId }: CopyRecord) =>
+    snapshots.get(snapshotId).catch((error: unknown) => {
+      if (isAppError(error) && error.code === "not_found") return null;
+      throw error;
+    });
+
+  async function noteFailure(
+    { id, name }: DestinationRecord,
+    driver: Driver,
+    copy: CopyRecord,
+    failure: AppError,
+  ): Promise<void> {
+    const { userMessage: text, said } = failure;
+    const again = { state: "waiting", text, said } as const;
+    // A stop says nothing about the destination.
+    if (driver.signal.aborted) return void (await store.update(copy.id, { ...again, nextTryAt: now() }));
+    log.warn({ snapshotId: copy.snapshotId, destination: name, reason: fullText(failure) }, "copy failed");
+    const waitMs = waitsMs[Math.min(copy.attempts, waitsMs.length - 1)] ?? dayMs;
+    const nextTryAt = new Date(clock.nowMs() + waitMs);
+    await store.update(copy.id, { ...again, attempts: copy.attempts + 1, nextTryAt });
+    await store.noteFailing(id, now());
+  }
+
+  /** A bucket that was restored or replicated has the file, but not its version. */
+  async function read(
+    driver: Driver,
+    copy: CopyRecord,
+  ): Promise<{ found: Found | AppError; version: string | null }> {
+    const found = await deletion.readCopy(driver, copy).catch((error: unknown) => {
+      if (copy.attempts + 1 < readsMost || copy.copiedAt === null || driver.signal.aborted) throw error;
+      return toAppError(error);
+    });
+    const { version } = copy;
+    return found === "gone" && version !== null
+      ? read(driver, { ...copy, version: null })
+      : { found, version };
+  }
+
+  /** @returns null if the copy isn't good, and nothing can replace it. */
+  async function readOrWrite(
+    destination: DestinationRecord,
+    driver: Driver,
+    copy: CopyRecord,
+  ): Promise<Written | null> {
+    const snapshot = await snapshotOf(copy);
+    // The file of another program or installation is only read.
+    const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
+    const isLocal = canWrite && snapshot.awayAt === null;
+    if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, isLocal);
+    const { found, version } = await read(driver, copy);
+    if (found === "good") {
+      const lock = await locks.read(driver, { ...copy, version });
+      return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
+    }
+    if (typeof found === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
+      return write(destination, driver, copy, isLocal);
+    if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
+    else await checks.noteBad({ ...copy, state: "copying" }, found);
+    return null;
+  }
+
+  /** Writes a copy from the local archive, or else from another copy. */
+  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, isLocal: boolean) {
+    const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
+    const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
+    const options = await locks.first(destination, copy);
+    let stored: Stored = { version: null, lockedUntil: null };
+    const put = async (source: Readable): Promise<void> => {
+      // If the destination refuses immediately, the source is still open.
+      stored = await copyTo(deletion, driver, copy, source, options).finally(() => source.destroy());
+    };
+    if (isLocal) await put(await (await snapshots.openArchive(copy.snapshotId)).open());
+    else await deps.fromCopies(copy.snapshotId, put, copy.id);
+    await removeBefore(deletion, driver, copy, stored);
+    const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
+    return { ...stored, ...lock, objectName: copy.objectName, copiedAt: now() };
+  }
+
+  return {
+    noteFailure,
+    /** @returns whether the destination worked. */
+    async copyOne(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+      const { id, snapshotId } = copy;
+      busy.set(snapshotId, destination.name);
+      await store.update(id, { state: "copying" });
+      try {
+        const written = await readOrWrite(destination, driver, copy);
+        if (written === null) return true;
+        // If the disk was unmounted since the last check, this copy is in the folder below it, not on the disk.
+        const isDisk = destination.kind === "folder";
+        const held = isDisk ? await ownership.whyHeld(destination, driver, { atOnce: true }) : null;
+        if (held !== null) {
+          const isBelow = written.objectName !== undefined;
+          await store.update(id, { state: "waiting", text: held, ...(isBelow && { copiedAt: null }) });
+          return false;
+        }
+        await store.update(id, {
+          state: "good",
+          attempts: 0,
+          nextTryAt: null,
+          ...written,
+          checkedAt: now(),
+          text: null,
+        });
+        await store.noteStored(destination.id);
+        log.info({ snapshotId, destination: destination.name }, "copy stored and verified");
+        return true;
+      } catch (error) {
+        await noteFailure(destination, driver, copy, toAppError(error));
+        return false;
+      } finally {
+        busy.delete(snapshotId);
+      }
+    },
+  };
+}

@@ -1,0 +1,94 @@
+import { z } from "zod";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { OldDatabaseView } from "./contract.ts";
+import type { RetentionStore } from "./store.ts";
+
+const causeTexts = {
+  restored: "Snapkeep's database was restored from a backup.",
+  copied: "Snapkeep's database is a copy of another one.",
+  "rolled back": "Snapkeep's database was replaced by an older one.",
+  "used elsewhere": "Another instance has used a destination with a copy of Snapkeep's database.",
+  "newer copies": "A destination has snapshots that are newer than Snapkeep's database.",
+} as const;
+export type OldDatabaseCause = keyof typeof causeTexts;
+
+const finding = z.object({
+  text: z.string(),
+  /** When Snapkeep found it, by the wall clock and by core/engine/db/seen-time.ts. */
+  atMs: z.number(),
+  seenMs: z.number(),
+  /** The original may still be in use, and then keeps its destinations. */
+  isCopy: z.boolean(),
+  isReleased: z.boolean().default(false),
+});
+
+type Finding = z.infer<typeof finding>;
+export type OldDatabase = ReturnType<typeof createOldDatabase>;
+
+/**
+ * Remembers that this database may lack changes: a pin, longer rules, or the fact that another instance needs a copy.
+ * The snapshots from before then stay, with their copies, until an administrator releases them.
+ */
+export function createOldDatabase(deps: {
+  store: Pick<RetentionStore, "countBefore" | "destinationInUse" | "oldDatabase" | "putOldDatabase">;
+  clock: SeenClock;
+  log: Logger;
+}) {
+  const { store, clock, log } = deps;
+
+  async function last(tx?: Tx): Promise<Finding | null> {
+    const text = await store.oldDatabase(tx);
+    return text === null ? null : finding.parse(JSON.parse(text));
+  }
+  async function read(tx?: Tx): Promise<Finding | null> {
+    const found = await last(tx);
+    return found?.isReleased ? null : found;
+  }
+
+  async function note(cause: OldDatabaseCause): Promise<void> {
+    const before = await read();
+    // That it is a copy explains everything that it finds later.
+    const { text, isCopy } = before?.isCopy
+      ? before
+      : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };
+    await store.putOldDatabase(JSON.stringify({ text, isCopy, atMs: clock.nowMs(), seenMs: clock.seenMs() }));
+    log.warn({ cause }, "database may be outdated, so earlier snapshots are kept");
+  }
+
+  return {
+    read,
+    note,
+    /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
+    async noteNewer(takenAt: Date): Promise<void> {
+      const explainedMs = (await last())?.atMs ?? Number.NEGATIVE_INFINITY;
+      if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs()) await note("newer copies");
+    },
+    /** Call it when an administrator has given a destination to this instance. The snapshots still stay. */
+    async noteOriginal(): Promise<void> {
+      const found = await read();
+      if (found?.isCopy) await store.putOldDatabase(JSON.stringify({ ...found, isCopy: false }));
+    },
+    /** @returns null if nothing waits for a release. */
+    async view(): Promise<OldDatabaseView | null> {
+      const found = await read();
+      if (found === null) return null;
+      const since = new Date(found.atMs);
+      const snapshots = await store.countBefore(since, new Date(found.seenMs));
+      return snapshots === 0 ? null : { text: found.text, since: since.toISOString(), snapshots };
+    },
+    /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
+    async release(tx: Tx): Promise<void> {
+      const found = await read(tx);
+      if (found === null) throw conflict("No snapshots are waiting to be released.");
+      const name = await store.destinationInUse(tx);
+      if (name !== null)
+        throw conflict(
+          `Another instance is using ${name}, and needs its copies. In a test instance, remove that destination first. Otherwise, stop the other instance and confirm the location.`,
+        );
+      await store.putOldDatabase(JSON.stringify({ ...found, isReleased: true }), tx);
+    },
+  };
+}

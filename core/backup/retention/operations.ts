@@ -1,0 +1,136 @@
+import { z } from "zod";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import {
+  outlook,
+  outlookInput,
+  preview,
+  previewInput,
+  retentionList,
+  retentionRef,
+  ruleNames,
+  saveRetentionInput,
+  whyKept,
+} from "./contract.ts";
+import type { OldDatabase } from "./old-database.ts";
+import type { RetentionOutlook } from "./outlook.ts";
+import type { RetentionService } from "./service.ts";
+
+const all = { kind: "retention", id: null, label: "retention" };
+const auditFields = [...ruleNames, "leastDays", "timeZone", "enabled"];
+
+export const createOutlookOperations = (deps: {
+  outlook: RetentionOutlook;
+  oldDatabase: Pick<OldDatabase, "release">;
+  /** Updates open pages and the alerts. */
+  onReleased: () => void;
+}) => ({
+  "retention.outlook": operation({
+    api: ["GET /retention/outlook", "Show what retention keeps and deletes next"],
+    uses: "outlook",
+    sharesRun: true,
+    input: outlookInput,
+    output: outlook,
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "retention.outlook",
+    target: () => all,
+    run: (context, input) => deps.outlook(input, context.reach),
+  }),
+  "retention.release": operation({
+    api: ["POST /retention/release", "Apply the rules to the snapshots that an outdated database keeps"],
+    output: z.object({}),
+    permission: "destination.manage",
+    audit: "change",
+    auditAction: "retention.release",
+    target: () => ({ ...all, scopes: [everywhere] }),
+    run: async (context) => {
+      await deps.oldDatabase.release(context.tx);
+      context.afterCommit(deps.onReleased);
+      return {};
+    },
+  }),
+});
+
+export function createRetentionOperations(deps: {
+  retention: RetentionService;
+  clusters: ClusterService;
+  snapshots: Pick<SnapshotService, "scopeOf">;
+}) {
+  const { retention, clusters, snapshots } = deps;
+  return {
+    "retention.list": operation({
+      api: ["GET /retention", "List retention rules and the last deletions"],
+      output: retentionList,
+      permission: "snapshot.read",
+      sharesRun: true,
+      audit: "none",
+      auditAction: "retention.list",
+      target: () => all,
+      run: (context) => retention.list(context.reach),
+    }),
+    "retention.preview": operation({
+      api: ["GET /retention/preview", "Preview the effect of retention rules"],
+      uses: "preview",
+      input: previewInput,
+      output: preview,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "retention.preview",
+      target: () => all,
+      run: (context, input) => retention.preview(input, context.reach),
+    }),
+    "retention.why": operation({
+      api: ["GET /snapshots/{id}/retention", "Show why and until when a snapshot is kept"],
+      uses: "preview",
+      input: z.object({ id: z.string().min(1).max(60) }),
+      output: whyKept,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "retention.why",
+      seenWith: "snapshot.read",
+      target: (_, { id }) => snapshotTarget(snapshots, id),
+      run: (_, { id }) => retention.why(id),
+    }),
+    "retention.save": operation({
+      api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
+      input: saveRetentionInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "schedule.manage",
+      audit: "change",
+      auditAction: "retention.set",
+      auditFields,
+      seenWith: "cluster.read",
+      target: (_, input) => datacenterTarget(clusters, input),
+      run: async (context, input) => {
+        const { before, after } = await retention.save(input, context.caller.name, context.tx);
+        context.changed(before, after);
+        return { id: after.id };
+      },
+    }),
+    "retention.remove": operation({
+      api: ["DELETE /retention/{id}", "Remove retention rules"],
+      input: retentionRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "schedule.manage",
+      audit: "change",
+      auditAction: "retention.remove",
+      auditFields,
+      seenWith: "snapshot.read",
+      target: async (_, { id }) => ({
+        ...(await datacenterTarget(clusters, await retention.find(id))),
+        kind: "retention",
+        id,
+      }),
+      run: async (context, input) => {
+        context.changed(await retention.remove(input.id, context.tx), null);
+        return { id: input.id };
+      },
+    }),
+  };
+}

@@ -1,0 +1,139 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { z } from "zod";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Outlook, outlookInput } from "./contract.ts";
+import { deletionReason } from "./deletion-reason.ts";
+import { forecast } from "./forecast.ts";
+import { type HoldDeps, heldWords, holdsOf } from "./holds.ts";
+import type { OldDatabase } from "./old-database.ts";
+import type { Held, RetentionService } from "./service.ts";
+
+const horizonMs = 24 * 3_600_000;
+
+export type OutlookDeps = HoldDeps & {
+  oldDatabase: Pick<OldDatabase, "view">;
+  retention: Pick<RetentionService, "beginsAt" | "candidatesOf" | "datacenters">;
+  snapshots: Pick<SnapshotService, "keptDatacenters" | "lastAttempts">;
+  /** When the snapshots of each datacenter will be taken automatically, up to a time. */
+  runsUntil: (until: Date) => Promise<(dc: Datacenter) => readonly number[]>;
+};
+export type RetentionOutlook = ReturnType<typeof createOutlook>;
+
+type Row = Outlook["rows"][number];
+
+/** Shows what retention keeps of each datacenter, and what it will delete within a day. */
+export function createOutlook(deps: OutlookDeps) {
+  const { retention, snapshots, clock } = deps;
+
+  /** What is the same for all datacenters. */
+  async function prepare(datacenters: readonly Held[]) {
+    const now = clock.nowMs();
+    const until = now + horizonMs;
+    const [fullUntil, old] = [deps.fullUntil(), deps.oldDatabase.read()];
+    const [runsOf, attempts] = await Promise.all([
+      deps.runsUntil(new Date(until)),
+      snapshots.lastAttempts(datacenters),
+      fullUntil,
+      old,
+    ]);
+    const holdDeps = { ...deps, fullUntil: () => fullUntil, oldDatabase: { read: () => old } };
+    return { now, until, runsOf, attempts, holdDeps };
+  }
+
+  /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
+  async function goingFrom(
+    held: Held,
+    { now, until, runsOf, attempts, holdDeps }: Awaited<ReturnType<typeof prepare>>,
+    { most, before }: { most: number; before: number },
+  ): Promise<{ count: number; rows: Row[] }> {
+    const { clusterId, clusterName, datacenter, retention: rules } = held;
+    if (!rules?.enabled) return { count: 0, rows: [] };
+    const runs = runsOf(held);
+    const rows = await retention.candidatesOf(held);
+    const coming = { now, until, runs, most };
+    const early = forecast(rows, rules, { ...coming, before });
+    const ids = new Set(early.ids);
+    const unwanted = rows.filter(({ id }) => ids.has(id));
+    const attempt = attempts.get(keyOf(held)) ?? null;
+    const holds = await holdsOf(held, unwanted, attempt, holdDeps);
+    // A snapshot on hold is shown whatever its time.
+    const hasHolds = [...holds.values()].some((its) => its.length > 0);
+    const { first } = hasHolds && before <= until ? forecast(rows, rules, coming) : early;
+    const byId = new Map(rows.map((row) => [row.id, row]));
+    const going = first.flatMap(({ id, at }) => {
+      const row = byId.get(id);
+      return row === undefined ? [] : [{ row, at }];
+    });
+    const good = rows.filter(({ state }) => state === "verified").map(({ takenAt }) => takenAt);
+    const beginsAt = retention.beginsAt(rules).getTime();
+    return {
+      count: ids.size,
+      rows: going.map(({ row, at }) => {
+        const words = heldWords(holds.get(row.id) ?? [], attempt);
+        return {
+          clusterId,
+          clusterName,
+          datacenter,
+          snapshotId: row.id,
+          takenAt: new Date(row.takenAt).toISOString(),
+          archiveBytes: row.archiveBytes,
+          at: words === null ? new Date(Math.max(at, beginsAt)).toISOString() : null,
+          why: deletionReason(row, rules, [...good, ...runs.filter((run) => run <= at)]),
+          held: words,
+        };
+      }),
+    };
+  }
+
+  return async function look({ limit }: z.output<typeof outlookInput>, reach: Reach): Promise<Outlook> {
+    const seen = (await retention.datacenters()).filter((dc) => touches(reach, dc));
+    const kept = await snapshots.keptDatacenters();
+    const shared = await prepare(seen);
+    let count = 0;
+    const rows: Row[] = [];
+    for (const dc of seen) {
+      // Each datacenter takes a moment, so other requests get a turn.
+      await nextTurn();
+      const times = rows.flatMap(({ at }) => (at === null ? [] : [Date.parse(at)])).sort((a, b) => a - b);
+      const before = times[limit - 1] ?? Number.POSITIVE_INFINITY;
+      const going = await goingFrom(dc, shared, { most: limit, before });
+      count += going.count;
+      rows.push(...going.rows);
+    }
+    return {
+      // Its number covers all clusters.
+      oldDatabase: reach === null ? await deps.oldDatabase.view() : null,
+      places: seen.map((dc) => toDatacenter(dc, kept)),
+      count,
+      rows: firstOf(rows, limit),
+    };
+  };
+}
+
+/** The next deletions first, then the snapshots on hold. At least one of those is always included. */
+function firstOf(rows: readonly Row[], limit: number): Row[] {
+  const held = rows.filter(({ at }) => at === null);
+  const timed = rows
+    .filter(({ at }) => at !== null)
+    .sort((a, b) => Date.parse(a.at ?? "") - Date.parse(b.at ?? ""));
+  const first = timed.slice(0, held.length === 0 ? limit : Math.max(1, limit - 1));
+  return [...first, ...held].slice(0, limit);
+}
+
+function toDatacenter(
+  { clusterId, clusterName, datacenter, retention }: Held,
+  all: Awaited<ReturnType<SnapshotService["keptDatacenters"]>>,
+): Outlook["places"][number] {
+  const found = all.find((one) => one.clusterId === clusterId && one.datacenter === datacenter);
+  return {
+    clusterId,
+    clusterName,
+    datacenter,
+    isOn: retention?.enabled === true,
+    kept: found?.kept ?? 0,
+    keptBytes: found?.keptBytes ?? 0,
+    oldestAt: found?.oldestAt?.toISOString() ?? null,
+  };
+}

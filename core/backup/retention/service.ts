@@ -1,0 +1,260 @@
+import type { z } from "zod";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { changesNothing } from "#core/kernel/changes-nothing.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { assertTimetable, assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
+import { isAppError, noSuch } from "#core/kernel/errors.ts";
+import { newRetentionId } from "#core/kernel/ids.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
+import { assertKeepsSomething } from "./assert-rules.ts";
+import type {
+  previewInput,
+  Retention,
+  RetentionList,
+  RetentionPreview,
+  saveRetentionInput,
+  WhyKept,
+} from "./contract.ts";
+import { graceMs } from "./names.ts";
+import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
+import { plan, type Reason, type Rules } from "./plan.ts";
+import { simulateInThread } from "./simulate-in-thread.ts";
+import type { RetentionRecord, RetentionStore, RunRecord } from "./store.ts";
+import { whyWords } from "./words.ts";
+
+export type RetentionServiceDeps = {
+  store: RetentionStore;
+  clusters: ClusterService;
+  snapshots: Pick<SnapshotService, "get" | "keptOf" | "datacenters">;
+  /**
+   * The latest snapshot of a datacenter with the usual number of records, and those with records that were removed
+   * since.
+   */
+  fullOf: (dc: Datacenter) => Promise<Full>;
+  managed: Managed;
+  clock: SeenClock;
+};
+export type Full = { latest: string | null; before: ReadonlySet<string> };
+export type RetentionService = ReturnType<typeof createRetentionService>;
+
+/** A datacenter with snapshots, and its retention rules. */
+export type Held = {
+  clusterId: string;
+  clusterName: string;
+  datacenter: string;
+  retention: RetentionRecord | null;
+};
+
+/** Decides which snapshots stay, and why. `sweep.ts` deletes the others. */
+export function createRetentionService(deps: RetentionServiceDeps) {
+  const { store, clusters, snapshots, managed, clock } = deps;
+
+  /** Leaves out snapshots of removed clusters, which have no rules. */
+  async function datacenters(): Promise<Held[]> {
+    const [all, known, seen] = await Promise.all([store.list(), clusters.list(), snapshots.datacenters()]);
+    const names = new Map(known.map(({ id, name }) => [id, name]));
+    return seen.flatMap(({ clusterId, datacenter }) => {
+      const clusterName = names.get(clusterId);
+      if (clusterName === undefined) return [];
+      return [{ clusterId, clusterName, datacenter, retention: holdsFor(all, { clusterId, datacenter }) }];
+    });
+  }
+
+  /** All snapshots of a datacenter, with what the rules need to know. */
+  async function candidatesOf(dc: Datacenter, now = nowOf(clock)) {
+    const full = await deps.fullOf(dc);
+    return withOwnClocks(await snapshots.keptOf(dc), now).map((row) => ({
+      ...row,
+      isFull: row.id === full.latest,
+      isBeforeRemoval: full.before.has(row.id),
+    }));
+  }
+
+  /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
+  async function judge(dc: Datacenter, rules: Rules) {
+    const now = nowOf(clock);
+    const rows = await candidatesOf(dc, now);
+    const reasons = plan(rows, rules, now.wallMs);
+    return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
+  }
+
+  /** Until when a change can be reverted, by the current clock. */
+  function beginsAt({ seenAt, updatedAt }: RetentionRecord): Date {
+    const now = nowOf(clock);
+    const changedMs = updatedAt.getTime();
+    const setByMs = now.wallMs - nowByClockOf(changedMs, (seenAt ?? updatedAt).getTime(), now);
+    return new Date(changedMs + graceMs + setByMs);
+  }
+
+  return {
+    datacenters,
+    candidatesOf,
+    judge,
+    beginsAt,
+
+    /**
+     * The rules that apply to a datacenter, or to a whole cluster with null. Returns null if nothing is deleted
+     * automatically.
+     */
+    async rulesAt({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">) {
+      const all = await store.list();
+      const found =
+        datacenter === null
+          ? all.find((one) => one.clusterId === clusterId && one.datacenter === null)
+          : holdsFor(all, { clusterId, datacenter });
+      return found?.enabled ? found : null;
+    },
+
+    async list(reach: Reach): Promise<RetentionList> {
+      const seen = (await datacenters()).filter((dc) => touches(reach, dc));
+      const names = new Map((await clusters.list()).map(({ id, name }) => [id, name]));
+      const used = new Set(seen.map(({ retention }) => retention?.id));
+      return {
+        retentions: (await store.list()).flatMap((record) => {
+          const clusterName = names.get(record.clusterId);
+          const isShown = used.has(record.id) || touches(reach, record);
+          return clusterName === undefined || !isShown
+            ? []
+            : [
+                {
+                  ...toRetention(record, clusterName),
+                  fixed: managed.why(record.id),
+                  beginsAt: beginsAt(record).toISOString(),
+                },
+              ];
+        }),
+        places: await Promise.all(
+          seen.map(async ({ retention, ...dc }) => ({
+            ...dc,
+            retentionId: retention?.enabled ? retention.id : null,
+            lastRun: toRun(await store.lastRun(dc)),
+          })),
+        ),
+      };
+    },
+
+    /** The rules of exactly this cluster or datacenter, not inherited ones. */
+    ownAt: ({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">, tx: Tx) =>
+      store.findAt(clusterId, datacenter, tx),
+
+    async find(id: string): Promise<RetentionRecord> {
+      const found = await store.find(id);
+      if (found === null) throw noSuch("retention");
+      return found;
+    },
+
+    async save(input: z.output<typeof saveRetentionInput>, byName: string, tx: Tx) {
+      assertTimeZone(input.timeZone);
+      if (input.enabled) assertKeepsSomething(input);
+      await clusters.get(input.clusterId);
+      const now = new Date(clock.nowMs());
+      const before = await store.findAt(input.clusterId, input.datacenter, tx);
+      if (before !== null) managed.assertFree(before.id);
+      assertUnambiguousZone(input.timeZone, before?.timeZone);
+      const after: RetentionRecord = {
+        ...input,
+        id: before?.id ?? newRetentionId(),
+        byName,
+        createdAt: before?.createdAt ?? now,
+        // Its hour of grace begins with a change, and saving the same again is none.
+        ...(before !== null && changesNothing(before, input)
+          ? { updatedAt: before.updatedAt, seenAt: before.seenAt }
+          : { updatedAt: now, seenAt: new Date(clock.seenMs()) }),
+      };
+      await store.put(after, tx);
+      return { before, after };
+    },
+
+    async remove(id: string, tx: Tx) {
+      managed.assertFree(id);
+      return store.remove(id, tx);
+    },
+
+    /** Previews unsaved rules. */
+    async preview(input: z.output<typeof previewInput>, reach: Reach): Promise<RetentionPreview> {
+      const { clusterId, datacenter, cron, timeZone } = input;
+      const rules = { ...input, timeZone: isTimeZone(timeZone) ? timeZone : "UTC" };
+      const now = clock.nowMs();
+      const own = (await store.list()).filter(
+        (one) => one.clusterId === clusterId && one.datacenter !== null,
+      );
+      const concerned = (await datacenters()).filter(
+        (dc) =>
+          dc.clusterId === clusterId &&
+          touches(reach, dc) &&
+          (datacenter === null
+            ? own.every((one) => one.datacenter !== dc.datacenter)
+            : dc.datacenter === datacenter),
+      );
+      const judged = (await Promise.all(concerned.map((dc) => judge(dc, rules)))).flat();
+      const going = judged.filter(({ reasons }) => reasons.length === 0).map(({ row }) => row);
+      const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
+      return {
+        year: isReadable({ cron, timeZone }, now)
+          ? await simulateInThread({ cron, timeZone }, rules, now)
+          : null,
+        now: {
+          kept: judged.length - going.length,
+          deleted: going.length,
+          freedBytes: bytesOf(going),
+        },
+        archiveBytes: newest[0]?.archiveBytes ?? 0,
+      };
+    },
+
+    async why(id: string): Promise<WhyKept> {
+      const { clusterId, datacenter } = await snapshots.get(id);
+      const held = (await datacenters()).find(
+        (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
+      );
+      if (!held?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
+      const found = (await judge(held, held.retention)).find(({ row }) => row.id === id);
+      const reasons = found?.reasons ?? [];
+      // Retention never deletes a history entry without an archive.
+      const text = found === undefined ? "" : whyWords(reasons);
+      return { isOn: true, text, reasons: reasons.map(toView) };
+    },
+  };
+}
+
+export const bytesOf = (rows: readonly KeptSnapshot[]): number =>
+  rows.reduce((sum, { archiveBytes }) => sum + archiveBytes, 0);
+
+const nowOf = (clock: SeenClock) => ({ wallMs: clock.nowMs(), seenMs: clock.seenMs() });
+
+const toView = ({ by, until }: Reason) => ({
+  by,
+  until: until === null ? null : new Date(until).toISOString(),
+});
+
+function isReadable(table: { cron: string; timeZone: string }, now: number): boolean {
+  try {
+    assertTimetable(table, new Date(now));
+    return true;
+  } catch (error) {
+    if (isAppError(error)) return false;
+    throw error;
+  }
+}
+
+function toRetention(
+  { createdAt: _, seenAt: __, ...record }: RetentionRecord,
+  clusterName: string,
+): Omit<Retention, "fixed" | "beginsAt"> {
+  return {
+    ...record,
+    clusterName,
+    updatedAt: record.updatedAt.toISOString(),
+  };
+}
+
+function toRun(run: RunRecord | null): RetentionList["places"][number]["lastRun"] {
+  if (run === null) return null;
+  const { at, deleted, freedBytes, kept, text } = run;
+  return { at: at.toISOString(), deleted, freedBytes: Number(freedBytes), kept, text };
+}

@@ -1,0 +1,46 @@
+import type { Prisma, Retention, RetentionRun } from "#core/engine/db/generated/client.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+
+export type RetentionRecord = Retention;
+export type RunRecord = RetentionRun;
+export type RetentionStore = ReturnType<typeof createRetentionStore>;
+
+const oldDatabaseKey = "database.old";
+
+export function createRetentionStore({ prisma }: Database) {
+  return {
+    list: (tx: Tx = prisma) =>
+      tx.retention.findMany({
+        orderBy: [{ clusterId: "asc" }, { datacenter: { sort: "asc", nulls: "first" } }],
+      }),
+    find: (id: string, tx: Tx = prisma) => tx.retention.findUnique({ where: { id } }),
+    findAt: (clusterId: string, datacenter: string | null, tx: Tx) =>
+      tx.retention.findFirst({ where: { clusterId, datacenter } }),
+    put: (row: RetentionRecord, tx: Tx) =>
+      tx.retention.upsert({ where: { id: row.id }, create: row, update: row }),
+    remove: (id: string, tx: Tx) => tx.retention.delete({ where: { id } }),
+
+    oldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
+    putOldDatabase: (text: string, tx: Tx = prisma) => writeSetting(tx, oldDatabaseKey, text),
+    /** The name of a destination that another instance with this database is using, or null. */
+    destinationInUse: async (tx: Tx): Promise<string | null> =>
+      (await tx.destination.findFirst({ where: { heldFor: "outdated" }, select: { name: true } }))?.name ??
+      null,
+    /** The number of Snapkeep's own snapshots from before a time that have an archive or a copy. */
+    async countBefore(at: Date, seenAt: Date): Promise<number> {
+      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+        SELECT COUNT(*) AS "count" FROM (
+          SELECT "id" FROM "Snapshot" WHERE "state" IN ('verified', 'stale', 'corrupt') AND "foundIn" IS NULL
+            AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})
+          UNION SELECT "snapshotId" FROM "Copy" WHERE "copiedAt" IS NOT NULL AND NOT "isFound"
+            AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})) AS "before"`;
+      return Number(found?.count ?? 0n);
+    },
+
+    createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
+    lastRun: ({ clusterId, datacenter }: Datacenter) =>
+      prisma.retentionRun.findFirst({ where: { clusterId, datacenter }, orderBy: { at: "desc" } }),
+    removeRunsBefore: (at: Date) => prisma.retentionRun.deleteMany({ where: { at: { lt: at } } }),
+  };
+}

@@ -1,0 +1,311 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import {
+  ago,
+  daysAgo,
+  dc1,
+  inTurn,
+  prepareDeletionFixtures,
+  type SnapshotChange,
+  type Step,
+  series,
+} from "../../../testing/deletion-fixture.ts";
+import { withRetention } from "../../../testing/retention-fixture.ts";
+import { createSweep } from "./sweep.ts";
+
+type Fixture = Awaited<ReturnType<typeof fixtureWith>>;
+type Row = [string, Step<Fixture>];
+const newFixture = prepareDeletionFixtures();
+
+/** The rules only keep the snapshot `new`. */
+async function fixtureWith(others: Record<string, SnapshotChange>) {
+  const fixture = withRetention(await newFixture());
+  const { snapshots, retention, db } = fixture;
+  await fixture.addCluster("c");
+  await fixture.putRules();
+  await fixture.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
+  const restoring = new Set<string>();
+  const deleted: string[] = [];
+  const hooks = { afterDeletion: (): unknown => null };
+  const sweep = createSweep({
+    ...fixture,
+    // The database promises no order, but usually returns the oldest first.
+    retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
+    waitingForFirstCopy: fixture.copies.waitingForFirst,
+    restoringDatacenters: async () => new Set(restoring),
+    unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
+    async remove(id) {
+      await snapshots.remove(id);
+      deleted.push(id);
+      await hooks.afterDeletion();
+    },
+  });
+  return { ...fixture, sweep, restoring, deleted, hooks };
+}
+
+async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Fixture>) {
+  const fixture = await fixtureWith(others);
+  await change(fixture);
+  await fixture.sweep.runRound();
+  return fixture.archives();
+}
+
+const nothing = () => null;
+const restore: Step<Fixture> = (r) => r.restoring.add("c/dc1");
+const empty: Step<Fixture> = (r) => r.emptied.add("c/dc1");
+const emptyAfter = (at: Date) =>
+  inTurn<Fixture>(empty, (r) => Object.assign(r.removal, { fullUntil: at.getTime() }));
+const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
+/** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
+const addLater = (takenAt: Date) =>
+  inTurn<Fixture>(
+    outdate,
+    (r) => r.pass(3 * dayMs),
+    (r) => r.setSnapshot("old", { takenAt, startedAt: daysAgo(-1), seenAt: daysAgo(-1) }),
+    (r) => r.setSnapshot("new", { takenAt: daysAgo(-2), startedAt: daysAgo(-2), seenAt: daysAgo(-2) }),
+  );
+const wantCopies: Step<Fixture> = (r) => r.addDestinations({ a: {} });
+const attempt =
+  (change: SnapshotChange): Step<Fixture> =>
+  (r) =>
+    r.addSnapshots({ try: { state: "failed", takenAt: ago(1), ...change } });
+const fail = attempt({});
+const changeRules =
+  (ms: number): Step<Fixture> =>
+  (r) =>
+    r.putRules({ updatedAt: ago(ms), seenAt: ago(ms) });
+const pinUntil =
+  (at: Date): Step<Fixture> =>
+  (r) =>
+    r.setSnapshot("old", { pinned: true, pinnedUntil: at, pinnedUntilSeen: at });
+const inUse =
+  (...ids: string[]): Step<Fixture> =>
+  (r) =>
+    r.snapshots.addChangeGuard(async (id) => (ids.includes(id) ? "In use." : null));
+const freeBytes =
+  (bytes: number): Step<Fixture> =>
+  (r) =>
+    Object.assign(r.disk, { freeBytes: async () => bytes });
+
+describe("a snapshot that no rule keeps", () => {
+  const old = { takenAt: daysAgo(2) };
+
+  it.each<Row>([
+    ["nothing protects it", nothing],
+    ["the rules were changed an hour ago", changeRules(hourMs)],
+    ["another datacenter is being restored", (r) => r.restoring.add("c/dc2")],
+    ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
+    ["the latest attempt in another datacenter failed", attempt({ datacenter: "dc2" })],
+    ["a good snapshot has followed a failed one", attempt({ takenAt: ago(1.5 * dayMs) })],
+    ["it has its first copy", inTurn(wantCopies, (r) => r.addCopies({ "old@a": {} }))],
+    ["it has waited 14 days for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs))],
+    ["it was taken after many records were removed", emptyAfter(ago(2 * dayMs + 1))],
+    ["it was taken after the database was found to be outdated", addLater(ago(-1))],
+    ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
+    ["its pin has expired", pinUntil(ago(0))],
+    [
+      "the rules of another datacenter are broken",
+      inTurn<Fixture>(
+        (r) => r.addSnapshots({ x: { datacenter: "dc0" } }),
+        (r) => r.putRules({ id: "h", datacenter: "dc0", daily: 1, timeZone: "Nowhere" }),
+      ),
+    ],
+  ])("is deleted if %s", async (_, change) => {
+    const left = await leftAfter({ old }, change);
+    expect(left).toContain("new");
+    expect(left).not.toContain("old");
+  });
+
+  it.each<Row>([
+    ["there are no rules", (r) => r.db.prisma.retention.deleteMany()],
+    ["only another cluster has rules", (r) => r.putRules({ clusterId: "d" })],
+    ["only another datacenter has rules", (r) => r.putRules({ datacenter: "dc2" })],
+    ["retention is off", (r) => r.putRules({ enabled: false })],
+    ["retention is off for its datacenter only", (r) => r.putRules({ id: "h", ...dc1, enabled: false })],
+    ["its cluster was removed", (r) => r.db.prisma.cluster.deleteMany()],
+    ["the rules were changed within the last hour", changeRules(hourMs - 1)],
+    [
+      "the rules were just changed, and the clock jumped ahead",
+      inTurn(changeRules(0), (r) => r.setClock(dayMs)),
+    ],
+    [
+      "it is below the minimum age, and the clock jumped ahead",
+      inTurn<Fixture>(
+        (r) => r.putRules({ leastDays: 3 }),
+        (r) => r.setClock(9 * dayMs),
+      ),
+    ],
+    ["its datacenter is being restored", restore],
+    ["many records were removed after it", emptyAfter(daysAgo(2))],
+    ["the database may be outdated", outdate],
+    [
+      "the database may be outdated, and the clock is behind",
+      inTurn(
+        (r) => r.setClock(-9 * dayMs),
+        outdate,
+        (r) => r.setClock(0),
+      ),
+    ],
+    ["it was imported later, but is from before the database was found to be outdated", addLater(ago(0))],
+    ["the latest attempt failed", fail],
+    ["the latest snapshot is stale", attempt({ state: "stale" })],
+    ["the latest snapshot is damaged", attempt({ state: "corrupt" })],
+    ["it waits for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs - 1))],
+    [
+      "it waits for its first copy, and the clock jumped ahead",
+      inTurn(wantCopies, (r) => r.setClock(99 * dayMs)),
+    ],
+    [
+      "it has a copy, but many records are gone",
+      inTurn(wantCopies, empty, (r) => r.addCopies({ "old@a": {} })),
+    ],
+    ["it is the latest one with all records", (r) => Object.assign(r.full, { latest: "old" })],
+    ["it has records that were removed since", (r) => Object.assign(r.full, { before: new Set(["old"]) })],
+    ["it is the latest one whose restore is proven", (r) => r.setSnapshot("old", { drillState: "passed" })],
+    ["its pin hasn't expired", pinUntil(ago(-1))],
+    ["its pin has expired, but it is in use", inTurn(pinUntil(ago(0)), inUse("old"))],
+    ["it is in use", inUse("old")],
+    ["Snapkeep stops", (r) => r.sweep.stop()],
+  ])("stays if %s", async (_, change) => {
+    expect(await leftAfter({ old }, change)).toEqual(expect.arrayContaining(["new", "old"]));
+  });
+
+  it("is deleted if its datacenter only has uploaded snapshots", async () => {
+    const left = await leftAfter({ old: { mode: "file" } }, (r) => r.setSnapshot("new", { mode: "file" }));
+    expect(left).toEqual(["new"]);
+  });
+
+  it("is deleted although only copies have its archive", async () => {
+    const fixture = await fixtureWith({ old: { awayAt: ago(0) } });
+    await fixture.sweep.runRound();
+    expect(fixture.deleted).toEqual(["old"]);
+  });
+});
+
+describe("a running sweep", () => {
+  const meanwhile =
+    (change: Step<Fixture>): Step<Fixture> =>
+    (r) => {
+      r.hooks.afterDeletion = () => r.deleted.length === 1 && change(r);
+    };
+
+  it.each<[string, Step<Fixture>, string[]]>([
+    ["nothing happens", nothing, ["new"]],
+    ["a restore starts", restore, ["01", "02", "new"]],
+    ["Snapkeep stops", (r) => r.sweep.stop(), ["01", "02", "new"]],
+    ["the next snapshot is pinned", (r) => r.setSnapshot("01", { pinned: true }), ["01", "new"]],
+  ])("deletes the oldest first, and leaves what it must if %s", async (_, change, left) => {
+    expect(await leftAfter(series(3), meanwhile(change))).toEqual(left);
+  });
+
+  it("applies the rules again after 50 deletions, because the latest snapshot may be damaged", async () => {
+    const damage = meanwhile((r) => r.setSnapshot("new", { state: "corrupt" }));
+    expect(await leftAfter(series(51), damage)).toEqual(["50", "new"]);
+  });
+
+  it.each([
+    [4, false],
+    [5, true],
+  ])("after %i failed deletions leaves the next snapshot alone: %s", async (count, stays) => {
+    const left = await leftAfter(series(6), inUse(...Object.keys(series(count))));
+    expect(left.includes("05")).toBe(stays);
+  });
+});
+
+describe("on a full disk", () => {
+  // Each archive has 10 bytes, and Snapkeep makes room for two.
+  const three = { a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) }, c: { takenAt: daysAgo(3) } };
+  const full = freeBytes(10);
+  const overQuota = attempt({ failureCode: "storage_full" });
+  const copied: Step<Fixture> = (r) => r.addCopies({ "b@a": {} });
+  const inDc2: Step<Fixture> = (r) =>
+    r.addSnapshots({
+      x: { datacenter: "dc2", takenAt: daysAgo(5) },
+      y: { datacenter: "dc2", takenAt: daysAgo(4) },
+    });
+
+  it.each<[string, string[], Step<Fixture>]>([
+    ["the next archive still fits", [], inTurn(wantCopies, freeBytes(11))],
+    ["snapshots wait for copies", ["a"], inTurn(wantCopies, full)],
+    ["two archives are missing", ["a", "b"], inTurn(wantCopies, freeBytes(0))],
+    ["the latest attempt failed", ["a"], inTurn(fail, full)],
+    ["the attempt failed, and only one snapshot has a copy", ["b"], inTurn(wantCopies, copied, fail, full)],
+    [
+      "the oldest archive isn't on this disk",
+      ["b"],
+      inTurn(fail, full, (r) => r.setSnapshot("a", { awayAt: ago(0) })),
+    ],
+    ["the first datacenter frees enough", ["a"], inTurn(wantCopies, inDc2, full)],
+    ["a datacenter without a failure frees enough", ["x"], inTurn(wantCopies, inDc2, fail, full)],
+    ["only a quota is exceeded", ["a", "b"], overQuota],
+    ["a quota is exceeded in one of two datacenters", ["x", "a"], inTurn(wantCopies, inDc2, overQuota)],
+    ["the attempt failed for another reason, and there is space", [], attempt({ failureCode: "timeout" })],
+    [
+      "room was already made after the failed attempt",
+      ["a", "b"],
+      inTurn(attempt({ failureCode: "storage_full", takenAt: ago(0) }), (r) => r.sweep.runRound()),
+    ],
+    [
+      "the attempt started before the last check, and exceeded the quota later",
+      ["a", "b"],
+      inTurn(wantCopies, (r) => r.sweep.runRound(), overQuota),
+    ],
+    ["many records were removed after the first", ["b"], inTurn(emptyAfter(daysAgo(5)), fail, full)],
+    ["the database may be outdated", [], inTurn(outdate, fail, full)],
+    ["many records are gone", [], inTurn(empty, full)],
+    ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
+    ["the rules keep all", [], inTurn(fail, full, (r) => r.putRules({ last: 4 }))],
+    ["retention is off", [], inTurn(fail, full, (r) => r.putRules({ enabled: false }))],
+    ["the rules were just changed", [], inTurn(fail, full, changeRules(0))],
+    ["the datacenter is being restored", [], inTurn(fail, full, restore)],
+    [
+      "a restore starts while the disk is checked",
+      [],
+      inTurn(fail, (r) => Object.assign(r.disk, { freeBytes: async () => r.restoring.add("c/dc1") && 0 })),
+    ],
+  ])("if %s, %j are deleted early", async (_, deleted, change) => {
+    const fixture = await fixtureWith(three);
+    await change(fixture);
+    await fixture.sweep.runRound();
+    expect(fixture.deleted).toEqual(deleted);
+  });
+});
+
+describe("the run history", () => {
+  const runsOf = ({ db }: Fixture) => db.prisma.retentionRun.findMany({ orderBy: { at: "asc" } });
+  const why = (text: RegExp, deleted = 0) => [
+    { deleted, kept: 3 - deleted, text: expect.stringMatching(text) },
+  ];
+
+  it.each<[string, Step<Fixture>, object[]]>([
+    ["deletions", nothing, [{ deleted: 2, freedBytes: 20n, kept: 1, text: null }]],
+    ["nothing if the rules keep all", (r) => r.putRules({ last: 3 }), []],
+    ["nothing during a restore", inTurn(restore, fail), []],
+    ["nothing after a stop", inTurn(fail, (r) => r.sweep.stop()), []],
+    ["a removal first", inTurn(empty, fail), why(/^Many records/)],
+    ["a failure", fail, why(/^The latest snapshot failed/)],
+    ["a stale snapshot", (r) => r.setSnapshot("new", { state: "stale" }), why(/snapshot is stale/)],
+    ["a missing copy", wantCopies, why(/until they have a copy/)],
+    ["a refused deletion", inUse("b"), why(/^One was kept: In use/, 1)],
+    ["refused deletions", inUse("a", "b"), why(/^2 were kept: In use/)],
+    ["early deletions", inTurn(fail, freeBytes(0)), why(/^The archive disk was full/, 2)],
+  ])("shows %s", async (_, change, runs) => {
+    const fixture = await fixtureWith({ a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) } });
+    await change(fixture);
+    await fixture.sweep.runRound();
+    expect(await runsOf(fixture)).toMatchObject(runs);
+  });
+
+  it("has the same reason once per datacenter, and keeps runs for 400 days", async () => {
+    const fixture = await fixtureWith({ old: {} });
+    await empty(fixture);
+    const run = { ...dc1, clusterName: "c", deleted: 1, freedBytes: 1, kept: 1, at: ago(-1) };
+    await fixture.store.createRun({ ...run, id: "expired", at: ago(400 * dayMs + 1) });
+    await fixture.store.createRun({ ...run, id: "old", at: daysAgo(400) });
+    await fixture.store.createRun({ ...run, id: "cluster", clusterId: "d" });
+    await fixture.store.createRun({ ...run, id: "datacenter", datacenter: "dc2" });
+    await fixture.sweep.runRound();
+    await fixture.sweep.runRound();
+    expect((await runsOf(fixture)).map(({ deleted }) => deleted)).toEqual([1, 0, 1, 1]);
+  });
+});

@@ -1,0 +1,174 @@
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { longAgo } from "#core/kernel/clock.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { newRetentionRunId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { RequestContext } from "#core/kernel/operation.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
+import type { Held, RetentionService } from "./service.ts";
+import type { RetentionRecord, RetentionStore } from "./store.ts";
+
+const checkEveryMs = 600_000;
+/**
+ * After this many deletions, the rules are applied again, because the latest good snapshot may turn out to be damaged.
+ */
+const atOnce = 50;
+const failuresMost = 5;
+const runsKeptMs = 400 * 24 * 3_600_000;
+
+export type SweepDeps = HoldDeps & {
+  store: RetentionStore;
+  retention: Pick<RetentionService, "beginsAt" | "judge" | "datacenters">;
+  snapshots: Pick<SnapshotService, "missingBytes" | "newestAttempt" | "pinsThatEnded">;
+  /** Run the operations as Snapkeep itself, with their audit entries. */
+  remove: (id: string, request: RequestContext) => Promise<unknown>;
+  unpin: (id: string, request: RequestContext) => Promise<unknown>;
+  /** Datacenters with a running restore, by `keyOf`. */
+  restoringDatacenters: () => Promise<ReadonlySet<string>>;
+  log: Logger;
+};
+
+type Swept = { deleted: number; freedBytes: number; kept: number; text: string | null };
+type Round = { held: Held; rules: RetentionRecord; swept: Swept };
+
+/** Deletes the snapshots that no rule keeps, one datacenter after the other, and records the result. */
+export function createSweep(deps: SweepDeps) {
+  const { store, retention, snapshots, clock, log } = deps;
+  let isStopping = false;
+  /** When holds were last ignored. A snapshot that failed before that may succeed now. */
+  let relievedAt = new Date(0);
+  const isRestoring = async (held: Held): Promise<boolean> => (await deps.restoringDatacenters()).has(keyOf(held));
+
+  async function runRound(): Promise<void> {
+    const now = new Date(clock.nowMs());
+    for (const id of await snapshots.pinsThatEnded())
+      await deps.unpin(id, systemRequest()).catch((error: unknown) => {
+        log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
+      });
+    const rounds: Round[] = [];
+    for (const held of await retention.datacenters()) {
+      const rules = held.retention;
+      if (isStopping || rules === null || !rules.enabled || retention.beginsAt(rules) > now) continue;
+      if (await isRestoring(held)) continue;
+      const round = { held, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
+      rounds.push(round);
+      await sweep(round, []);
+    }
+    await freeDiskSpace(rounds);
+    for (const { held, swept } of rounds) await note(held, swept, now);
+    await store.removeRunsBefore(longAgo(clock, runsKeptMs));
+  }
+
+  /**
+   * A full disk could stop backups forever: no snapshot succeeds, and nothing is deleted until one does. So holds are
+   * ignored, one kind after the other, until the next snapshot fits.
+   */
+  async function freeDiskSpace(rounds: readonly Round[]): Promise<void> {
+    const attempts = await Promise.all(rounds.map(({ held }) => snapshots.newestAttempt(held)));
+    // A quota doesn't show in the free space.
+    const hasFailed = attempts.some((one) => one?.failureCode === "storage_full" && one.takenAt > relievedAt);
+    let missing = await snapshots.missingBytes(hasFailed);
+    if (missing <= 0) return;
+    const endings: readonly (readonly Hold[])[] = [["copy"], ["copy", "failure"]];
+    for (const ended of endings)
+      for (const round of rounds) if (missing > 0) missing -= await sweep(round, ended, missing);
+    relievedAt = new Date(clock.nowMs());
+  }
+
+  /**
+   * @returns how many bytes it freed. Without ignored holds, it deletes everything that it can, otherwise `mostBytes`
+   * or slightly more.
+   */
+  async function sweep(
+    round: Round,
+    ended: readonly Hold[],
+    mostBytes = Number.POSITIVE_INFINITY,
+  ): Promise<number> {
+    try {
+      return await deleteUnwanted(round, ended, mostBytes);
+    } catch (error) {
+      log.warn({ err: error, datacenter: round.held.datacenter }, "retention check of a datacenter failed");
+      return 0;
+    }
+  }
+
+  async function deleteUnwanted(
+    { held, rules, swept }: Round,
+    ended: readonly Hold[],
+    mostBytes: number,
+  ): Promise<number> {
+    const left = new Map<string, string>();
+    let freedBytes = 0;
+    for (;;) {
+      const judged = await retention.judge(held, rules);
+      const unwanted = judged.flatMap(({ row, reasons }) =>
+        reasons.length === 0 && !left.has(row.id) ? [row] : [],
+      );
+      const attempt = await snapshots.newestAttempt(held);
+      const holds = await holdsOf(held, unwanted, attempt, deps);
+      const going = unwanted.filter(
+        ({ id, archiveBytes }) =>
+          (holds.get(id) ?? []).every((hold) => ended.includes(hold)) &&
+          // If only copies have the archive, deleting it frees no space.
+          (ended.length === 0 || archiveBytes > 0),
+      );
+      swept.kept = judged.length;
+      if (ended.length === 0)
+        swept.text = leftWords([...left.values()]) ?? heldWords([...holds.values()].flat(), attempt);
+      if (going.length === 0) return freedBytes;
+      // Snapshots without a copy are deleted last.
+      const first = (id: string): number => (holds.get(id)?.includes("copy") ? 1 : 0);
+      going.sort((a, b) => first(a.id) - first(b.id) || a.takenAt - b.takenAt);
+      for (const { id, archiveBytes } of going.slice(0, atOnce)) {
+        if (isStopping || left.size >= failuresMost || freedBytes >= mostBytes) return freedBytes;
+        // A restore can start at any time, and a long history takes minutes to delete.
+        if (await isRestoring(held)) return freedBytes;
+        try {
+          await deps.remove(id, systemRequest());
+          swept.deleted += 1;
+          swept.kept -= 1;
+          swept.freedBytes += archiveBytes;
+          freedBytes += archiveBytes;
+          if (ended.length > 0) swept.text = diskSpaceWords;
+        } catch (error) {
+          left.set(id, toAppError(error).userMessage);
+          swept.text = leftWords([...left.values()]);
+        }
+      }
+    }
+  }
+
+  /** Doesn't record runs without a change. */
+  async function note({ clusterId, clusterName, datacenter }: Held, swept: Swept, at: Date): Promise<void> {
+    const before = await store.lastRun({ clusterId, datacenter });
+    if (swept.deleted === 0 && swept.text === (before?.text ?? null)) return;
+    const { deleted, freedBytes, kept, text } = swept;
+    const run = { id: newRetentionRunId(), clusterId, clusterName, datacenter, at };
+    await store.createRun({ ...run, deleted, freedBytes: BigInt(freedBytes), kept, text });
+    log.info({ datacenter, deleted, kept, left: text }, "retention");
+  }
+
+  const rounds = createRounds(runRound, { everyMs: checkEveryMs, log, failure: "retention check failed" });
+
+  return {
+    runRound,
+    start: () => rounds.start(),
+    async stop(): Promise<void> {
+      isStopping = true;
+      await rounds.stop();
+    },
+  };
+}
+
+const diskSpaceWords =
+  "The archive disk was full. Snapshots that no rule keeps were deleted early, so that the next one fits.";
+
+function leftWords(reasons: readonly string[]): string | null {
+  const [first] = reasons;
+  return first === undefined
+    ? null
+    : `${reasons.length === 1 ? "One was kept" : `${reasons.length} were kept`}: ${first}`;
+}

@@ -1,0 +1,136 @@
+import { z } from "zod";
+import { dayMs } from "#core/kernel/durations.ts";
+import { saveRetentionInput } from "#core/backup/retention/contract.ts";
+import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
+import { runStates, spreadSecondsMax } from "./names.ts";
+
+export * from "./names.ts";
+
+export const scheduleRun = z.object({
+  id: z.string(),
+  scheduleId: z.string(),
+  clusterId: z.string(),
+  clusterName: z.string(),
+  datacenter: z.string(),
+  dueAt: z.string(),
+  state: z.enum(runStates),
+  attempts: z.number(),
+  nextTryAt: z.string().nullable(),
+  snapshotId: z.string().nullable(),
+  /** The result as a sentence. */
+  text: z.string().nullable(),
+  /** How many runs this row represents: consecutive missed ones share a row. */
+  times: z.number(),
+  finishedAt: z.string().nullable(),
+});
+export type ScheduleRun = z.infer<typeof scheduleRun>;
+export const scheduleRunPage = z.object({ rows: z.array(scheduleRun), nextCursor: z.string().nullable() });
+export type ScheduleRunPage = z.infer<typeof scheduleRunPage>;
+
+const cron = z.string().trim().min(1, "Enter a cron expression with five fields, e.g. 0 4 * * 1").max(100);
+const timeZone = z.string().trim().min(1).max(100).default("UTC");
+
+/** One per cluster and one per datacenter: saving again changes it. */
+export const saveScheduleInput = z.object({
+  clusterId: z.string().min(1).max(60),
+  /** null: all datacenters of the cluster without their own schedule, including new ones. */
+  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  cron,
+  timeZone,
+  /**
+   * The maximum delay. Each datacenter always has the same one, because many parallel snapshots slow each other down.
+   */
+  spreadSeconds: z.number().int().min(0).max(spreadSecondsMax).default(0),
+  mode: z.enum(["consistent", "stale"]).default("consistent"),
+  maxStaleMs: z.number().int().min(0).max(dayMs).default(maxStaleMsDefault),
+  /** Without a leader, take a stale snapshot and mark it. */
+  staleWithoutLeader: z.boolean().default(true),
+  enabled: z.boolean().default(true),
+});
+export type SaveScheduleInput = z.input<typeof saveScheduleInput>;
+
+/** Changes the retention rules of the same place in one step. If unset, they stay the same. */
+export const saveScheduleWithRulesInput = saveScheduleInput.extend({
+  retention: saveRetentionInput.omit({ clusterId: true, datacenter: true }).optional(),
+});
+export type SaveScheduleWithRulesInput = z.input<typeof saveScheduleWithRulesInput>;
+
+export const schedule = saveScheduleInput.extend({
+  id: z.string(),
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  timeZone: z.string(),
+  words: z.string(),
+  /** Set if the schedule is managed in the settings file and can't be changed here. */
+  fixed: z.string().nullable(),
+  byName: z.string(),
+  updatedAt: z.string(),
+});
+export type Schedule = z.infer<typeof schedule>;
+
+/** A known datacenter, with its schedule. */
+export const scheduledDatacenter = z.object({
+  clusterId: z.string(),
+  clusterName: z.string(),
+  datacenter: z.string(),
+  /** null: no automatic snapshots. */
+  scheduleId: z.string().nullable(),
+  /** null: none is coming. */
+  nextAt: z.string().nullable(),
+  lastRun: scheduleRun.nullable(),
+});
+export type ScheduledDatacenter = z.infer<typeof scheduledDatacenter>;
+export const scheduleList = z.object({ schedules: z.array(schedule), places: z.array(scheduledDatacenter) });
+export type ScheduleList = z.infer<typeof scheduleList>;
+
+/** A run as a mark in a timeline. */
+const runMark = z.object({ dueAt: z.string(), state: z.enum(runStates), times: z.number() });
+export type RunMark = z.infer<typeof runMark>;
+
+/** The latest results of the schedules. */
+export const recentRuns = z.object({
+  /** Every datacenter with a schedule, its latest runs oldest first. */
+  places: z.array(
+    z.object({
+      clusterId: z.string(),
+      datacenter: z.string(),
+      runs: z.array(runMark),
+      /** The size of the latest run's snapshot, or null. */
+      archiveBytes: z.number().nullable(),
+      durationMs: z.number().nullable(),
+    }),
+  ),
+  /** How many runs there were in the last 30 days, and how many of them left no good snapshot. */
+  count: z.number(),
+  badCount: z.number(),
+  /** The unsuccessful runs, one per datacenter, state and reason, latest first. */
+  bad: z.array(scheduleRun.extend({ runs: z.number() })),
+});
+export type RecentRuns = z.infer<typeof recentRuns>;
+
+export const removeScheduleInput = z.object({
+  id: z.string().min(1).max(60),
+  /** What to do with the retention rules of the same place. */
+  retention: z.enum(["keep", "remove"]).default("keep"),
+});
+
+/** The unsaved schedule of a form. */
+export const previewInput = z.object({
+  cron: z.string().max(100),
+  timeZone: z.string().max(100).default("UTC"),
+});
+export const preview = z.object({
+  words: z.string(),
+  next: z.array(z.string()),
+  /** Why it can't be saved, and the invalid field. */
+  problem: z.object({ field: z.string(), text: z.string() }).nullable(),
+});
+export type Preview = z.infer<typeof preview>;
+
+export const runListInput = z.object({
+  clusterId: z.string().max(60).optional(),
+  datacenter: z.string().max(200).optional(),
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});
+export type RunListInput = z.input<typeof runListInput>;

@@ -1,0 +1,134 @@
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { ruleNames } from "#core/backup/retention/contract.ts";
+import type { RetentionService } from "#core/backup/retention/index.ts";
+import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import {
+  preview,
+  previewInput,
+  recentRuns,
+  removeScheduleInput,
+  runListInput,
+  saveScheduleWithRulesInput,
+  scheduleList,
+  scheduleRunPage,
+} from "./contract.ts";
+import type { ScheduleService } from "./service.ts";
+
+const all = { kind: "schedule", id: null, label: "schedules" };
+const auditFields = [
+  "cron",
+  "timeZone",
+  "spreadSeconds",
+  "mode",
+  "maxStaleMs",
+  "staleWithoutLeader",
+  "enabled",
+  "retention",
+];
+const ruleFields = [...ruleNames, "leastDays", "timeZone", "enabled"] as const;
+
+type Somewhere = { clusterId: string; datacenter: string | null };
+type Rules = Awaited<ReturnType<RetentionService["ownAt"]>>;
+
+/** A schedule and the retention rules that change with it, for the audit log. */
+function toEntry(schedule: object | null, rules: Rules): object | null {
+  if (rules === null) return schedule;
+  return { ...schedule, retention: Object.fromEntries(ruleFields.map((field) => [field, rules[field]])) };
+}
+const scopeOf = ({ clusterId, datacenter }: Somewhere): Somewhere => ({ clusterId, datacenter });
+
+export function createScheduleOperations(deps: {
+  schedules: ScheduleService;
+  clusters: ClusterService;
+  retention: Pick<RetentionService, "ownAt" | "remove" | "save">;
+  /** Call it after every change. */
+  reschedule: () => void;
+}) {
+  const { schedules, clusters, retention, reschedule } = deps;
+  const reading = { permission: "snapshot.read" as const, audit: "none" as const, target: () => all };
+  return {
+    "schedules.list": operation({
+      api: ["GET /schedules", "List schedules"],
+      sharesRun: true,
+      output: scheduleList,
+      ...reading,
+      auditAction: "schedule.list",
+      run: (context) => schedules.list(context.reach),
+    }),
+    "schedules.runs": operation({
+      api: ["GET /schedules/runs", "List scheduled runs, newest first"],
+      input: runListInput,
+      output: scheduleRunPage,
+      ...reading,
+      auditAction: "schedule.runs",
+      run: (context, input) => schedules.runs(input, context.reach),
+    }),
+    "schedules.recent": operation({
+      api: ["GET /schedules/recent", "Summarize the scheduled runs of the last 30 days"],
+      sharesRun: true,
+      output: recentRuns,
+      ...reading,
+      auditAction: "schedule.recent",
+      run: (context) => schedules.recent(context.reach),
+    }),
+    "schedules.preview": operation({
+      api: ["GET /schedules/preview", "Describe a cron expression and its next runs"],
+      uses: "preview",
+      input: previewInput,
+      output: preview,
+      ...reading,
+      auditAction: "schedule.preview",
+      run: async (_, input) => schedules.preview(input),
+    }),
+    "schedules.save": operation({
+      api: ["PUT /schedules", "Set the schedule of a cluster or datacenter"],
+      input: saveScheduleWithRulesInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "schedule.manage",
+      audit: "change",
+      auditAction: "schedule.set",
+      auditFields,
+      seenWith: "cluster.read",
+      target: (_, input) => datacenterTarget(clusters, input),
+      run: async (context, input) => {
+        const { retention: given, ...schedule } = input;
+        const scope = scopeOf(input);
+        const rules = given === undefined ? null : { ...given, ...scope };
+        const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
+        const kept = rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
+        context.changed(toEntry(before, kept?.before ?? null), toEntry(after, kept?.after ?? null));
+        context.afterCommit(reschedule);
+        return { id: after.id };
+      },
+    }),
+    "schedules.remove": operation({
+      api: ["DELETE /schedules/{id}", "Delete a schedule"],
+      input: removeScheduleInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "schedule.manage",
+      audit: "change",
+      auditAction: "schedule.remove",
+      auditFields,
+      seenWith: "snapshot.read",
+      target: async (_, { id }) => ({
+        ...(await datacenterTarget(clusters, await schedules.find(id))),
+        kind: "schedule",
+        id,
+      }),
+      run: async (context, input) => {
+        const { id } = input;
+        const scope = scopeOf(await schedules.find(id));
+        const rules = input.retention === "keep" ? null : await retention.ownAt(scope, context.tx);
+        const removed = await schedules.remove(id, context.tx);
+        if (rules !== null) await retention.remove(rules.id, context.tx);
+        context.changed(toEntry(removed, rules), null);
+        context.afterCommit(reschedule);
+        return { id };
+      },
+    }),
+  };
+}

@@ -1,0 +1,92 @@
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { retryUntilDone } from "#core/platform/jobs/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { RequestContext } from "#core/kernel/operation.ts";
+import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
+
+/** A restarted Consul is usually back after the first wait, a repaired one perhaps after the last. */
+const waitsMs = [60_000, 5 * 60_000, 15 * 60_000];
+
+export type RunDeps = {
+  store: ScheduleStore;
+  snapshots: Pick<SnapshotService, "ended" | "takenBy">;
+  /** Runs the operation `snapshots.take` as Snapkeep itself, with its audit entries. */
+  take: (input: TakeInput, request: RequestContext) => Promise<{ id: string }>;
+  clock: SeenClock;
+  log: Logger;
+  /** Aborted when Snapkeep stops. */
+  stopping: AbortSignal;
+};
+
+type Ended = Pick<SnapshotDetail, "id" | "state" | "failureCode" | "failureText">;
+type End = Partial<Pick<RunRecord, "state" | "attempts" | "nextTryAt" | "snapshotId" | "text">>;
+
+/** Takes the snapshot of a run and saves the result. Only rejects if Snapkeep stops. */
+export async function runOnce(deps: RunDeps, run: RunRecord, schedule: ScheduleRecord): Promise<void> {
+  const request = { ...systemRequest(), ...(run.requestId === null ? {} : { requestId: run.requestId }) };
+  const first = await attempt(deps, run, schedule, { mode: schedule.mode, request });
+  const isLeaderless = first.failureCode === "consul_no_leader" && schedule.mode !== "stale";
+  if (!isLeaderless || !schedule.staleWithoutLeader) return settle(deps, run, first);
+  const again = systemRequest();
+  // Saved before the snapshot starts, so that it can be found after a crash.
+  await deps.store.updateRun(run.id, { requestId: again.requestId });
+  await settle(deps, run, await attempt(deps, run, schedule, { mode: "stale", request: again }));
+}
+
+async function attempt(
+  { snapshots, take }: RunDeps,
+  { clusterId, datacenter }: RunRecord,
+  { maxStaleMs }: ScheduleRecord,
+  { mode, request }: { mode: "consistent" | "stale"; request: RequestContext },
+): Promise<Ended> {
+  try {
+    const { id } = await take({ clusterId, datacenter, mode, maxStaleMs }, request);
+    return await snapshots.ended(id);
+  } catch (error) {
+    const { code, userMessage } = toAppError(error);
+    return { id: "", state: "failed", failureCode: code, failureText: userMessage };
+  }
+}
+
+/** Finishes a run of an ended process after a restart. */
+export async function endInterrupted(deps: RunDeps, run: RunRecord): Promise<void> {
+  const taken = run.requestId === null ? null : await deps.snapshots.takenBy(run.requestId);
+  const never = { id: "", state: "failed", failureCode: "stopping", failureText: null } as const;
+  await settle(deps, run, taken ?? never);
+}
+
+async function settle({ store, clock, log, stopping }: RunDeps, run: RunRecord, ended: Ended): Promise<void> {
+  const now = new Date(clock.nowMs());
+  const end = endOf(run, ended, now);
+  const isOver = end.state !== "retrying";
+  if (end.state === "failed")
+    log.error({ runId: run.id, datacenter: run.datacenter, reason: end.text }, "a scheduled snapshot failed");
+  await retryUntilDone(
+    () =>
+      store.updateRun(run.id, {
+        ...end,
+        snapshotId: ended.id === "" ? run.snapshotId : ended.id,
+        finishedAt: isOver ? now : null,
+      }),
+    {
+      stopping,
+      onFailure: (error) => log.error({ err: error, runId: run.id }, "result of a run could not be saved"),
+    },
+  );
+}
+
+function endOf(run: RunRecord, { state, failureCode, failureText }: Ended, now: Date): End {
+  if (state === "verified" || state === "stale") return { state, text: null, nextTryAt: null };
+  // A stop of Snapkeep doesn't count as a failed attempt.
+  if (failureCode === "stopping" || state === "taking")
+    return { state: "retrying", nextTryAt: now, text: "Snapkeep stopped during the run." };
+  const waitMs = state === "cancelled" ? undefined : waitsMs[run.attempts];
+  const text = failureText ?? "The snapshot failed.";
+  if (waitMs === undefined) return { state: "failed", nextTryAt: null, text };
+  const nextTryAt = new Date(now.getTime() + waitMs);
+  return { state: "retrying", attempts: run.attempts + 1, nextTryAt, text };
+}

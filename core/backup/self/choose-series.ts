@@ -1,0 +1,125 @@
+import { readMarker } from "#core/backup/destinations/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { createSecretBox } from "#core/kernel/secret-box.ts";
+import { createEncryptingDriver, type Listed, type RemovableDriver } from "#core/engine/storage/index.ts";
+import { type Asked, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
+import { databaseName } from "./held.ts";
+import type { Landing } from "./land.ts";
+import { NotSigned, type Reading } from "./read-part.ts";
+import { isDiskFull, type ReadDatabase, readDatabase, readFiles, reasonOf, utc } from "./read-series.ts";
+import { changesName, type Series, seriesIn, shortInstallation } from "./series.ts";
+
+/** What the user says about the backup to restore. */
+export type SeriesChoice = {
+  env: Env;
+  /** The keys from the recovery kit, for encrypted backups. */
+  identities: readonly string[];
+  /** An installation, or one of its instances. Default: the one in the marker. */
+  installation?: string | undefined;
+  /** The latest backup up to this time is restored. */
+  until?: Date | undefined;
+  onBytes: (bytes: number) => void;
+};
+
+export type ChosenBackup = {
+  /** The time of the database's last included change. */
+  at: string;
+  /** For the user: the backups in the destination, why later ones weren't used, missing files, and warnings. */
+  lines: readonly string[];
+};
+
+const refusal = (userMessage: string): AppError => new AppError({ code: "invalid_input", userMessage });
+
+/**
+ * Finds the backups in a destination. `restore` writes the latest whole one that matches the choice.
+ * @throws AppError with an explanation if none can be used.
+ */
+export async function chooseSeries(
+  { opened, listed, where }: { opened: RemovableDriver; listed: readonly Listed[]; where: string },
+  { env, identities, installation, until, onBytes }: SeriesChoice,
+) {
+  const all = seriesIn(listed);
+  if (all.length === 0)
+    throw new AppError({
+      code: "not_found",
+      userMessage: `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the one of the destination.`,
+    });
+  const marker = await readMarker(opened);
+  const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
+  const key = secret === undefined ? null : createSecretBox(secret);
+  const asked: Asked = {
+    holder: marker === null || marker === "unreadable" ? null : shortInstallation(marker.installation),
+    ...{ installation: installation ?? null, until: until ?? null },
+    ...{ hasKit: identities.length > 0, hasKey: key !== null },
+  };
+  const { candidates, wanted, passedOver } = candidatesOf(all, asked);
+  const driver = createEncryptingDriver(opened, { recipients: [], identities });
+  const faults: string[] = [];
+  const noneFits = (): AppError => {
+    const whose = wanted === null ? "" : ` of installation ${wanted}`;
+    const when = until === undefined ? "" : ` up to ${utc(until)}`;
+    const title =
+      faults.length > 0
+        ? `No backup${whose} in ${where} is whole.`
+        : `${where} has no backup${whose}${when}.`;
+    return refusal([title, ...faults, ...passedOver(null), ...othersLines(all, null)].join(" "));
+  };
+  if (candidates.length === 0) throw noneFits();
+
+  /** @returns null if the series can't be used. */
+  async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
+    const { series } = reading;
+    if (series.isSealed && !asked.hasKit) throw needsKit(where, faults, candidates);
+    const name = `The backup of ${timesOf([series])}`;
+    try {
+      const read = await readDatabase(reading);
+      const its = read?.installation == null ? null : shortInstallation(read.installation);
+      if (its === null || wanted === null || wanted.startsWith(its)) return read;
+      faults.push(`${name} is from another installation. To restore it, add --installation ${its}.`);
+    } catch (error) {
+      if (isDiskFull(error) || (isAppError(error) && error.code === "storage_failed")) throw error;
+      faults.push(
+        `${name} ${error instanceof NotSigned ? otherKeyText : `can't be used: ${reasonOf(error)}`}`,
+      );
+    }
+    return null;
+  }
+
+  return {
+    async restore(landing: Landing): Promise<{ names: string[]; backup: ChosenBackup }> {
+      for (const series of candidates) {
+        // The recovery kit authenticates an encrypted series.
+        const its = series.isSealed || series.owner === null ? null : key;
+        const reading = { driver, series, landing, onBytes, key: its, until: asked.until };
+        const read = await tryDatabase(reading);
+        await landing.drop(changesName);
+        if (read === null) {
+          await landing.drop(databaseName);
+          continue;
+        }
+        const files = await readFiles(reading, read);
+        const lines = [
+          `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, series)))}.`,
+          ...[...othersLines(all, series), ...passedOver(series), ...faults, ...read.faults, ...files.faults],
+          ...unsignedWarning(series, asked),
+        ];
+        return { names: [databaseName, ...files.names], backup: { at: read.about.at, lines } };
+      }
+      throw noneFits();
+    },
+  };
+}
+
+const otherKeyText =
+  "isn't signed with the key in SNAPKEEP_SECRET: it was changed, or needs another key. If the key was rotated, set the one of that time. If it is lost, also set SNAPKEEP_KEY_LOST=true.";
+
+const isSameOwner = ({ owner }: Series, other: Series): boolean =>
+  owner === null || owner.instance === other.owner?.instance;
+
+function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
+  const plain = candidates.filter(({ isSealed }) => !isSealed);
+  const older = `To restore an older one that isn't encrypted, add --at with its time: ${timesOf(plain)}.`;
+  const title = `The latest backups in ${where} are encrypted. Put the key of the recovery kit into a file and add --recovery-key FILE.`;
+  return refusal([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));
+}

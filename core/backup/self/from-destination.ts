@@ -1,0 +1,55 @@
+import { parseCopyName } from "#core/backup/destinations/index.ts";
+import { noteInCopy } from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import { type Listed, openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
+import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
+import { databaseName, keyName } from "./held.ts";
+import { landDataFolder } from "./land.ts";
+import { restoredKey, restoredNote } from "./restored.ts";
+
+export type DestinationRestore = ChosenBackup & {
+  dataFolder: string;
+  hasKey: boolean;
+  /** Snapshots that were copied there later. */
+  laterCopies: number;
+};
+
+type Options = SeriesChoice & { env: Env; config: DriverConfig };
+
+/**
+ * Creates a data folder from a backup in a destination. Archives stay there and are downloaded when needed.
+ * @throws AppError with an explanation. No files are left then.
+ */
+export async function restoreFromDestination(options: Options): Promise<DestinationRestore> {
+  const { env, config } = options;
+  const where = locationWords(config);
+  const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS);
+  const opened = await openDriver(await withOwnRegion(config, targets), {
+    targets,
+    signal: new AbortController().signal,
+  });
+  const listed: Listed[] = [];
+  for await (const one of opened.list()) listed.push(one);
+  const chosen = await chooseSeries({ opened, listed, where }, options);
+  const { dataFolder, names, backup } = await landDataFolder(
+    { env, withArchives: false },
+    async (landing) => {
+      const restored = await chosen.restore(landing);
+      const note = restoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
+      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
+      return restored;
+    },
+  );
+  return {
+    ...backup,
+    dataFolder,
+    hasKey: names.includes(keyName),
+    laterCopies: laterCopies(listed, new Date(backup.at)),
+  };
+}
+
+/** By the times in their names. */
+const laterCopies = (listed: readonly Listed[], at: Date): number =>
+  listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;

@@ -1,0 +1,125 @@
+import path from "node:path";
+import type { createOwnership, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
+import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import { markOf } from "#core/engine/db/index.ts";
+import { createHeldFiles, hasValues } from "./held-files.ts";
+import { isOwnSeries, type OwnSeries } from "./owner.ts";
+import { heldObject, newSeries, ownerName } from "./series.ts";
+import { unwantedObjects, type Wanted } from "./unwanted.ts";
+import { isComplete, isFull, type WritingDeps, type Written, writePart } from "./write-series.ts";
+
+export type InDestinationDeps = WritingDeps & {
+  drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isEncrypted">;
+  ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
+  deletion: Pick<Deletion, "removeBackup">;
+  log: Logger;
+};
+type Visit = { destination: DestinationRecord; driver: Driver; owner: OwnSeries };
+
+/** Brings the backups in one destination up to date. @param folder where parts are packed. */
+export function createInDestination(deps: InDestinationDeps, folder: string) {
+  const { drivers, ownership, clock, log } = deps;
+  const heldFiles = createHeldFiles(deps.dataFolder);
+  const written = new Map<string, Written & { terms: string }>();
+
+  /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
+  const termsOf = (destination: DestinationRecord): string =>
+    [destination.sealedConfig, drivers.kitOf(destination), getsDatabase(destination), markOf(deps.box)].join();
+
+  /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
+  const isHeld = async ({ destination, driver }: Visit): Promise<boolean> =>
+    (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
+
+  async function wantedIn({ destination, owner }: Visit) {
+    const isSealed = drivers.isEncrypted(destination);
+    const getsValues = isSealed && getsDatabase(destination) && destination.databaseChoice !== "inherited";
+    const kit = drivers.kitOf(destination);
+    const local = await heldFiles();
+    const files = local
+      .filter(({ name }) => getsValues || !hasValues(name))
+      .map((file) => (kit === null ? file : { ...file, kit }));
+    const wanted: Omit<Wanted, "current"> = {
+      ...{ getsValues, local, nowMs: clock.nowMs() },
+      gets: !getsDatabase(destination) ? "nothing" : isSealed ? "encrypted" : "plain",
+      isOwn: (series) => isOwnSeries(series, owner, destination),
+      needed: new Set(files.map((file) => heldObject(file, isSealed))),
+    };
+    return { isSealed, files, wanted };
+  }
+
+  async function removeUnwanted({ destination, driver }: Visit, listed: readonly Listed[], wanted: Wanted) {
+    if (!ownership.mayDelete(destination)) return;
+    for (const name of unwantedObjects(listed, wanted))
+      await deps.deletion.removeBackup(driver, name).catch((error: unknown) => {
+        driver.signal.throwIfAborted();
+        // A bucket that locks everything doesn't allow this.
+        log.debug({ destination: destination.name, name, err: error }, "old backup could not be removed");
+      });
+  }
+
+  function seriesFor({ destination, owner }: Visit, listed: readonly Listed[], isSealed: boolean) {
+    const terms = `${termsOf(destination)} ${ownerName(owner)}`;
+    const known = written.get(destination.id);
+    if (known?.terms === terms && !isFull(known)) {
+      if (isComplete(known, listed)) return known;
+      log.warn(
+        { destination: destination.name },
+        "a part of the database's backup is gone; starting a new one",
+      );
+    }
+    return { series: newSeries(new Date(clock.nowMs()), owner), isSealed, parts: [], sums: null, terms };
+  }
+
+  return {
+    termsOf,
+    /** The next backup starts a new series. */
+    forget: (id: string): unknown => written.delete(id),
+
+    /** @returns whether the location could be used. */
+    async backUp(visit: Visit): Promise<boolean> {
+      const { destination, driver } = visit;
+      if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
+      const { isSealed, files, wanted } = await wantedIn(visit);
+      const listed = await backupsIn(driver);
+      const before = seriesFor(visit, listed, isSealed);
+      const isNew = before.parts.length === 0;
+      // Deleting comes first, because a full disk gets no space otherwise.
+      await removeUnwanted(visit, listed, { ...wanted, current: isNew ? null : before.series });
+      const file = path.join(folder, `${destination.id}.tar.gz`);
+      const after = await writePart(deps, before, { driver, listed, files, file });
+      // If the disk was unmounted meanwhile, this part is missing on it, and later parts couldn't be restored.
+      if (destination.kind === "folder" && (await isHeld(visit))) {
+        written.delete(destination.id);
+        return false;
+      }
+      written.set(destination.id, { ...after, terms: before.terms });
+      if (isNew) await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: after.series });
+      return true;
+    },
+
+    /** Deletes the backups. @returns whether the location could be used. @throws AppError if some stay. */
+    async clear(visit: Visit): Promise<boolean> {
+      const { destination, driver } = visit;
+      if ((await isHeld(visit)) || !ownership.mayDelete(destination)) return false;
+      const { wanted } = await wantedIn(visit);
+      await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: null });
+      const { length } = await backupsIn(driver);
+      if (length === 0) return !(await isHeld(visit));
+      throw conflict(
+        `Snapkeep can't delete ${countOf(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
+      );
+    },
+  };
+}
+
+async function backupsIn(driver: Driver): Promise<Listed[]> {
+  const found: Listed[] = [];
+  for await (const one of driver.list(backupPrefix.slice(0, -1)))
+    if (one.name.startsWith(backupPrefix)) found.push(one);
+  return found;
+}

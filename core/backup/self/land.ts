@@ -1,0 +1,103 @@
+import { createHash } from "node:crypto";
+import { open, rename, rm } from "node:fs/promises";
+import path from "node:path";
+import { lockInstance, openFault } from "#core/engine/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { makeFolder, ownAsFolder } from "#core/kernel/owner.ts";
+import { rehearsalName } from "#core/kernel/rehearsal.ts";
+import { syncFolder } from "#core/kernel/sync-folder.ts";
+import { archivesName, databaseName } from "./held.ts";
+import { journalName, leftoversIn, lockName, unfinishedSuffix } from "./leftovers.ts";
+
+const rehearsalText = "This data folder is that of a rehearsal. To end the rehearsal, delete the folder.\n";
+
+type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
+export type Landing = {
+  /** @returns the SHA-256 of the written data. */
+  write(name: string, content: AsyncIterable<Buffer>): Promise<string>;
+  drop(name: string): Promise<void>;
+  /** The path of a file until all are verified. */
+  unfinished(name: string): string;
+};
+
+/**
+ * Creates a data folder. The files get their final names after `fill` has written and verified all of them, the
+ * database last, so that no server can start with a part of the data.
+ * @param fill resolves with the names of the files to keep
+ * @throws AppError with an explanation. No files are left then.
+ */
+export async function landDataFolder<Report extends { names: readonly string[] }>(
+  { env, withArchives }: { env: Env; withArchives: boolean },
+  fill: (landing: Landing) => Promise<Report>,
+): Promise<Report & { dataFolder: string }> {
+  const dataFolder = path.resolve(env.SNAPKEEP_DATA);
+  const archives = archivesFolderOf(env);
+  const pathOf = (name: string) =>
+    name.startsWith(`${archivesName}/`)
+      ? path.join(archives, path.posix.basename(name))
+      : path.join(dataFolder, ...name.split("/"));
+  const unfinished = (name: string) => `${pathOf(name)}${unfinishedSuffix}`;
+  const journal = path.join(dataFolder, journalName);
+  const leftovers = async () => [
+    ...(await leftoversIn(dataFolder, dataFolder, "set SNAPKEEP_DATA to another folder")),
+    ...(withArchives ? await leftoversIn(archives, dataFolder, "restore with --without-archives") : []),
+  ];
+  await leftovers();
+  await makeFolder(dataFolder);
+  const letGo = lockInstance(path.join(dataFolder, lockName));
+  const made: string[] = [];
+  function write(file: string, content: Content): Promise<string> {
+    made.push(file);
+    return writeFile(file, content);
+  }
+  try {
+    // Only under the lock, because they can be those of a running restore. The journal vouches for the others.
+    for (const file of await leftovers()) if (file !== journal) await rm(file, { force: true });
+    await rm(journal, { force: true });
+    const drop = (name: string) => rm(unfinished(name), { force: true });
+    const report = await fill({
+      unfinished,
+      write: (name, content) => write(unfinished(name), content),
+      drop,
+    });
+    const beside = report.names.filter((name) => name !== databaseName);
+    if (env.isRehearsal) {
+      await write(unfinished(rehearsalName), [Buffer.from(rehearsalText)]);
+      beside.push(rehearsalName);
+    }
+    await write(journal, [Buffer.from(beside.map(pathOf).join("\n"))]);
+    for (const name of [...beside, databaseName]) {
+      await rename(unfinished(name), pathOf(name));
+      made.push(pathOf(name));
+    }
+    await rm(journal);
+    for (const folder of new Set(made.map((each) => path.dirname(each)))) await syncFolder(folder);
+    return { ...report, dataFolder };
+  } catch (error) {
+    for (const each of made.toReversed()) await rm(each, { force: true });
+    if (!isAppError(error) && error instanceof Error && "syscall" in error)
+      throw openFault(path.join(dataFolder, databaseName), error);
+    throw error;
+  } finally {
+    letGo();
+  }
+}
+
+async function writeFile(file: string, content: Content): Promise<string> {
+  await makeFolder(path.dirname(file));
+  const hash = createHash("sha256");
+  const handle = await open(file, "wx", 0o600);
+  try {
+    ownAsFolder(file);
+    for await (const chunk of content) {
+      hash.update(chunk);
+      for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;
+    }
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+  return hash.digest("hex");
+}

@@ -1,0 +1,64 @@
+import { randomBytes, randomUUID } from "node:crypto";
+import { z } from "zod";
+import type { CopyStore } from "#core/backup/destinations/index.ts";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import { type Owner, type Series, shortInstallation } from "./series.ts";
+
+const settingKey = "backup.owner";
+/** Stands for this installation under a version whose series had no owner. */
+const earlierVersion = "";
+
+const stored = z.object({
+  instance: z.string(),
+  /** The time of the finding that the database is old or a copy, after which this instance began. */
+  findingMs: z.number().nullable(),
+  /** The instances that had this database before. */
+  before: z.array(z.string()),
+});
+type Stored = z.infer<typeof stored>;
+
+/** `before`: the instances whose series this one has taken over. */
+export type OwnSeries = Owner & { before: readonly string[] };
+
+/**
+ * Names the owner of new series. A database that was restored or copied becomes a new instance, because its original
+ * may still need its series. They are taken over when an administrator releases the earlier snapshots.
+ */
+export async function readOwner(deps: {
+  db: Database;
+  store: Pick<CopyStore, "installation">;
+  oldDatabase: Pick<OldDatabase, "read">;
+  /** Whether any destination has had a backup of this database. */
+  hasBackups: () => Promise<boolean>;
+}): Promise<OwnSeries> {
+  const { prisma } = deps.db;
+  const text = await readSetting(prisma, settingKey);
+  const findingMs = (await deps.oldDatabase.read())?.atMs ?? null;
+  let known: Stored | null = text === null ? null : stored.parse(JSON.parse(text));
+  if (known === null || (findingMs !== null && findingMs !== known.findingMs)) {
+    const first = known === null && (await deps.hasBackups()) ? [earlierVersion] : [];
+    const before = known === null ? first : [...known.before, known.instance];
+    known = { instance: randomBytes(4).toString("hex"), findingMs, before };
+    await writeSetting(prisma, settingKey, JSON.stringify(known));
+  }
+  return {
+    installation: shortInstallation(await deps.store.installation(randomUUID)),
+    instance: known.instance,
+    before: findingMs === null ? known.before : [],
+  };
+}
+
+/** Whether this instance can delete a series in a destination. */
+export function isOwnSeries(
+  { owner, begunAt }: Pick<Series, "owner" | "begunAt">,
+  own: OwnSeries,
+  destination: { createdAt: Date; databaseChoice: string | null },
+): boolean {
+  if (owner !== null)
+    return owner.installation === own.installation && [own.instance, ...own.before].includes(owner.instance);
+  // Until an administrator has decided, these may have the only instance key outside this host.
+  if (destination.databaseChoice === "inherited") return false;
+  // The name of a series has whole seconds.
+  return own.before.includes(earlierVersion) && begunAt.getTime() + 1_000 > destination.createdAt.getTime();
+}

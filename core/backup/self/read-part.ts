@@ -1,0 +1,100 @@
+import { createHash, timingSafeEqual } from "node:crypto";
+import { open } from "node:fs/promises";
+import { pipeline } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { createGunzip } from "node:zlib";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
+import { anchorsName, databaseName, keyName } from "./held.ts";
+import type { Landing } from "./land.ts";
+import {
+  aboutName,
+  blockBytes,
+  changesName,
+  type Part,
+  type PartAbout,
+  partAbout,
+  type Series,
+  signatureName,
+  signatureOf,
+} from "./series.ts";
+import { entriesOf } from "./tar-entries.ts";
+
+export type Reading = {
+  driver: Driver;
+  series: Series;
+  landing: Landing;
+  /** The instance key that must have signed each part; null: signatures aren't checked. */
+  key: Pick<SecretBox, "sign"> | null;
+  /** Later parts are left out. */
+  until: Date | null;
+  onBytes: (bytes: number) => void;
+};
+/** `beside`: the small files of the part. */
+export type ReadPart = { about: PartAbout; beside: ReadonlyMap<string, Buffer> };
+
+/** A part was changed, or written with another instance key. */
+export class NotSigned extends Error {
+  override message = "it isn't signed with the key in SNAPKEEP_SECRET";
+}
+
+const sha256Of = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
+
+/** Reads a whole part before it changes the database. @returns null if it is later than the chosen time. */
+export async function applyPart(
+  reading: Reading,
+  { name: objectName, part }: Part,
+): Promise<ReadPart | null> {
+  const { driver, series, landing, key, until } = reading;
+  const source = await driver.open(objectName);
+  if (source === null) throw new Error(`${objectName} is missing`);
+  source.on("data", (chunk: Buffer) => reading.onBytes(chunk.length));
+  const small = [aboutName, anchorsName, series.isSealed && keyName, series.owner !== null && signatureName];
+  const beside = new Map<string, Buffer>();
+  const sums = new Map<string, string>();
+  let about: PartAbout | null = null;
+  for await (const entry of entriesOf(pipeline(source, createGunzip(), () => undefined))) {
+    const { name } = entry.header;
+    if (name === (part === 0 ? databaseName : changesName)) {
+      sums.set(name, await landing.write(name, entry));
+      continue;
+    }
+    if (!small.includes(name)) throw new Error(`it contains ${name}`);
+    const content = await buffer(entry);
+    beside.set(name, content);
+    if (name !== signatureName) sums.set(name, sha256Of(content));
+    if (name !== aboutName) continue;
+    about = partAbout.parse(JSON.parse(content.toString("utf8")));
+    if (until !== null && new Date(about.at) > until) return null;
+  }
+  if (about === null) throw new Error(`${objectName} doesn't say what it is`);
+  const signature = key === null ? null : signatureOf(key, { series: series.id, part }, sums);
+  if (signature !== null && !isSame(Buffer.from(signature), beside.get(signatureName))) throw new NotSigned();
+  if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
+    throw new Error(`${objectName} isn't part ${part} of a backup`);
+  if (about.blocks !== null) await applyChanges(landing, about, about.blocks);
+  return { about, beside };
+}
+
+const isSame = (one: Buffer, other: Buffer | undefined): boolean =>
+  one.length === other?.length && timingSafeEqual(one, other);
+
+async function applyChanges(landing: Landing, about: PartAbout, blocks: readonly number[]): Promise<void> {
+  const database = await open(landing.unfinished(databaseName), "r+");
+  const changes = await open(landing.unfinished(changesName), "r");
+  try {
+    let from = 0;
+    for (const block of blocks) {
+      const start = block * blockBytes;
+      const piece = Buffer.alloc(Math.min(blockBytes, about.bytes - start));
+      await changes.read(piece, 0, piece.length, from);
+      await database.write(piece, 0, piece.length, start);
+      from += piece.length;
+    }
+    await database.truncate(about.bytes);
+  } finally {
+    await changes.close();
+    await database.close();
+  }
+  await landing.drop(changesName);
+}

@@ -1,0 +1,107 @@
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { Readable } from "node:stream";
+import { examineCopy } from "#core/engine/db/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
+import { isSentName } from "./held-files.ts";
+import { sumOfSums } from "./pack-part.ts";
+import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
+import { blockBytes, changesName, heldObject, type PartAbout } from "./series.ts";
+
+type Applied = ReadPart & { count: number; fault: string | null };
+export type ReadDatabase = ReadPart & { installation: string | null; faults: string[] };
+
+/**
+ * Writes the latest undamaged database of a series.
+ * @returns null if the series begins after the chosen time. @throws if not even its first part is usable.
+ */
+export async function readDatabase(reading: Reading): Promise<ReadDatabase | null> {
+  const all = await applyParts(reading, reading.series.parts.length);
+  if (all === null) return null;
+  const { damage, installation } = await examine(reading, all.about);
+  if (damage === null) return { ...all, installation, faults: all.fault === null ? [] : [all.fault] };
+  // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
+  let [good, bad] = [0, all.count];
+  while (bad - good > 1) {
+    const count = Math.floor((good + bad) / 2);
+    const some = await applyParts(reading, count);
+    if (some !== null && (await examine(reading, some.about)).damage === null) good = count;
+    else bad = count;
+  }
+  const whole = good === 0 ? null : await applyParts(reading, good);
+  const found = whole === null ? null : await examine(reading, whole.about);
+  if (whole === null || found?.damage !== null) throw new Error(`its database is damaged (${damage})`);
+  const fault = `The database was damaged after ${utc(new Date(whole.about.at))} (${damage}).`;
+  return { ...whole, installation: found.installation, faults: [fault] };
+}
+
+/** Applies the first parts, up to an unreadable one. */
+async function applyParts(reading: Reading, most: number): Promise<Applied | null> {
+  for (const name of [databaseName, changesName]) await reading.landing.drop(name);
+  let last: Applied | null = null;
+  for (const [at, part] of reading.series.parts.slice(0, most).entries()) {
+    try {
+      if (part.part !== at) throw new Error(`part ${at} is missing`);
+      const read = await applyPart(reading, part);
+      if (read === null) break;
+      last = { ...read, count: at + 1, fault: null };
+    } catch (error) {
+      if (last === null || isDiskFull(error)) throw error;
+      // Earlier parts are complete, and later ones depend on this one.
+      const fault = `What changed after ${utc(new Date(last.about.at))} couldn't be read: ${reasonOf(error)}`;
+      return { ...last, fault };
+    }
+  }
+  return last;
+}
+
+async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
+  const file = landing.unfinished(databaseName);
+  const sums: Buffer[] = [];
+  for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
+    sums.push(
+      createHash("sha256")
+        .update(block as Buffer)
+        .digest(),
+    );
+  if (sumOfSums(sums) === about.sum) return examineCopy(file);
+  return { damage: "it doesn't match its checksum", installation: null };
+}
+
+/** Writes the files beside a database. @returns their names, and what is wrong with the others. */
+export async function readFiles({ driver, series, landing }: Reading, { about, beside }: ReadPart) {
+  const names: string[] = [];
+  const faults: string[] = [];
+  for (const name of [anchorsName, keyName]) {
+    const content = beside.get(name);
+    if (content === undefined) continue;
+    await landing.write(name, Readable.from([content]));
+    names.push(name);
+  }
+  for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
+    const source = await driver.open(heldObject(file, series.isSealed));
+    const unreadable = (error: unknown): string => {
+      if (isDiskFull(error)) throw error;
+      return "";
+    };
+    const sum = source === null ? null : await landing.write(file.name, source).catch(unreadable);
+    if (sum === file.sha256) names.push(file.name);
+    else {
+      faults.push(`${file.name} is ${sum === null ? "missing" : "damaged"}.`);
+      await landing.drop(file.name);
+    }
+  }
+  return { names, faults };
+}
+
+/** An older backup is no answer to a full disk. */
+export const isDiskFull = (error: unknown): boolean =>
+  error instanceof Error &&
+  "code" in error &&
+  ["storage_full", "ENOSPC", "EDQUOT"].includes(String(error.code));
+
+export const reasonOf = (error: unknown): string =>
+  isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;
+
+export const utc = (at: Date): string => `${at.toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -1,0 +1,88 @@
+import { createReadStream } from "node:fs";
+import path from "node:path";
+import { noteInCopy, openFault } from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { archivesName, databaseName, isHeldName, keyName, sumsName } from "./held.ts";
+import { landDataFolder } from "./land.ts";
+import { restoredKey, restoredNote } from "./restored.ts";
+import { entriesOf } from "./tar-entries.ts";
+
+export type RestoreReport = { dataFolder: string; archives: number; hasKey: boolean };
+type Options = { env: Env; file: string; withArchives: boolean; onBytes: (bytes: number) => void };
+
+/**
+ * Creates a data folder from a backup file.
+ * @throws AppError with an explanation. No files are left then.
+ */
+export async function restoreBackup({ env, file, withArchives, onBytes }: Options): Promise<RestoreReport> {
+  try {
+    const { names, dataFolder } = await landDataFolder({ env, withArchives }, async (landing) => {
+      const sums = new Map<string, string>();
+      let list = "";
+      for await (const entry of entriesIn(file, onBytes)) {
+        const { name } = entry.header;
+        if (!isHeldName(name) || entry.header.type !== "file") throw notOurs(file, `it contains ${name}`);
+        if (name === sumsName) {
+          for await (const chunk of entry) list += chunk.toString("latin1");
+        } else if (withArchives || !name.startsWith(`${archivesName}/`)) {
+          sums.set(name, await landing.write(name, entry));
+        } else entry.resume();
+      }
+      const names = checkedNames(file, list, sums, withArchives);
+      for (const name of sums.keys()) if (!names.includes(name)) await landing.drop(name);
+      // A rehearsal doesn't get production's archive folder, so it uses the copies.
+      const note = restoredNote({ from: path.basename(file), withoutArchives: env.isRehearsal });
+      noteInCopy(landing.unfinished(databaseName), restoredKey, note);
+      return { names };
+    });
+    return {
+      dataFolder,
+      archives: names.filter((name) => name.endsWith(".snap")).length,
+      hasKey: names.includes(keyName),
+    };
+  } catch (error) {
+    if (isAppError(error)) throw error;
+    // `entriesIn` explains the system's errors about the backup file, so this one is about the data folder.
+    if (error instanceof Error && "syscall" in error)
+      throw openFault(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
+    throw notOurs(file, error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** The files in the backup's own list. @throws AppError if one is missing or different. */
+function checkedNames(
+  file: string,
+  list: string,
+  sums: ReadonlyMap<string, string>,
+  withArchives: boolean,
+): string[] {
+  const listed = list.split("\n").flatMap((line) => {
+    const [, sum, name] = /^([0-9a-f]{64}) {2}(.+)$/.exec(line) ?? [];
+    return sum === undefined || name === undefined ? [] : [{ sum, name }];
+  });
+  if (!listed.some(({ name }) => name === databaseName))
+    throw notOurs(file, "it is incomplete or has no database");
+  const wanted = listed.filter(({ name }) => withArchives || !name.startsWith(`${archivesName}/`));
+  const wrong = wanted.find(({ name, sum }) => sums.get(name) !== sum);
+  if (wrong !== undefined) throw notOurs(file, `${wrong.name} doesn't match its checksum`);
+  return wanted.map(({ name }) => name);
+}
+
+async function* entriesIn(file: string, onBytes: (bytes: number) => void) {
+  const source = createReadStream(path.resolve(file), { highWaterMark: 1024 * 1024 });
+  source.on("data", (chunk) => onBytes(chunk.length));
+  try {
+    yield* entriesOf(source);
+  } catch (cause) {
+    if (!(cause instanceof Error && "syscall" in cause)) throw cause;
+    const userMessage = `Can't read ${file}: ${cause.message}.`;
+    throw new AppError({ code: "invalid_input", userMessage, cause });
+  }
+}
+
+const notOurs = (file: string, why: string): AppError =>
+  new AppError({
+    code: "invalid_input",
+    userMessage: `${file} is damaged or isn't a Snapkeep backup: ${why}. Nothing was restored.`,
+  });

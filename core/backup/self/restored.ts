@@ -1,0 +1,34 @@
+import { z } from "zod";
+import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { type Database, readSetting } from "#core/engine/db/index.ts";
+
+/** Data that a restore writes into the database for the next start. */
+export const restoredKey = "records.restored";
+
+const note = z.object({
+  /** The location of the backup. */
+  from: z.string(),
+  /** The time of the last included change; null: unknown. */
+  at: z.string().nullable().default(null),
+  /** The archives were lost with the host, so their copies are used. */
+  withoutArchives: z.boolean().default(false),
+});
+export const restoredNote = (found: z.input<typeof note>): string => JSON.stringify(note.parse(found));
+
+/** Whether this is the first start after a restore of the database, with its details. */
+export async function readRestored({ prisma }: Database): Promise<z.output<typeof note> | null> {
+  const text = await readSetting(prisma, restoredKey);
+  return text === null ? null : note.parse(JSON.parse(text));
+}
+
+/** Records the restore in the audit log. The entry before this one is the last from the backup. */
+export async function logRestored(db: Database, audit: AuditService): Promise<void> {
+  const found = await readRestored(db);
+  if (found === null) return;
+  const target = { id: null, label: found.from };
+  const detail = found.at === null ? null : `database as of ${found.at}`;
+  await db.transaction(async (tx) => {
+    await audit.write(systemSubject({ action: "records.restore", by: "snapkeep", target }), "ok", detail, tx);
+    await tx.setting.delete({ where: { key: restoredKey } });
+  });
+}

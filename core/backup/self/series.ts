@@ -1,0 +1,121 @@
+import { randomBytes } from "node:crypto";
+import { z } from "zod";
+import { backupPrefix } from "#core/backup/deletion/index.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { type Listed, encryptedSuffix } from "#core/engine/storage/index.ts";
+
+// Backups of Snapkeep's own database in a destination:
+// snapkeep-database/<time>-<random>-<installation>-<instance>/000000.tar.gz    the whole database
+// snapkeep-database/<time>-<random>-<installation>-<instance>/000001.tar.gz    the blocks changed since then, and so on
+// snapkeep-database/files/audit/…~<sum>                                        files that never change
+// Encrypted ones end in .age. The series of earlier versions have no owner in their names, and no signatures.
+
+/** Four pages: an audit entry changes single pages all over the database. */
+export const blockBytes = 16 * 1024;
+export const aboutName = "about.json";
+export const changesName = "snapkeep.db.changes";
+/** The last file in each part. */
+export const signatureName = "signature";
+export const filesPrefix = `${backupPrefix}files/`;
+
+/** The first file in each part of a series. */
+export const partAbout = z.object({
+  format: z.literal(1),
+  version: z.string(),
+  at: z.string(),
+  /** The last included audit entry. */
+  lastEntry: z.number(),
+  /** The size of the database after applying this part. */
+  bytes: z.number(),
+  /** The checksum over those of all blocks. */
+  sum: z.string(),
+  /** The numbers of the included blocks; null: the whole database. */
+  blocks: z.array(z.number()).nullable(),
+  /** Files beside the database, by their names in the data folder. `kit`: the recovery kit that opens the file. */
+  files: z.array(
+    z.object({ name: z.string(), sha256: z.string(), kit: z.string().regex(/^\w+$/).optional() }),
+  ),
+});
+export type PartAbout = z.infer<typeof partAbout>;
+
+/** A file beside the database. */
+export type HeldFile = PartAbout["files"][number];
+
+/** Eight characters each. A copy of a database has the same installation, but is another instance. */
+export type Owner = { installation: string; instance: string };
+export const ownerName = ({ installation, instance }: Owner): string => `${installation}-${instance}`;
+export const shortInstallation = (id: string): string => id.slice(0, 8);
+
+export const newSeries = (at: Date, owner: Owner): string =>
+  `${at.toISOString().slice(0, 19).replaceAll(":", "-")}Z-${randomBytes(4).toString("hex")}-${ownerName(owner)}`;
+const suffixIf = (isEncrypted: boolean): string => (isEncrypted ? encryptedSuffix : "");
+export const partName = (series: string, part: number, isEncrypted: boolean): string =>
+  `${backupPrefix}${series}/${String(part).padStart(6, "0")}.tar.gz${suffixIf(isEncrypted)}`;
+export const heldObject = ({ name, sha256, kit }: HeldFile, isEncrypted: boolean): string =>
+  `${filesPrefix}${name}~${sha256.slice(0, 16)}${kit === undefined ? "" : `-${kit}`}${suffixIf(isEncrypted)}`;
+
+/**
+ * Covers the position of a part, too, so that it isn't valid in another series.
+ * @param sums the SHA-256 of the other files of the part, in their order.
+ */
+export const signatureOf = (
+  box: Pick<SecretBox, "sign">,
+  { series, part }: { series: string; part: number },
+  sums: ReadonlyMap<string, string>,
+): string => box.sign("backup", JSON.stringify([series, part, [...sums]]));
+
+const partPattern = new RegExp(`^${backupPrefix}([\\w-]+)/(\\d{6})\\.tar\\.gz(\\.age)?$`);
+const idPattern = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z-\w{8}(?:-(\w{8})-(\w{8}))?$/;
+
+export type Part = Listed & { part: number };
+export type Series = {
+  id: string;
+  /** null: an earlier version wrote it. */
+  owner: Owner | null;
+  /** By the clock of its owner. */
+  begunAt: Date;
+  isSealed: boolean;
+  parts: Part[];
+  /** The time of the last part before a missing one: a restore gets this far. null: the first part is missing. */
+  changedAt: Date | null;
+};
+
+/**
+ * The series in a destination, newest first. Uses the destination's own times, because the clock of this host may have
+ * been wrong.
+ */
+export function seriesIn(listed: readonly Listed[]): Series[] {
+  const found = new Map<string, Series>();
+  for (const one of listed) {
+    const [, id, number, encrypted] = partPattern.exec(one.name) ?? [];
+    if (id === undefined) continue;
+    const key = `${id}${encrypted ?? ""}`;
+    const series = found.get(key) ?? emptySeries(id, encrypted !== undefined);
+    series.parts.push({ ...one, part: Number(number) });
+    found.set(key, series);
+  }
+  for (const series of found.values()) {
+    series.parts.sort((a, b) => a.part - b.part);
+    series.changedAt = series.parts.findLast(({ part }, at) => part === at)?.changedAt ?? null;
+  }
+  const timeOf = ({ changedAt }: Series): number => changedAt?.getTime() ?? 0;
+  return [...found.values()].sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
+}
+
+function emptySeries(id: string, isSealed: boolean): Series {
+  const [, hour, minute, second, installation, instance] = idPattern.exec(id) ?? [];
+  const owner = installation === undefined || instance === undefined ? null : { installation, instance };
+  const begunAt = new Date(Date.parse(`${hour}:${minute}:${second}Z`) || 0);
+  return { id, owner, begunAt, isSealed, parts: [], changedAt: null };
+}
+
+const newestKept = 3;
+const daysKept = 7;
+
+/** Selects series to delete. The latest few stay, and the latest of each of the last days with a backup. */
+export function outdatedSeries(all: readonly Series[]): Series[] {
+  const dayOf = ({ changedAt }: Series) => changedAt?.toISOString().slice(0, 10);
+  const days = [...new Set(all.flatMap((series) => dayOf(series) ?? []))].slice(0, daysKept);
+  const lastOfDays = new Set(days.map((day) => all.find((series) => dayOf(series) === day)));
+  return all.filter((series, at) => at >= newestKept && !lastOfDays.has(series));
+}

@@ -1,0 +1,153 @@
+import { rm } from "node:fs/promises";
+import path from "node:path";
+import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
+import { getsDatabase } from "#core/backup/destinations/names.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import { createInDestination, type InDestinationDeps } from "./in-destination.ts";
+import { readOwner } from "./owner.ts";
+import { createBackupStates } from "./state.ts";
+
+const checkEveryMs = 15_000;
+/** A destination gets a part at most this often. */
+const everyMs = 10 * 60_000;
+/** A round that takes longer may hang, so alerts no longer wait for its end. */
+const roundMs = 5 * 60_000;
+
+type Deps = InDestinationDeps & {
+  db: Database;
+  env: Env;
+  store: Pick<CopyStore, "destinations" | "installation">;
+  drivers: ReturnType<typeof createDrivers>;
+  oldDatabase: Pick<OldDatabase, "read">;
+  /** How often to check whether a backup is due; only for tests. */
+  backupsEveryMs?: number | undefined;
+};
+
+/**
+ * Backs up Snapkeep's own database to the destinations that get it, so that it survives the loss of this host: first
+ * the whole database, then changed blocks, and each archived audit file once.
+ */
+export function createDestinationBackups(deps: Deps) {
+  const { store, drivers, clock, log } = deps;
+  const folder = path.join(deps.dataFolder, "backups");
+  const stopping = new AbortController();
+  const states = createBackupStates(deps);
+  const inDestination = createInDestination(deps, folder);
+  const lastTries = new Map<string, { terms: string; atMs: number }>();
+  /** On the monotonic clock, while a round is running. */
+  let roundBeganMs: number | null = null;
+  let roundEndedAtMs: number | null = null;
+
+  async function isDue(destination: DestinationRecord): Promise<boolean> {
+    const { id, enabled, heldFor, databaseChoice } = destination;
+    if (!enabled || heldFor !== null) return false;
+    const mustClear = databaseChoice === "refused" && (await states.databaseUseOf(destination)) === "left";
+    if (!getsDatabase(destination) && !mustClear) return false;
+    const last = lastTries.get(id);
+    return last?.terms !== inDestination.termsOf(destination) || clock.monotonicMs() - last.atMs >= everyMs;
+  }
+
+  async function hasBackups(): Promise<boolean> {
+    const times = await Promise.all((await store.destinations()).map(({ id }) => states.lastAt(id)));
+    return times.some((at) => at !== null);
+  }
+
+  /** @returns whether the location could be used. */
+  async function visit(destination: DestinationRecord): Promise<boolean> {
+    const owner = await readOwner({ ...deps, hasBackups });
+    const driver = await drivers.open(destination, stopping.signal);
+    const gets = getsDatabase(destination);
+    const work = gets ? inDestination.backUp : inDestination.clear;
+    if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
+    await (gets ? states.noteDone(destination.id, new Date(clock.nowMs())) : states.forget(destination.id));
+    return true;
+  }
+
+  async function runRound(): Promise<void> {
+    roundBeganMs = clock.monotonicMs();
+    await visitAll().finally(() => {
+      roundBeganMs = null;
+      roundEndedAtMs = clock.nowMs();
+    });
+  }
+
+  /** The age of the last backup when Snapkeep last had the chance to write one. null: it had none since its start. */
+  async function ageOf({ id, updatedAt }: DestinationRecord): Promise<number | null> {
+    const isStuck = roundBeganMs !== null && clock.monotonicMs() - roundBeganMs > roundMs;
+    const atMs = isStuck ? clock.nowMs() : roundEndedAtMs;
+    return atMs === null ? null : atMs - new Date((await states.lastAt(id)) ?? updatedAt).getTime();
+  }
+
+  async function visitAll(): Promise<void> {
+    for (const destination of await store.destinations()) {
+      const { id, name } = destination;
+      if (stopping.signal.aborted || !(await isDue(destination))) continue;
+      try {
+        if (!(await visit(destination))) continue;
+      } catch (error) {
+        if (stopping.signal.aborted) return;
+        // If objects can't be overwritten, the next series uses other names.
+        if (toAppError(error).code === "conflict") inDestination.forget(id);
+        states.noteFault(id, toAppError(error).userMessage);
+        log.warn(
+          { destination: name, reason: fullText(toAppError(error)) },
+          "Snapkeep's database could not be backed up",
+        );
+      }
+      lastTries.set(id, { terms: inDestination.termsOf(destination), atMs: clock.monotonicMs() });
+    }
+  }
+
+  const rounds = createRounds(runRound, {
+    everyMs: deps.backupsEveryMs ?? checkEveryMs,
+    log,
+    failure: "Snapkeep's database could not be backed up",
+  });
+
+  return {
+    /** Backs up now if a backup is due. Runs every 15 seconds. */
+    runRound,
+    /** Makes the next check back up again immediately; only for tests. */
+    soon: () => lastTries.clear(),
+    viewOf: states.viewOf,
+    /** For alerts: the destinations of the database, and the state of their backups. */
+    async states() {
+      const all = (await store.destinations()).filter(
+        (one) => one.enabled && one.heldFor === null && getsDatabase(one),
+      );
+      return Promise.all(
+        all.map(async (one) => ({
+          id: one.id,
+          name: one.name,
+          ageMs: await ageOf(one),
+          ...(await states.stateOf(one)),
+        })),
+      );
+    },
+    /** For alerts: whether each destination gets the database. */
+    uses: async () => Promise.all((await store.destinations()).map(states.standingOf)),
+    async start(): Promise<void> {
+      await rm(folder, { recursive: true, force: true });
+      rounds.start();
+    },
+    async stop(): Promise<void> {
+      stopping.abort();
+      await rounds.stop();
+    },
+  };
+}
+
+/** For databases that Snapkeep doesn't back up. */
+export const noBackups: ReturnType<typeof createDestinationBackups> = {
+  runRound: async () => undefined,
+  soon: () => undefined,
+  viewOf: async () => ({ backup: null, databaseUse: "none" }),
+  states: async () => [],
+  uses: async () => [],
+  start: async () => undefined,
+  stop: async () => undefined,
+};

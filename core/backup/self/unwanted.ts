@@ -1,0 +1,64 @@
+import { backupPrefix } from "#core/backup/deletion/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { type Listed, encryptedSuffix } from "#core/engine/storage/index.ts";
+import { hasValues, isAuditName, isSentName } from "./held-files.ts";
+import { filesPrefix, type HeldFile, outdatedSeries, type Series, seriesIn } from "./series.ts";
+
+/** Files that were deleted here may be needed to restore an older series. */
+const heldMs = 30 * dayMs;
+
+/** What a destination should have. */
+export type Wanted = {
+  isOwn: (series: Series) => boolean;
+  /** `nothing`: an administrator has decided that the destination doesn't get the database. */
+  gets: "plain" | "encrypted" | "nothing";
+  getsValues: boolean;
+  /** The series that is being written, if its first part is there. */
+  current: string | null;
+  /** The files beside the database, and the objects that the current series needs. */
+  local: readonly HeldFile[];
+  needed: ReadonlySet<string>;
+  nowMs: number;
+};
+
+/** The objects of database backups to delete from a destination. */
+export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): string[] {
+  const { gets, current, isOwn } = wanted;
+  // Unencrypted backups go only after an encrypted one has replaced them.
+  const isBanned = (isEncrypted: boolean): boolean =>
+    gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
+  const all = seriesIn(listed);
+  const own = all.filter(isOwn);
+  const outdated = outdatedSeries(own);
+  const going = own.filter((one) => one.id !== current && (isBanned(one.isSealed) || outdated.includes(one)));
+  const staying = all.filter((one) => !going.includes(one));
+  const around = { isBanned, staying, isShared: own.length < all.length };
+  return listed
+    .filter((object) =>
+      object.name.startsWith(filesPrefix)
+        ? isUnwantedFile(object, wanted, around)
+        : going.some(({ id }) => object.name.startsWith(`${backupPrefix}${id}/`)),
+    )
+    .map(({ name }) => name);
+}
+
+type Around = { isBanned: (isEncrypted: boolean) => boolean; staying: readonly Series[]; isShared: boolean };
+const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
+
+/** The series of all owners share one folder of files. */
+function isUnwantedFile(object: Listed, wanted: Wanted, { isBanned, staying, isShared }: Around): boolean {
+  const [, name, sum] = /^(.+)~([0-9a-f]{16})/.exec(object.name.slice(filesPrefix.length)) ?? [];
+  if (name === undefined || sum === undefined) return false;
+  if (!isSentName(name)) return name.startsWith("restores/checks/");
+  // The list of a partial restore's items stays on this host after its values have expired.
+  const related = wanted.local.filter((file) => withoutExtension(file.name) === withoutExtension(name));
+  if (isShared && related.length === 0) return false;
+  const isEncrypted = object.name.includes(encryptedSuffix);
+  if (hasValues(name) && !(isEncrypted && wanted.getsValues)) return true;
+  const isReplaced = isBanned(isEncrypted) && !staying.some((series) => series.isSealed === isEncrypted);
+  // The audit log is kept for good, so its last copy stays.
+  if (isAuditName(name)) return isReplaced && related.some(({ sha256 }) => sha256.startsWith(sum));
+  return (
+    isReplaced || (!wanted.needed.has(object.name) && wanted.nowMs - object.changedAt.getTime() > heldMs)
+  );
+}

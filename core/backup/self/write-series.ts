@@ -1,0 +1,107 @@
+import { createReadStream } from "node:fs";
+import { mkdir, rm, stat } from "node:fs/promises";
+import path from "node:path";
+import type { DatabaseImages } from "#core/engine/db/index.ts";
+import { readBack } from "#core/backup/deletion/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import { sumOf } from "./held-files.ts";
+import { packPart } from "./pack-part.ts";
+import { type HeldFile, heldObject, partName, signatureOf } from "./series.ts";
+
+/**
+ * A restore reads every part of a series. The outdated data in them is limited to a multiple of the database's size.
+ */
+const partsMost = 500;
+const changesMost = 3;
+const changesLeast = 20_000_000;
+
+/** The series that this process writes to a destination. */
+export type Written = {
+  series: string;
+  isSealed: boolean;
+  /** The size of each part so far, before encryption. */
+  parts: readonly number[];
+  /** The checksums of the database's blocks in the last part. */
+  sums: readonly Buffer[] | null;
+};
+
+export function isFull({ parts: [first = 0, ...later] }: Written): boolean {
+  const laterBytes = later.reduce((sum, bytes) => sum + bytes, 0);
+  return later.length + 1 >= partsMost || laterBytes > Math.max(changesLeast, changesMost * first);
+}
+
+/** Whether all parts are there. A user or a lifecycle rule may have deleted one, and each needs all earlier ones. */
+export function isComplete({ series, isSealed, parts }: Written, listed: readonly Listed[]): boolean {
+  const there = new Map(listed.map((object) => [object.name, object]));
+  return parts.every((bytes, part) => {
+    const found = there.get(partName(series, part, isSealed));
+    if (found === undefined || found.isArchived) return false;
+    // The header of an encrypted file has no fixed size.
+    return isSealed ? found.bytes > bytes : found.bytes === bytes;
+  });
+}
+
+export type WritingDeps = {
+  images: DatabaseImages;
+  box: SecretBox;
+  dataFolder: string;
+  version: string;
+  clock: Clock;
+};
+type Writing = {
+  driver: Driver;
+  listed: readonly Listed[];
+  files: readonly HeldFile[];
+  /** Where the part is packed. */
+  file: string;
+};
+
+/**
+ * Uploads the missing files, and the next part if the database has changed.
+ * @throws AppError also if the database is damaged.
+ */
+export async function writePart(
+  deps: WritingDeps,
+  written: Written,
+  { driver, listed, files, file }: Writing,
+): Promise<Written> {
+  const { series, isSealed, parts, sums: before } = written;
+  const there = new Set(listed.map(({ name }) => name));
+  for (const held of files) {
+    const name = heldObject(held, isSealed);
+    if (!there.has(name)) await send(driver, name, path.join(deps.dataFolder, held.name));
+  }
+  const part = parts.length;
+  const sign = (its: ReadonlyMap<string, string>) => signatureOf(deps.box, { series, part }, its);
+  await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
+  try {
+    const sums = await deps.images.read(async (image) => {
+      const packing = { file, image, files, before, isSealed, sign, signal: driver.signal };
+      const packed = await packPart({ ...deps, ...packing });
+      const damage = packed === null ? null : await image.damage(driver.signal);
+      if (damage === null) return packed;
+      const userMessage = `The database is damaged (${damage}), so it isn't uploaded. The earlier backups stay.`;
+      throw new AppError({ code: "conflict", userMessage });
+    }, driver.signal);
+    if (sums === null) return written;
+    return { ...written, sums, parts: [...parts, await send(driver, partName(series, part, isSealed), file)] };
+  } finally {
+    await rm(file, { force: true });
+  }
+}
+
+/** Uploads a file and reads it back. @returns its size. */
+async function send(driver: Driver, objectName: string, file: string): Promise<number> {
+  const { size } = await stat(file);
+  const sha256 = await sumOf(file);
+  const { version } = await driver.put(objectName, createReadStream(file), { bytes: size, lock: "none" });
+  if ((await readBack(driver, { objectName, sha256, version })) !== "good")
+    throw new AppError({
+      code: "storage_failed",
+      userMessage: "The backup of the database doesn't match what was written.",
+    });
+  return size;
+}

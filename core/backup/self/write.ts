@@ -1,0 +1,171 @@
+import { existsSync } from "node:fs";
+import { readFile, rename, rm, stat } from "node:fs/promises";
+import path from "node:path";
+import { copyDatabase, factsOfCopy, lockInstance, openFault } from "#core/engine/db/index.ts";
+import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { syncFolder } from "#core/kernel/sync-folder.ts";
+import { databaseUrl } from "#core/engine/db/index.ts";
+import { isKeyFileOf, keyFileOf } from "#core/engine/db/index.ts";
+import { addAnchors } from "./add-anchors.ts";
+import {
+  anchorsName,
+  archivesName,
+  databaseName,
+  heldFolders,
+  keyName,
+  sumsName,
+  wholeFilesOf,
+} from "./held.ts";
+import { createTarFile, type TarFile } from "./tar-file.ts";
+
+export type BackupOptions = {
+  env: Env;
+  file: string;
+  withArchives: boolean;
+  onBytes: (bytes: number) => void;
+};
+export type BackupReport = {
+  /** Not the wanted name if archives are missing and that file exists: it may have their last copies. */
+  file: string;
+  bytes: number;
+  archives: number;
+  /** Archives of the history that aren't included: those that should be in the folder, and those in destinations. */
+  missing: number;
+  away: number;
+  hasKey: boolean;
+};
+
+/**
+ * Writes a complete backup of a running Snapkeep into one file. The file has a temporary name until the last byte is on
+ * the disk, so an earlier backup with the same name stays complete.
+ * @throws AppError with an explanation. No new file is left then.
+ */
+export async function writeBackup(options: BackupOptions): Promise<BackupReport> {
+  const dataFolder = path.resolve(options.env.SNAPKEEP_DATA);
+  const file = path.resolve(options.file);
+  // Its file could replace that of production.
+  if (options.env.isRehearsal) throw notInRehearsal("backups");
+  if (databaseUrl(options.env) !== null)
+    throw new AppError({
+      code: "conflict",
+      userMessage: `This installation uses PostgreSQL. Back up the database with pg_dump, and the data folder ${dataFolder} as files.`,
+    });
+  if (!existsSync(path.join(dataFolder, databaseName)))
+    throw new AppError({
+      code: "not_found",
+      userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
+    });
+  if ((await stat(file).catch(() => null))?.isDirectory())
+    throw new AppError({
+      code: "invalid_input",
+      userMessage: `${file} is a folder. Enter a file name.`,
+    });
+  const letGo = lockBackup(path.join(dataFolder, "backup.lock"));
+  const [partial, copy] = [`${file}.partial`, `${file}.records`];
+  let tar: TarFile | null = null;
+  try {
+    tar = await createTarFile(partial, options.onBytes);
+    const held = await fill(tar, { ...options, dataFolder, copy });
+    await tar.finish();
+    const incomplete = `${options.file}.incomplete`;
+    const written = held.missing > 0 && existsSync(file) ? incomplete : options.file;
+    await rename(partial, written);
+    if (held.missing === 0 && options.withArchives) await rm(incomplete, { force: true });
+    await syncFolder(path.dirname(file));
+    return { ...held, file: written, bytes: (await stat(written)).size };
+  } catch (error) {
+    await tar?.abort();
+    await rm(partial, { force: true });
+    throw isAppError(error) || !(error instanceof Error && "code" in error) ? error : openFault(file, error);
+  } finally {
+    for (const left of [copy, `${copy}.partial`]) await rm(left, { force: true });
+    letGo();
+  }
+}
+
+type Filling = BackupOptions & { dataFolder: string; copy: string };
+
+/**
+ * First the archives, then the database, so that it contains no snapshot whose archive is missing. An archive that was
+ * deleted in the meantime is in the tar but not in the list of checksums, so a restore ignores it.
+ */
+async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filling) {
+  const folder = archivesFolderOf(env);
+  const archives = withArchives ? createArchiveRounds(tar, folder) : null;
+  let missing: readonly string[] = [];
+  for (;;) {
+    await archives?.addAll();
+    copyDatabase(path.join(dataFolder, databaseName), copy);
+    await archives?.addAll();
+    const now = archives?.missing(factsOfCopy(copy).stored) ?? [];
+    // An archive that was added and deleted during the copy isn't in a later copy. If it is missing twice, it is really
+    // missing.
+    if (now.every((id) => missing.includes(id))) break;
+    missing = now;
+  }
+  const { keyMark, lastEntry, stored, away } = factsOfCopy(copy);
+  await archives?.forgetDeleted(stored);
+  const count = [...tar.sums.keys()].filter(isArchive).length;
+  const absent = archives?.missing(stored) ?? [];
+  const lost = absent.filter((id) => !away.has(id)).length;
+  // Usually a disk that isn't mounted.
+  if (lost > 0 && absent.length === stored.size)
+    throw new AppError({
+      code: "not_found",
+      userMessage: `${folder} has none of the archives of the history. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
+    });
+
+  const hasKey = keyMark === null ? existsSync(keyFileOf(dataFolder)) : isKeyFileOf(dataFolder, keyMark);
+  if (hasKey) await tar.addBytes(keyName, await readFile(keyFileOf(dataFolder)));
+  for (const folder of heldFolders) {
+    for (const name of await wholeFilesOf(path.join(dataFolder, folder))) {
+      const held = `${folder}/${name}`;
+      if (held !== anchorsName) await tar.addFile(held, path.join(dataFolder, held));
+    }
+  }
+  await addAnchors(tar, dataFolder, lastEntry);
+  await tar.addFile(databaseName, copy);
+  const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
+  await tar.addBytes(sumsName, Buffer.from(sums));
+  return { archives: count, missing: lost, away: absent.length - lost, hasKey };
+}
+
+const isArchive = (name: string): boolean => name.endsWith(".snap");
+
+function createArchiveRounds(tar: TarFile, folder: string) {
+  const heldAs = (name: string) => `${archivesName}/${name}`;
+  return {
+    /** Adds files that aren't in the tar yet, and repeats this for new ones. */
+    async addAll(): Promise<void> {
+      for (;;) {
+        const news = (await wholeFilesOf(folder)).filter((name) => !tar.sums.has(heldAs(name)));
+        let added = 0;
+        for (const name of news) added += (await tar.addFile(heldAs(name), path.join(folder, name))) ? 1 : 0;
+        if (added === 0) return;
+      }
+    },
+    missing: (stored: ReadonlySet<string>): string[] =>
+      [...stored].filter((id) => !tar.sums.has(heldAs(`${id}.snap`))),
+    /** Keeps archives without a row, because they may be the only copies, but not those deleted during the backup. */
+    async forgetDeleted(stored: ReadonlySet<string>): Promise<void> {
+      const left = new Set((await wholeFilesOf(folder)).map(heldAs));
+      for (const name of tar.sums.keys())
+        if (!left.has(name) && !stored.has(path.posix.parse(name).name)) tar.sums.delete(name);
+    },
+  };
+}
+
+function lockBackup(file: string): () => void {
+  try {
+    return lockInstance(file);
+  } catch (error) {
+    if (!isAppError(error) || error.code !== "conflict") throw error;
+    throw new AppError({
+      code: "conflict",
+      userMessage: "Another backup is already running. Wait until it finishes.",
+    });
+  }
+}

@@ -1,0 +1,15 @@
+import type { VerifyReport } from "#core/engine/archive/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+
+/** Turns a failed verification into an error with the words of its first finding. */
+export function badArchive(report: VerifyReport, from: "consul" | "upload"): AppError {
+  const first = report.findings[0];
+  const text = first?.text ?? "The archive does not verify.";
+  if (from === "upload") return new AppError({ code: "archive_invalid", userMessage: text });
+  const appended = first?.code === "APPENDED_TEXT";
+  return new AppError({
+    code: "consul_broken_stream",
+    userMessage: appended ? text : `Consul sent an incomplete or damaged archive: ${text}`,
+    retryable: true,
+  });
+}

@@ -1,0 +1,202 @@
+import type { Readable } from "node:stream";
+import type { z } from "zod";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import {
+  cancelledBy,
+  createJobQueue,
+  type createJobs,
+  type Prepared,
+  type StartedBy,
+} from "#core/platform/jobs/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { keptStates, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
+import { createDelivery, type Delivery } from "./delivery.ts";
+import type { MountCheck } from "./mount-check.ts";
+import type { Outcomes } from "./outcomes.ts";
+import { pinnedUntil, type SnapshotStore } from "./store.ts";
+import { runTake } from "./take.ts";
+import { type TemporaryOptions, takeTemporary } from "./temporary.ts";
+import { createTransferProgress, type TransferJob, type TransferProgress } from "./transfer-progress.ts";
+import { runUpload, type UploadContext } from "./upload.ts";
+
+type TakeRequest = z.output<typeof takeInput>;
+
+/** Handles new snapshots, both taken and uploaded, from their first row to their end. */
+export function createNewSnapshots(deps: {
+  store: SnapshotStore;
+  archives: ArchiveStore;
+  deletion: Pick<Deletion, "removeStray">;
+  outcomes: Outcomes;
+  jobs: ReturnType<typeof createJobs<TransferProgress>>;
+  mountCheck: MountCheck;
+  clusters: ClusterService;
+  audit: AuditService;
+  clock: SeenClock;
+  log: Logger;
+  runner: string;
+  timeouts: { firstByteMs: number; idleMs: number };
+  fingerprintKey: string;
+  takesAtOnce: number;
+}) {
+  const { store, archives, outcomes, jobs, mountCheck, clusters, audit, clock, log, fingerprintKey } = deps;
+  const turns = createJobQueue(deps.takesAtOnce);
+  /** Archives that a client is waiting for, until it requests them. */
+  const deliveries = new Map<string, Delivery>();
+  const fetching = { clusters, clock, timeouts: deps.timeouts, fingerprintKey };
+
+  function blank(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
+    const now = new Date(nowMs);
+    return {
+      id,
+      state,
+      source,
+      takenAt: now,
+      startedAt: now,
+      seenAt: new Date(clock.seenMs()),
+      heartbeatAt: now,
+      runner: deps.runner,
+      phase: "asking",
+    } as const;
+  }
+
+  return {
+    /** Writes the row of a new snapshot. Call `start` after the commit. */
+    async prepareTake(
+      input: TakeRequest,
+      by: StartedBy & { source: SnapshotSource; pinnedMs?: number; isDelivered?: true },
+      tx: Tx,
+    ): Promise<Prepared<SnapshotId>> {
+      // A waiting client gets the archive even if it can't be stored.
+      const fault = await mountCheck.assertThere().then(() => null, toAppError);
+      if (fault !== null && by.isDelivered !== true) throw fault;
+      const cluster = await clusters.get(input.clusterId);
+      const id = newSnapshotId();
+      const nowMs = clock.nowMs();
+      const before = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
+      const bytesExpected = before?.archiveBytes ?? null;
+      const created = await store.create(
+        {
+          ...blank(id, "taking", by.source, nowMs),
+          clusterId: cluster.id,
+          clusterName: cluster.name,
+          datacenter: input.datacenter,
+          mode: input.mode,
+          maxStaleMs: input.mode === "stale" ? input.maxStaleMs : null,
+          note: input.note,
+          pinned: input.pin,
+          ...pinnedUntil(by.pinnedMs === undefined ? null : new Date(nowMs + by.pinnedMs), clock),
+          byUserId: by.userId,
+          byName: by.name,
+          requestId: by.requestId,
+          correlationId: by.correlationId,
+          bytesExpected,
+        },
+        tx,
+      );
+      const start = (subject: AuditSubject) => {
+        const progress = createTransferProgress(clock, bytesExpected === null ? null : Number(bytesExpected));
+        const delivery = by.isDelivered === true ? createDelivery() : undefined;
+        if (delivery !== undefined) deliveries.set(id, delivery);
+        const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
+        const taking = { ...fetching, archives: into, deletion: deps.deletion, store, outcomes, log, turns };
+        const run = (job: TransferJob) => runTake(taking, { row: created, input, subject, delivery }, job);
+        return jobs.start(id, { progress, run }).done;
+      };
+      return { id, start };
+    },
+
+    /** Returns the delivery for the client that requested the archive. Only works once. */
+    deliveryOf(id: string): Delivery {
+      const delivery = deliveries.get(id);
+      deliveries.delete(id);
+      if (delivery === undefined) throw noSuch("snapshot");
+      return delivery;
+    },
+
+    /** @throws AppError `conflict` if the snapshot isn't running in this process any more. */
+    async cancel(id: string, byName: string): Promise<void> {
+      const job = jobs.get(id);
+      if (job === null)
+        throw new AppError({ code: "conflict", userMessage: "This snapshot is no longer running." });
+      job.abort(cancelledBy(byName, "Nothing was stored."));
+      await job.done;
+      const ended = await store.find(id);
+      if (ended !== null && keptStates.includes(ended.state)) {
+        const userMessage = "The snapshot was stored before it could be cancelled. It is kept.";
+        throw new AppError({ code: "conflict", userMessage });
+      }
+    },
+
+    /** Receives an upload with a valid ticket. @throws AppError with the reason. Nothing is stored then. */
+    async receiveUpload(
+      upload: {
+        id: string;
+        context: UploadContext;
+        source: Readable;
+        correlationId: string;
+        /** null: an API token sent it. */
+        userId: string | null;
+      },
+      subject: AuditSubject,
+    ): Promise<void> {
+      const { id, context, source } = upload;
+      await mountCheck.assertThere();
+      const created = await store
+        .create({
+          ...blank(id, "uploading", "upload", clock.nowMs()),
+          clusterId: context.clusterId,
+          clusterName: context.clusterName,
+          datacenter: context.datacenter,
+          mode: "file",
+          note: context.note === "" ? context.fileName : context.note,
+          pinned: context.pin,
+          byUserId: upload.userId,
+          byName: context.byName,
+          requestId: context.requestId,
+          correlationId: upload.correlationId,
+          bytesExpected: BigInt(context.bytes),
+          requestLine: `file ${context.fileName}`,
+        })
+        .catch(async (error: unknown) => {
+          await audit.write(subject, "failed", toAppError(error).userMessage);
+          throw error;
+        });
+      const { idleMs } = deps.timeouts;
+      const receiving = {
+        archives,
+        deletion: deps.deletion,
+        store,
+        outcomes,
+        clock,
+        log,
+        idleMs,
+        fingerprintKey,
+      };
+      // The result if Snapkeep stops before it can save the end. It must not report a success.
+      let failure: AppError | null = new AppError({
+        code: "stopping",
+        userMessage:
+          "Snapkeep stopped before it could save the result of the upload. Check the snapshot list.",
+        retryable: true,
+      });
+      const job = jobs.start(id, {
+        progress: createTransferProgress(clock, context.bytes),
+        run: async (job) => {
+          failure = await runUpload(receiving, { row: created, source, subject }, job);
+        },
+      });
+      await job.done;
+      if (failure !== null) throw failure;
+    },
+
+    /** Takes a temporary snapshot of the current cluster into `store`, without a row in the history. */
+    takeTemporary: (options: TemporaryOptions) => takeTemporary(fetching, options),
+  };
+}

@@ -1,0 +1,319 @@
+import { readsForeignWords } from "#core/platform/access/contract.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { newSnapshotId } from "#core/kernel/ids.ts";
+import { ticketOwnerId } from "#core/kernel/operation.ts";
+import {
+  archiveFacts,
+  beginUploadInput,
+  chartsInput,
+  listInput,
+  noteInput,
+  pinInput,
+  saveInput,
+  snapshotCharts,
+  snapshotDetail,
+  snapshotPage,
+  snapshotRef,
+  snapshotStatus,
+  snapshotSummary,
+  takeInput,
+  ticket,
+  uploadTicket,
+} from "./contract.ts";
+import type { SnapshotService } from "./service.ts";
+import { datacenterTarget, snapshotTarget } from "./targets.ts";
+import type { UploadContext } from "./upload.ts";
+
+/** The source by caller. Snapkeep itself takes scheduled snapshots. */
+const sourceOf = { person: "manual", token: "api", system: "schedule" } as const;
+
+const history = { kind: "snapshot", id: null, label: "snapshots" };
+
+export function createSnapshotOperations(deps: {
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  tickets: TicketService;
+  proxyFault: () => Promise<string | null>;
+}) {
+  const { snapshots, clusters, tickets } = deps;
+  const targetOf = (id: string) => snapshotTarget(snapshots, id);
+
+  return {
+    "snapshots.list": operation({
+      api: ["GET /snapshots", "List snapshots, newest first"],
+      input: listInput,
+      output: snapshotPage,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "snapshot.list",
+      target: () => history,
+      run: (context, input) => snapshots.page(input, context.reach),
+    }),
+    "snapshots.get": operation({
+      api: ["GET /snapshots/{id}", "Get a snapshot"],
+      input: snapshotRef,
+      output: snapshotDetail,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "snapshot.get",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: ({ reach }, input) => snapshots.get(input.id, reach),
+    }),
+    "snapshots.summary": operation({
+      api: ["GET /snapshots/summary", "Get the latest snapshot per datacenter"],
+      output: snapshotSummary,
+      permission: "snapshot.read",
+      sharesRun: true,
+      audit: "none",
+      auditAction: "snapshot.summary",
+      target: () => history,
+      run: async (context) => ({
+        ...(await snapshots.summary(context.reach)),
+        proxyFault: readsForeignWords(context.caller) ? await deps.proxyFault() : null,
+      }),
+    }),
+    "snapshots.status": operation({
+      api: ["GET /snapshots/status", "Get the number of stored snapshots, and the running and latest ones"],
+      output: snapshotStatus,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "snapshot.summary",
+      target: () => history,
+      run: ({ reach }) => snapshots.status(reach),
+    }),
+    "snapshots.charts": operation({
+      api: ["GET /snapshots/charts", "Get the sizes and results of 30 days for up to three datacenters"],
+      input: chartsInput,
+      output: snapshotCharts,
+      permission: "snapshot.read",
+      sharesRun: true,
+      audit: "none",
+      auditAction: "snapshot.summary",
+      target: () => history,
+      run: ({ reach }, input) => snapshots.charts(reach, input),
+    }),
+    "snapshots.take": operation({
+      api: ["POST /snapshots", "Take a snapshot", { status: 202 }],
+      uses: "snapshot",
+      input: takeInput,
+      output: snapshotRef,
+      permission: "snapshot.take",
+      audit: "long-act",
+      auditAction: "snapshot.take",
+      seenWith: "cluster.read",
+      target: (_, input) => datacenterTarget(clusters, input),
+      run: async (context, input) => {
+        const by = { ...startedBy(context), source: sourceOf[context.caller.kind] };
+        return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
+      },
+    }),
+    "snapshots.save": operation({
+      uses: "snapshot",
+      input: saveInput,
+      output: snapshotRef,
+      permission: "snapshot.save",
+      audit: "long-act",
+      signIn: "recent",
+      auditAction: "snapshot.take",
+      seenWith: "cluster.read",
+      target: (_, input) => datacenterTarget(clusters, input),
+      run: async (context, input) => {
+        const by = { ...startedBy(context), source: sourceOf[context.caller.kind] };
+        await snapshots.assertMaySave(input, by);
+        const take = takeInput.parse(input);
+        return beginAfterCommit(
+          context,
+          await snapshots.prepareTake(take, { ...by, isDelivered: true }, context.tx),
+        );
+      },
+    }),
+    "snapshots.cancel": operation({
+      api: ["POST /snapshots/{id}/cancel", "Cancel a running snapshot"],
+      input: snapshotRef,
+      output: snapshotRef,
+      permission: "snapshot.take",
+      audit: "act",
+      auditAction: "snapshot.cancel",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        await snapshots.cancel(input.id, context.caller.name);
+        return { id: input.id };
+      },
+    }),
+    "snapshots.pin": operation({
+      api: ["PUT /snapshots/{id}/pin", "Pin or unpin a snapshot"],
+      input: pinInput,
+      output: snapshotRef,
+      permission: "snapshot.pin",
+      audit: "change",
+      auditAction: "snapshot.pin",
+      seenWith: "snapshot.read",
+      auditFields: ["pinned", "until"],
+      target: (_, input) => targetOf(input.id),
+      detail: (input) => (input.pinned ? "pinned" : "unpinned"),
+      run: async (context, input) => {
+        const { pinned, pinnedUntil } = await snapshots.get(input.id);
+        const until = input.pinned ? (input.until ?? null) : null;
+        await snapshots.setPinned(
+          input.id,
+          input.pinned,
+          until === null ? null : new Date(until),
+          context.tx,
+        );
+        context.changed({ pinned, until: pinnedUntil }, { pinned: input.pinned, until });
+        return { id: input.id };
+      },
+    }),
+    "snapshots.note": operation({
+      api: ["PUT /snapshots/{id}/note", "Change the note of a snapshot"],
+      input: noteInput,
+      output: snapshotRef,
+      permission: "snapshot.pin",
+      audit: "change",
+      auditAction: "snapshot.note",
+      seenWith: "snapshot.read",
+      auditFields: ["note"],
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        const { note } = await snapshots.get(input.id);
+        await snapshots.setNote(input.id, input.note, context.tx);
+        context.changed({ note }, { note: input.note });
+        return { id: input.id };
+      },
+    }),
+    "snapshots.delete": operation({
+      api: ["DELETE /snapshots/{id}", "Delete a snapshot and its archive"],
+      input: snapshotRef,
+      output: snapshotRef,
+      permission: "snapshot.delete",
+      audit: "act",
+      auditAction: "snapshot.delete",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => {
+        await snapshots.remove(input.id);
+        return { id: input.id };
+      },
+    }),
+    "snapshots.archive": operation({
+      api: [
+        "HEAD /snapshots/{id}/archive",
+        "Get the size and SHA-256 (ETag) of the archive",
+        { bytes: { responseTypes: ["application/x-gzip"] } },
+      ],
+      input: snapshotRef,
+      output: archiveFacts,
+      permission: "snapshot.download",
+      audit: "none",
+      auditAction: "snapshot.archive",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => {
+        const { bytes, sha256, fileName } = await snapshots.openArchive(input.id);
+        return { bytes, sha256, fileName };
+      },
+    }),
+    "snapshots.fetch": operation({
+      api: [
+        "POST /snapshots/{id}/fetch",
+        "Download a remote-only archive to the Snapkeep host",
+        { status: 202 },
+      ],
+      uses: "fetch",
+      input: snapshotRef,
+      output: snapshotRef,
+      permission: "snapshot.read",
+      audit: "long-act",
+      auditAction: "snapshot.fetch",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        await snapshots.get(input.id);
+        // The download can take long. The snapshot's row shows its progress and errors.
+        context.afterCommit(() => snapshots.fetchFor(input.id, context.subject));
+        return { id: input.id };
+      },
+    }),
+    "snapshots.download": operation({
+      api: [
+        "GET /snapshots/{id}/archive",
+        "Download the original archive; supports range requests",
+        { bytes: { responseTypes: ["application/x-gzip"] } },
+      ],
+      uses: "transfer",
+      input: snapshotRef,
+      output: ticket,
+      permission: "snapshot.download",
+      audit: "long-act",
+      signIn: "recent",
+      auditAction: "snapshot.download",
+      seenWith: "snapshot.read",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        await snapshots.openArchive(input.id);
+        const issued = await tickets.issue(
+          {
+            kind: "download",
+            objectId: input.id,
+            userId: ticketOwnerId(context.caller),
+            correlationId: context.correlationId,
+          },
+          context.tx,
+        );
+        return { url: `/stream/downloads/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
+      },
+    }),
+    "snapshots.beginUpload": operation({
+      api: [
+        "POST /snapshots/upload",
+        "Upload an archive in the request body, with its details in the query",
+        { status: 201, bytes: { requestType: "application/octet-stream" } },
+      ],
+      uses: "transfer",
+      input: beginUploadInput,
+      output: uploadTicket,
+      permission: "snapshot.upload",
+      audit: "long-act",
+      auditAction: "snapshot.upload",
+      seenWith: "cluster.read",
+      target: async (_, input) => {
+        // For an inaccessible cluster, the error is the same as for an unknown one.
+        if (input.clusterId !== null) await clusters.get(input.clusterId);
+        const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
+        return { kind: "cluster", id: null, label: input.fileName, scopes: [scope] };
+      },
+      before: ({ bytes }) => snapshots.assertFits(bytes),
+      run: async (context, input) => {
+        const clusterName =
+          input.clusterId === null ? "uploaded" : (await clusters.get(input.clusterId)).name;
+        const uploaded: UploadContext = {
+          ...input,
+          clusterName,
+          byName: context.caller.name,
+          requestId: context.request.requestId,
+        };
+        const snapshotId = newSnapshotId();
+        const issued = await tickets.issue(
+          {
+            kind: "upload",
+            objectId: snapshotId,
+            userId: ticketOwnerId(context.caller),
+            correlationId: context.correlationId,
+            context: uploaded,
+          },
+          context.tx,
+        );
+        return {
+          url: `/stream/uploads/${issued.text}`,
+          expiresAt: issued.expiresAt.toISOString(),
+          snapshotId,
+        };
+      },
+    }),
+  };
+}

@@ -1,0 +1,114 @@
+import type { SqlWords } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Sql } from "./page-sql.ts";
+
+/** Start and end of a period. The end isn't included. */
+export type Span = readonly [Date, Date];
+
+/** All datacenters with rows. Jumps from one to the next in the index instead of reading all rows. */
+const withDatacenters = `WITH RECURSIVE
+    "cluster"("id") AS (
+      SELECT min("clusterId") FROM "Snapshot"
+      UNION ALL
+      SELECT (SELECT min("clusterId") FROM "Snapshot" WHERE "clusterId" > "cluster"."id") FROM "cluster" WHERE "id" IS NOT NULL),
+    "dc"("id", "datacenter") AS (
+      SELECT "id", (SELECT min("datacenter") FROM "Snapshot" WHERE "clusterId" = "cluster"."id") FROM "cluster" WHERE "id" IS NOT NULL
+      UNION ALL
+      SELECT "id", (SELECT min("datacenter") FROM "Snapshot" WHERE "clusterId" = "dc"."id" AND "datacenter" > "dc"."datacenter")
+        FROM "dc" WHERE "datacenter" IS NOT NULL)`;
+export const datacentersSql = `${withDatacenters} SELECT "id" AS "clusterId", "datacenter" FROM "dc" WHERE "datacenter" IS NOT NULL`;
+
+/**
+ * Datacenters with a good snapshot taken by Snapkeep. An upload alone doesn't mean that a datacenter should be
+ * monitored.
+ */
+export const takenDatacentersSql = `${datacentersSql} AND EXISTS (SELECT 1 FROM "Snapshot" AS "s"
+    WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter"
+      AND "s"."mode" <> 'file' AND "s"."state" IN ('verified', 'stale'))`;
+
+const attemptsOfPlace = `FROM "Snapshot" AS "s"
+    WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."mode" <> 'file'`;
+
+/**
+ * Each datacenter with the cluster's name at its latest attempt, which is null if it only has uploads, and whether it has
+ * something to draw in a period.
+ */
+export const namedDatacentersSql = ([from, to]: Span): Sql => ({
+  text: `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
+    (SELECT "s"."clusterName" ${attemptsOfPlace} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
+    (SELECT "s"."id" ${attemptsOfPlace} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
+      AND ("s"."archiveBytes" IS NOT NULL OR "s"."state" = 'failed') LIMIT 1) AS "drawnId"
+    FROM "dc" WHERE "datacenter" IS NOT NULL`,
+  params: [from, to],
+});
+
+export const largestOfLatestSql = `${withDatacenters} SELECT max((SELECT "archiveBytes" FROM "Snapshot" AS "s"
+    WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."state" IN ('verified', 'stale')
+    ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1)) AS "bytes" FROM "dc" WHERE "datacenter" IS NOT NULL`;
+
+/** Equal parts of a period as JSON, for `countsSql` and `newestSizesSql`. */
+export function partsOf([from, to]: Span, parts: number): string {
+  const ms = (to.getTime() - from.getTime()) / parts;
+  // Without its time zone, a time sorts before the same stored time.
+  const at = (part: number) => new Date(from.getTime() + part * ms).toISOString().slice(0, -1);
+  return JSON.stringify(Array.from({ length: parts }, (_, part) => [at(part), at(part + 1)]));
+}
+
+/** Selects from a datacenter's snapshots in a period. Ignores uploads, which say nothing about its state. */
+const inPart = (words: SqlWords, answer: string, condition: string): string =>
+  `(SELECT ${answer} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
+      AND "takenAt" >= ${words.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${words.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
+
+/** A JSON array with one answer per part. */
+const forEachPart = (
+  words: SqlWords,
+  answer: string,
+  { clusterId, datacenter }: Datacenter,
+  parts: string,
+): Sql => ({
+  text: `SELECT ${words.jsonText(words.jsonList(answer))} AS "json"
+    FROM (SELECT ? AS "clusterId", ? AS "datacenter") AS "dc", ${words.elements("?", "part")}`,
+  params: [clusterId, datacenter, parts],
+});
+
+/** A number of snapshots, and the time of the last one. */
+type Some = [count: number, latestAt: string | null];
+export type Counts = [good: number, stale: Some, failed: Some];
+
+/**
+ * The number of good, stale and failed snapshots. Each of these is a range of an index, which takes a third of the time
+ * of one pass over all states.
+ */
+export function countsSql(words: SqlWords, dc: Datacenter, parts: string): Sql {
+  const some = words.jsonArray("count(*)", words.jsonTime('max("takenAt")'));
+  const answer = words.jsonArray(
+    inPart(words, "count(*)", `"state" = 'verified'`),
+    words.json(inPart(words, some, `"state" = 'stale'`)),
+    words.json(inPart(words, some, `"state" IN ('failed', 'corrupt')`)),
+  );
+  return forEachPart(words, answer, dc, parts);
+}
+
+export type Size = [takenAt: string, archiveBytes: number, raftIndex: number | null];
+const size = (words: SqlWords) =>
+  words.jsonArray(words.jsonTime('"takenAt"'), '"archiveBytes"', '"raftIndex"');
+const hasSize = `"archiveBytes" IS NOT NULL`;
+
+/** The first `most` snapshots with a size in a period, as one JSON array. */
+export const sizesSql = (
+  words: SqlWords,
+  { clusterId, datacenter }: Datacenter,
+  [from, to]: Span,
+  most: number,
+): Sql => ({
+  text: `SELECT ${words.jsonText(words.jsonList(size(words)))} AS "json" FROM (
+    SELECT "takenAt", "archiveBytes", "raftIndex" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "mode" <> 'file'
+      AND "takenAt" >= ? AND "takenAt" < ? AND ${hasSize} ORDER BY "takenAt", "id" LIMIT ${most}) AS "sized"`,
+  params: [clusterId, datacenter, from, to],
+});
+
+/** The latest snapshot with a size in each part, or null. */
+export function newestSizesSql(words: SqlWords, dc: Datacenter, parts: string): Sql {
+  const newest = inPart(words, size(words), `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`);
+  return forEachPart(words, words.json(newest), dc, parts);
+}

@@ -1,0 +1,108 @@
+import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { createAsk } from "./ask.ts";
+import { createLatestStore } from "./latest-store.ts";
+import {
+  type Counts,
+  countsSql,
+  largestOfLatestSql,
+  namedDatacentersSql,
+  newestSizesSql,
+  partsOf,
+  datacentersSql,
+  type Size,
+  type Span,
+  sizesSql,
+  takenDatacentersSql,
+} from "./summary-sql.ts";
+
+const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
+
+/** Enough to contain a snapshot that has just ended, because only a few are taken at once. */
+const latestAttempts = 10;
+
+/** What the overview says of each datacenter's snapshots. */
+export function createSummaryStore(db: Database) {
+  const { prisma, words } = db;
+  const latest = createLatestStore(db);
+  const { ask, askJson } = createAsk(prisma);
+
+  async function lastGoodRow(dc: Datacenter, now: Date) {
+    const good = (await latest.lastGood([dc], now)).get(keyOf(dc));
+    return good === undefined ? null : prisma.snapshot.findUnique({ where: { id: good.id } });
+  }
+
+  return {
+    ...latest,
+    /** The visible datacenters with at least one attempt to take a snapshot. */
+    async datacenters(reach: Reach): Promise<Datacenter[]> {
+      const datacenters = await ask<Datacenter>({ text: datacentersSql, params: [] });
+      return datacenters.filter((dc) => touches(reach, dc));
+    },
+    /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
+    async namedPlaces(reach: Reach, period: Span) {
+      type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
+      return (await ask<Found>(namedDatacentersSql(period))).flatMap(({ clusterName, drawnId, ...dc }) =>
+        clusterName !== null && touches(reach, dc)
+          ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
+          : [],
+      );
+    },
+    /** The snapshots that are being taken, and the latest attempts up to `now`. */
+    async recent(reach: Reach, now: Date) {
+      const where = { NOT: { mode: "file" as const }, AND: [withinReach(reach)] };
+      const running = await prisma.snapshot.findMany({ where: { ...where, state: "taking" } });
+      const latest = await prisma.snapshot.findMany({
+        where: { ...where, takenAt: { lte: now } },
+        orderBy: newestFirst,
+        take: latestAttempts,
+      });
+      // The later answer wins, if a snapshot has ended in between.
+      return [...new Map([...running, ...latest].map((row) => [row.id, row])).values()];
+    },
+    /** The size of the largest of the datacenters' latest archives. */
+    async largestOfLatest(): Promise<number> {
+      const [found] = await ask<{ bytes: number | bigint | null }>({ text: largestOfLatestSql, params: [] });
+      return Number(found?.bytes ?? 0);
+    },
+    takenDatacenters: () => ask<Datacenter>({ text: takenDatacentersSql, params: [] }),
+    /**
+     * The latest good snapshot and the latest attempt. Uploads don't count. `ahead`: a snapshot dated after `now` by a
+     * wrong clock, which would hide all others.
+     */
+    async newestOf(dc: Datacenter, now: Date) {
+      const newest = (where: { takenAt?: { lte: Date } }) =>
+        prisma.snapshot.findFirst({
+          where: { ...dc, NOT: { mode: "file" }, ...where },
+          orderBy: newestFirst,
+        });
+      const last = await newest({});
+      const ahead = last !== null && last.takenAt > now ? last : null;
+      const lastAttempt = ahead === null ? last : await newest({ takenAt: { lte: now } });
+      const isGood = lastAttempt === null || lastAttempt.state === "verified";
+      const lastGood = isGood ? lastAttempt : await lastGoodRow(dc, now);
+      return { ahead, lastAttempt, lastGood };
+    },
+    /** The number of good, stale and failed snapshots in each part of a period. */
+    async counts(dc: Datacenter, period: Span, parts: number): Promise<Counts[]> {
+      const [counts = []] = await askJson<Counts[]>(countsSql(words, dc, partsOf(period, parts)));
+      return counts;
+    },
+    /** The sizes in a period, oldest first. If there are more than `most`, the latest one in each part of it. */
+    async sizes(dc: Datacenter, period: Span, most: number) {
+      const [all = []] = await askJson<(Size | null)[]>(sizesSql(words, dc, period, most + 1));
+      const [found = []] =
+        all.length <= most
+          ? [all]
+          : await askJson<(Size | null)[]>(newestSizesSql(words, dc, partsOf(period, most)));
+      return found
+        .filter((one) => one !== null)
+        .map(([takenAt, archiveBytes, raftIndex]) => ({
+          takenAt: new Date(takenAt).toISOString(),
+          archiveBytes,
+          raftIndex,
+        }));
+    },
+  };
+}

@@ -1,0 +1,25 @@
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+
+/** A snapshot in the audit log: `dc1, s-7f3k…`. */
+export const snapshotLabel = (datacenter: string | null, id: string): string =>
+  `${datacenter ?? "archive"}, ${id}`;
+
+/** The target of an operation on a snapshot. */
+export async function snapshotTarget(snapshots: { scopeOf(id: string): Promise<Scope> }, id: string) {
+  const scope = await snapshots.scopeOf(id);
+  return { kind: "snapshot", id, label: snapshotLabel(scope.datacenter, id), scopes: [scope] };
+}
+
+/**
+ * The target of an operation on a datacenter: `dc1 in prod-us`. For an unknown cluster, the error is that it doesn't
+ * exist.
+ */
+export async function datacenterTarget(
+  clusters: Pick<ClusterService, "get">,
+  { clusterId, datacenter }: { clusterId: string; datacenter: string | null },
+) {
+  const { name } = await clusters.get(clusterId);
+  const label = `${datacenter ?? "all datacenters"} in ${name}`;
+  return { kind: "cluster", id: null, label, scopes: [{ clusterId, datacenter }] };
+}

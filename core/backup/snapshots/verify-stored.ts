@@ -1,0 +1,42 @@
+import { createHash } from "node:crypto";
+import type { VerifyReport } from "#core/engine/archive/contract.ts";
+import { readInThread } from "#core/engine/archive/thread/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+
+/** A stored archive, with the digest that its index must have. */
+export type StoredArchive = { id: string; store: ArchiveStore; stateSha256: string };
+
+/** Reads the stored archive once more, from the first byte to the last, and decodes every record. */
+export async function verifyStored(archive: StoredArchive, signal: AbortSignal): Promise<VerifyReport> {
+  return (await readWhole(archive, { signal })).report;
+}
+
+/**
+ * Also checks whether the stored index matches the archive.
+ * @returns `isIndexed` null: there is no index, or the check wasn't requested.
+ */
+export async function readWhole(
+  archive: StoredArchive,
+  options: { signal: AbortSignal; fingerprintKey?: string },
+): Promise<{ report: VerifyReport; isIndexed: boolean | null }> {
+  const { signal, fingerprintKey } = options;
+  const made = createHash("sha256");
+  const index = fingerprintKey === undefined ? {} : { index: { fingerprintKey } };
+  const { report } = await readInThread(
+    { kind: "verify", ...index },
+    [() => archive.store.open(archive.id)],
+    {
+      signal,
+      onOutput: (bytes) => void made.update(bytes),
+    },
+  );
+  const stored = fingerprintKey === undefined ? null : await digestOfContents(archive);
+  return { report, isIndexed: stored === null ? null : stored === made.digest("hex") };
+}
+
+async function digestOfContents({ id, store }: StoredArchive): Promise<string | null> {
+  if ((await store.stat(id, "contents")) === null) return null;
+  const hash = createHash("sha256");
+  for await (const chunk of await store.open(id, undefined, "contents")) hash.update(chunk);
+  return hash.digest("hex");
+}

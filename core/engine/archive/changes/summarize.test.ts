@@ -1,0 +1,189 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { encodeMsgpack, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
+import { compareArchives } from "../compare/compare-archives.ts";
+import { churnOfKind, type Difference } from "../compare/contract.ts";
+import { kvRecord, makeIndex, sourceOf, testFingerprinter } from "../contents-index/index-for-tests.ts";
+import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
+import { createContentsIndexWriter } from "../contents-index/writer.ts";
+import type { RecordKind } from "../records/visitor.ts";
+import { verifyArchive } from "../verify/verify-archive.ts";
+import type { ChangeCounts, ChangeSummary } from "./contract.ts";
+import { summarizeChanges } from "./summarize.ts";
+
+async function* inPieces(archive: Buffer) {
+  for (let at = 0; at < archive.length; at += 10_000) yield archive.subarray(at, at + 10_000);
+}
+
+async function indexOf(archive: Buffer): Promise<ContentsIndex> {
+  const pieces: Uint8Array[] = [];
+  const writer = createContentsIndexWriter({
+    onBytes: (bytes) => void pieces.push(Uint8Array.from(bytes)),
+    fingerprintOf: testFingerprinter,
+  });
+  const report = await verifyArchive(inPieces(archive), { visitor: writer });
+  expect(report.findings).toEqual([]);
+  writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
+  return openContentsIndex(sourceOf(Buffer.concat(pieces)));
+}
+
+type Counted = Partial<Record<RecordKind, ChangeCounts>>;
+
+/** Summarizes the full comparison of both archives. */
+async function compared(before: Buffer, after: Buffer): Promise<Counted> {
+  const kinds = new Map<RecordKind, Record<keyof ChangeCounts, number>>();
+  const onDifference = (difference: Difference) => {
+    if (churnOfKind(difference.kind) !== "none") return;
+    const counts = kinds.get(difference.kind) ?? { added: 0, changed: 0, removed: 0, churn: 0 };
+    counts[bucketOf(difference)] += 1;
+    kinds.set(difference.kind, counts);
+  };
+  const options = { onDifference, includeChurn: true, onRestart: () => kinds.clear() };
+  const { outcome } = await compareArchives(
+    () => inPieces(before),
+    () => inPieces(after),
+    options,
+  );
+  expect(outcome).toBe("compared");
+  return Object.fromEntries(kinds);
+}
+
+function bucketOf(difference: Difference): keyof ChangeCounts {
+  const { kind, change, churn } = difference;
+  if (kind !== "kv") return churn || change === "touched" ? "churn" : change;
+  const side = difference.after ?? difference.before;
+  if ((side?.lockIndex ?? 0) > 0 || side?.session !== "") return "churn";
+  return change === "touched" ? "changed" : change;
+}
+
+const counted = ({ kinds }: ChangeSummary): Counted =>
+  Object.fromEntries(
+    kinds.flatMap(({ kind, added, changed, removed, churn }) =>
+      added + changed + removed + churn > 0 ? [[kind, { added, changed, removed, churn }]] : [],
+    ),
+  );
+
+const folder = join(import.meta.dirname, "../../../../testing/consul-snapshots");
+it.each([
+  ["1.21/restart-before", "1.21/restart-after"],
+  ["1.21/diff-before", "1.21/diff-after"],
+  ["1.21/diff-before", "1.21/restored"],
+  ["1.21/full", "1.21/diff-after"],
+  ["1.8.7/full", "1.21/restored-from-1.8.7"],
+  ["2.1/full", "2.1/restored"],
+  ["2.1/multiport", "1.21/restored-from-2.1-multiport"],
+])("says the same as the full comparison of %s and %s, both ways", async (a, b) => {
+  const [one, other] = [a, b].map((name) => readFileSync(join(folder, `${name}.snap`)));
+  if (one === undefined || other === undefined) throw new Error("both are there");
+  for (const [before, after] of [
+    [one, other],
+    [other, one],
+  ] as const) {
+    const summary = await summarizeChanges(await indexOf(before), await indexOf(after));
+    expect(counted(summary)).toEqual(await compared(before, after));
+  }
+});
+
+/** A key before and after a change: null if it doesn't exist, else the time of its last write. */
+type Step = { before: number | null; after: number | null; isLock: boolean };
+const names = fc.array(fc.constantFrom("a", "b", "app", "ü", "0"), { minLength: 1, maxLength: 6 });
+const written = fc.option(fc.integer({ min: 1, max: 3 }), { nil: null });
+const steps = fc.uniqueArray(
+  fc.tuple(
+    names.map((parts) => parts.join("/")),
+    fc.record({ before: written, after: written, isLock: fc.boolean() }),
+  ),
+  { selector: ([name]) => name, maxLength: 400 },
+);
+
+function recordsOf(all: readonly (readonly [string, Step])[], side: "before" | "after"): TestRecord[] {
+  return [...all]
+    .sort(([a], [b]) => Buffer.compare(Buffer.from(a), Buffer.from(b)))
+    .flatMap(([Key, step]) => {
+      const index = step[side];
+      if (index === null) return [];
+      const indexes = { CreateIndex: 1, ModifyIndex: index, LockIndex: step.isLock ? 1 : 0 };
+      return [
+        { type: 2, value: { ...indexes, Flags: 0, Key, Session: "", Value: Buffer.from(`v${index}`) } },
+      ];
+    });
+}
+
+it("counts any changes of keys as the full comparison does, and finds each removed one in a place", async () => {
+  await fc.assert(
+    fc.asyncProperty(steps, async (all) => {
+      const [before, after] = (["before", "after"] as const).map((side) =>
+        writeArchive({ records: recordsOf(all, side) }),
+      );
+      if (before === undefined || after === undefined) throw new Error("both are there");
+      const summary = await summarizeChanges(await indexOf(before), await indexOf(after));
+      expect(counted(summary)).toEqual(await compared(before, after));
+      const removed = all.filter(([, step]) => step.before !== null && step.after === null && !step.isLock);
+      const { removedFrom } = summary;
+      expect(removedFrom.length).toBeLessThanOrEqual(20);
+      expect(removedFrom.reduce((total, keyPath) => total + keyPath.removed, 0)).toBe(removed.length);
+      for (const { text, isFolder, removed: count } of removedFrom)
+        expect(removed.filter(([name]) => (isFolder ? name.startsWith(text) : name === text))).toHaveLength(
+          count,
+        );
+    }),
+    { numRuns: 150 },
+  );
+});
+
+const open = (records: Parameters<typeof makeIndex>[0], options = {}) =>
+  openContentsIndex(sourceOf(makeIndex(records, options)));
+const kv = async (before: ContentsIndex, after: ContentsIndex) =>
+  (await summarizeChanges(before, after)).kinds.find(({ kind }) => kind === "kv");
+
+it("names the folder that was removed, and not the folders around it", async () => {
+  const keys = (team: string, count: number) =>
+    Array.from({ length: count }, (_, at) => kvRecord(`apps/${team}/key-${String(at).padStart(4, "0")}`));
+  const before = await open([...keys("checkout", 900), ...keys("search", 600), kvRecord("flat")]);
+  const after = await open([...keys("checkout", 900), kvRecord("flat", { modifyIndex: 11 })]);
+  const { mostlyIn, removedFrom } = await summarizeChanges(before, after);
+  expect(removedFrom).toMatchObject([{ text: "apps/search/", isFolder: true, removed: 600 }]);
+  expect(mostlyIn.slice(0, 1)).toMatchObject([{ text: "apps/search/", removed: 600 }]);
+});
+
+it("keeps a key of several namespaces apart, and doesn't need the order of a Consul server", async () => {
+  const of = (namespace: string, modifyIndex = 10) =>
+    kvRecord("a", { namespace, partition: "p", modifyIndex });
+  const both = await open([of("one"), of("two")]);
+  expect(await kv(both, await open([of("two")]))).toMatchObject({
+    removed: 1,
+    changed: 0,
+    before: 2,
+    after: 1,
+  });
+  const sorted = Array.from({ length: 700 }, (_, at) => kvRecord(`k${String(at).padStart(3, "0")}`));
+  const mixed = await open([...sorted.slice(300), ...sorted.slice(0, 299)], { lateBytesFull: 2_000 });
+  expect(await kv(await open(sorted), mixed)).toMatchObject({ removed: 1, added: 0, changed: 0 });
+});
+
+it("counts a record whose content is too large for the index as changed when it was written again", async () => {
+  const entry = (index: number, letter: string): TestRecord => {
+    const Entry = {
+      Kind: "proxy-defaults",
+      Name: "global",
+      Config: { a: letter.repeat(70_000) },
+      ModifyIndex: index,
+    };
+    const value = Buffer.concat([encodeMsgpack("proxy-defaults"), encodeMsgpack({ Entry, Op: "upsert" })]);
+    return { type: 22, value };
+  };
+  const [a, b] = [writeArchive({ records: [entry(1, "a")] }), writeArchive({ records: [entry(2, "b")] })];
+  const { kinds } = await summarizeChanges(await indexOf(a), await indexOf(b));
+  expect(kinds).toMatchObject([{ kind: "config-entry", changed: 1, churn: 0 }]);
+});
+
+it("only counts the records of the first snapshot", async () => {
+  const summary = await summarizeChanges(null, await open([kvRecord("a"), kvRecord("b")]));
+  expect(summary).toEqual({
+    kinds: [{ kind: "kv", before: 0, after: 2, added: 0, changed: 0, removed: 0, churn: 0 }],
+    mostlyIn: [],
+    removedFrom: [],
+  });
+});

@@ -1,0 +1,131 @@
+import { z } from "zod";
+import { recordKinds } from "#core/engine/archive/contract.ts";
+import { keyName } from "#core/inspect/contents/contract.ts";
+import { removal } from "./removal-contract.ts";
+
+export * from "./loss-contract.ts";
+export * from "./names.ts";
+export * from "./removal-contract.ts";
+
+const counts = { added: z.number(), changed: z.number(), removed: z.number() };
+const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
+
+/** A key, or a folder with its "/". The folder with an empty name contains all keys. */
+export const pathChange = keyName.extend({ isFolder: z.boolean(), ...counts });
+export type PathChange = z.infer<typeof pathChange>;
+
+const kindChange = z.object({
+  kind: z.enum(recordKinds),
+  /** The numbers of records in both snapshots. */
+  before: z.number(),
+  after: z.number(),
+  ...counts,
+  /** Locks, and records that Consul changes all the time. Not included in the other counts. */
+  churn: z.number(),
+});
+
+/** The changes from one good snapshot of a datacenter to the next. */
+export const snapshotChange = heldBy.extend({
+  clusterId: z.string(),
+  datacenter: z.string(),
+  /** The previous snapshot, or null for the first one. */
+  before: heldBy.nullable(),
+  /** For all record types together. */
+  ...counts,
+  kinds: z.array(kindChange),
+  /** The folders or keys with the most changes: at most three. */
+  mostlyIn: z.array(pathChange),
+  /** The folders or keys with removals: at most 20, which cover all of them. */
+  removedFrom: z.array(pathChange),
+  /** The removal that this snapshot shows. null if there is none or after it was confirmed. */
+  removalId: z.string().nullable(),
+  /** Whether both snapshots still exist, so that they can be compared in full. */
+  isComparable: z.boolean(),
+});
+export type SnapshotChange = z.infer<typeof snapshotChange>;
+
+/** Keys that were removed and that the latest good snapshot lacks. */
+export const missingPath = keyName.extend({
+  isFolder: z.boolean(),
+  keys: z.number(),
+  /** How many keys the folder had in `last`. */
+  of: z.number(),
+  /** The last snapshot with all of them. */
+  last: heldBy.extend({ raftIndex: z.number() }),
+  /**
+   * The index of the key that was written last. Every older snapshot with at least this raft index has the same values.
+   */
+  modifyIndex: z.number(),
+});
+export type MissingPath = z.infer<typeof missingPath>;
+export const missingKeys = z.object({
+  /** Most keys first, at most 100. */
+  places: z.array(missingPath),
+  keys: z.number(),
+  /** The latest good snapshot, in which they are missing. */
+  from: heldBy,
+  /** False: there may be more, because older snapshots were not searched. */
+  isWhole: z.boolean(),
+});
+export type MissingKeys = z.infer<typeof missingKeys>;
+
+export const findKeysInput = z.object({
+  /** A part of a name, or a pattern with `*` and `?`. */
+  q: z.string().trim().min(1, "Enter a part of a key").max(200),
+  limit: z.coerce.number().int().min(1).max(20).default(5),
+  /** Only in this cluster, or in datacenters of this name. */
+  clusterId: z.string().max(60).optional(),
+  datacenter: z.string().max(200).optional(),
+  cursor: z.string().max(300).optional(),
+});
+export const foundKey = keyName.extend({
+  clusterId: z.string(),
+  datacenter: z.string(),
+  isFolder: z.boolean(),
+  /** Keys that were removed within 30 days and are still missing; null: none. */
+  missing: missingPath.pick({ keys: true, of: true, last: true }).nullable(),
+});
+export type FoundKey = z.infer<typeof foundKey>;
+export const foundKeys = z.object({
+  /** Names that start with the search text come first, and among them those with missing keys. */
+  rows: z.array(foundKey),
+  /** Whether there were more results than the limit. */
+  hasMore: z.boolean(),
+  /** A request searches for about a second. This continues with the remaining datacenters. */
+  nextCursor: z.string().nullable(),
+});
+export type FoundKeys = z.infer<typeof foundKeys>;
+
+/** Changed keys in some consecutive snapshots. */
+export const changeBar = z.object({ from: z.string(), to: z.string(), snapshots: z.number(), ...counts });
+export type ChangeBar = z.infer<typeof changeBar>;
+
+export const changeInput = z.object({ id: z.string().min(1).max(60) });
+/** `change` is null for a few seconds until the snapshot has been compared, and for snapshots that aren't good. */
+export const changeAnswer = z.object({ change: snapshotChange.nullable() });
+export type ChangeAnswer = z.infer<typeof changeAnswer>;
+
+export const changesInput = z.object({
+  clusterId: z.string().min(1).max(60).optional(),
+  datacenter: z.string().trim().min(1).max(200).optional(),
+  since: z
+    .union([z.string().regex(/^[1-9]\d{0,4}[mhdw]$/), z.iso.datetime({ offset: true }).max(100)], {
+      error: "Enter a time span such as 24h, 7d or 1w, or a time such as 2026-07-23T03:00:00+02:00",
+    })
+    .default("24h"),
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});
+export const changesPage = z.object({
+  rows: z.array(snapshotChange),
+  nextCursor: z.string().nullable(),
+  /** Good snapshots of this period without a comparison yet. `rows` doesn't include them. */
+  waiting: z.number(),
+  /** The latest open removal there. */
+  removal: removal.nullable(),
+  /** Only on the first page for a single datacenter. Also null if the latest snapshot can't be read. */
+  missing: missingKeys.nullable(),
+  /** The whole period, oldest first, in at most 100 bars. Empty unless the request is for a single datacenter. */
+  bars: z.array(changeBar),
+});
+export type ChangesPage = z.infer<typeof changesPage>;

@@ -1,0 +1,63 @@
+import { type Earlier, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { openStored } from "#core/inspect/contents/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { toPaths } from "./rows.ts";
+import type { ChangeFilter, ChangeStore } from "./store.ts";
+
+/** The latest snapshots of a datacenter: five years with one per day. */
+const snapshotsMax = 2_000;
+/** Snapshots after which keys were removed. */
+const removalsMax = 200;
+
+export type Good = Awaited<ReturnType<ChangeStore["goodOf"]>>[number];
+export type Looked = {
+  latest: Good;
+  /** null: its index can't be read. */
+  openLatest: () => Promise<ContentsIndex | null>;
+  /** Snapshots before a removal, newest first, with the removed folders and keys. */
+  earlier: readonly Earlier<Good>[];
+  /** False: there were too many. */
+  isWhole: boolean;
+  /** The snapshot before the latest one, until both have been compared. Keys can have been removed anywhere since. */
+  uncompared: Earlier<Good> | null;
+};
+
+/** Returns null if the index can't be read. */
+export const openIndexOf = (
+  archives: ArchiveStore,
+  { id, stateSha256 }: Good,
+): Promise<ContentsIndex | null> =>
+  openStored({ id, store: archives, stateSha256: stateSha256 ?? "" }).catch(() => null);
+
+/**
+ * Finds the snapshots that may have keys that are missing in the latest one. Returns null if a datacenter has no
+ * snapshot.
+ */
+export function createEarlierSnapshots({ store, archives }: { store: ChangeStore; archives: ArchiveStore }) {
+  const open = (snapshot: Good) => () => openIndexOf(archives, snapshot);
+
+  return async (filter: ChangeFilter & Datacenter): Promise<Looked | null> => {
+    const removals = await store.removals(filter, removalsMax);
+    const good = await store.goodOf(filter, removals.length === 0 ? 2 : snapshotsMax);
+    const latest = good[0];
+    if (latest === undefined) return null;
+    const found = new Map<Good, KeyPath[]>();
+    for (const { beforeAt, removedFromJson } of removals) {
+      // If the previous snapshot was deleted, an older one may have the keys, too.
+      const source = good.find(({ takenAt }) => beforeAt !== null && takenAt <= beforeAt);
+      const keyPaths = toPaths(removedFromJson).map(({ keyId, text, isUtf8, isFolder }) => ({
+        ...{ keyId, text, isUtf8, isFolder },
+      }));
+      if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
+    }
+    const earlier = [...found].map(([source, keyPaths]) => ({ source, places: keyPaths, open: open(source) }));
+    const [, before] = good;
+    const isCompared = before === undefined || (await store.find(latest.id)) !== null;
+    const uncompared = isCompared ? null : { source: before, places: [rootFolder], open: open(before) };
+    return { latest, openLatest: open(latest), earlier, isWhole: removals.length < removalsMax, uncompared };
+  };
+}
+
+export const toHeldBy = ({ id, takenAt }: Good) => ({ snapshotId: id, takenAt: takenAt.toISOString() });

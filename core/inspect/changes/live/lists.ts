@@ -1,0 +1,106 @@
+import { createNameSet, type NameSet, recordsOf } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { jsonItems, type ListedResource, readJsonTexts } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { namedRecords, namesOf, type RecordKind } from "../losses/record-names.ts";
+import type { LossKind } from "../names.ts";
+
+/**
+ * Consul's lists of names: the path, the tables whose index the list has, and what the token must be able to read. ACL
+ * tokens and auth methods are left out, because their lists can contain secrets.
+ */
+export const lists = {
+  kv: { path: "/v1/kv/?keys=&", tables: ["kvs", "tombstones"], needs: ["key"] },
+  "acl-policy": { path: "/v1/acl/policies?", tables: ["acl-policies"], needs: ["acl"] },
+  "acl-role": { path: "/v1/acl/roles?", tables: ["acl-roles"], needs: ["acl"] },
+  "config-entry": { path: "/v1/config/", tables: ["config-entries"], needs: ["service", "intention"] },
+  intention: { path: "/v1/connect/intentions?", tables: ["connect-intentions"], needs: ["intention"] },
+  "prepared-query": { path: "/v1/query?", tables: ["prepared-queries"], needs: ["query", "acl"] },
+  node: { path: "/v1/catalog/nodes?", tables: ["nodes"], needs: ["node"] },
+  service: { path: "/v1/catalog/services?", tables: ["services"], needs: ["service"] },
+} as const satisfies {
+  [kind in LossKind]?: { path: string; tables: readonly string[]; needs: readonly ListedResource[] };
+};
+export type ListedKind = keyof typeof lists;
+export const listedKinds = Object.keys(lists) as ListedKind[];
+
+/** The lists to read, with the index that each has in the snapshot. */
+export type Wanted = ReadonlyMap<ListedKind, { paths: readonly string[]; leastIndex: number }>;
+
+/** Their hashes fill 64 MB. */
+const keysMax = 6_000_000;
+const itemBytesMax = 16 * 1024 * 1024;
+
+/**
+ * Keys are always listed, other types only if a snapshot has some. So Consul is never asked for what it lacks, such as
+ * ACLs or a newer kind of config entry.
+ * @param indexes the snapshot that the datacenter should be at least as new as, then the earlier ones
+ * @returns `records`: of the largest snapshot
+ */
+export async function findWanted(
+  indexes: AsyncIterable<ContentsIndex>,
+): Promise<{ wanted: Wanted; records: number }> {
+  const paths = new Map<ListedKind, Set<string>>([["kv", new Set([lists.kv.path])]]);
+  const add = (kind: ListedKind, path: string) =>
+    paths.set(kind, (paths.get(kind) ?? new Set<string>()).add(path));
+  let tables: Map<string, number> | undefined;
+  let records = 0;
+  for await (const index of indexes) {
+    records = Math.max(
+      records,
+      index.kinds().reduce((sum, { count }) => sum + count, 0),
+    );
+    for (const kind of listedKinds)
+      if (kind !== "config-entry" && index.kinds().some((one) => one.kind === kind))
+        add(kind, lists[kind].path);
+    for await (const { identity } of namedRecords(index, "config-entry"))
+      add(
+        "config-entry",
+        `${lists["config-entry"].path}${encodeURIComponent(identity.split("/")[0] ?? "")}?`,
+      );
+    if (tables !== undefined) continue;
+    tables = new Map();
+    for await (const { identity, fields } of recordsOf(index, "index"))
+      if (!identity.includes(".")) tables.set(identity, Number(fields.Value));
+  }
+  const leastOf = (kind: ListedKind) =>
+    Math.max(...lists[kind].tables.map((table) => tables?.get(table) ?? 0));
+  const wanted = new Map(
+    [...paths].map(([kind, its]) => [kind, { paths: [...its], leastIndex: leastOf(kind) }]),
+  );
+  return { wanted, records };
+}
+
+export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<NameSet> {
+  const names = createNameSet();
+  if (body === null) return names;
+  await readJsonTexts(body, (bytes, start, end) => {
+    names.add(bytes, start, end);
+    if (names.size() > keysMax)
+      throw new AppError({
+        code: "too_large",
+        userMessage: "The datacenter has too many keys for the live check.",
+      });
+  });
+  return names;
+}
+
+export async function readRecordNames(
+  kind: RecordKind,
+  body: AsyncIterable<Buffer>,
+  names: NameSet,
+): Promise<void> {
+  // The services are one object with a field for each name.
+  for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
+    const fields: object = JSON.parse(item);
+    const found =
+      kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : namesOf(kind, fields);
+    for (const name of found) names.add(Buffer.from(name));
+  }
+}
+
+async function* asList(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  yield Buffer.from("[");
+  yield* body;
+  yield Buffer.from("]");
+}

@@ -1,0 +1,98 @@
+import { randomUUID } from "node:crypto";
+import { createNameSet, type NameSet } from "#core/engine/archive/changes/index.ts";
+import { type ConsulClient, type ListRequest, openStaleList, readFullyReadable } from "#core/engine/consul/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { type ListedKind, lists, readKeyNames, readRecordNames, type Wanted } from "./lists.ts";
+
+/** `names` is null after its memory was needed for another datacenter. */
+export type Listed = { index: number; count: number; digest: string; names: NameSet | null };
+export type Listings = ReadonlyMap<ListedKind, Listed>;
+
+export type Reading = {
+  client: ConsulClient;
+  datacenter: string;
+  wanted: Wanted;
+  /** The lists of the last check. */
+  before: Listings;
+  /** Whether the names are needed even if they haven't changed. */
+  needsNames: boolean;
+  /** After a restore, any other server may still have the old data. */
+  asksLeader: boolean;
+  signal: AbortSignal;
+};
+
+/** Its index moves with every write and deletion of a key, and Consul doesn't have to list anything for it. */
+const noSuchKey = `/v1/kv/snapkeep-live-check-${randomUUID()}?`;
+const leader = Number.POSITIVE_INFINITY;
+const isDenied = (error: unknown): boolean => isAppError(error) && error.code === "consul_denied";
+
+/**
+ * Reads the names in a datacenter. The result lacks every list that the token may not see in full.
+ * @throws AppError if Consul doesn't respond, or responds with another error than a denied permission.
+ */
+export async function readNames(reading: Reading): Promise<Listings> {
+  const { client, datacenter, wanted, before } = reading;
+  const readable = async () => {
+    const resources = await readFullyReadable(client, datacenter);
+    return (kind: ListedKind) => lists[kind].needs.every((resource) => resources.has(resource));
+  };
+  const couldRead = await readable();
+  const found = new Map<ListedKind, Listed>();
+  for (const [kind, { paths, leastIndex }] of wanted) {
+    if (!couldRead(kind)) continue;
+    const least = reading.asksLeader ? leader : Math.max(leastIndex, before.get(kind)?.index ?? 0);
+    const request = { datacenter, leastIndex: least, signal: reading.signal };
+    const read = kind === "kv" ? readKeys(reading, request) : readRecords(client, kind, paths, request);
+    const listed = await read.catch((error: unknown) => {
+      if (isDenied(error)) return null;
+      throw error;
+    });
+    if (listed !== null) found.set(kind, listed);
+  }
+  if ([...found].every(([kind, { digest }]) => before.get(kind)?.digest === digest)) return found;
+  // The token may have lost a permission while the lists were read.
+  const canRead = await readable();
+  return new Map([...found].filter(([kind]) => canRead(kind)));
+}
+
+async function readKeys(
+  { client, before, needsNames }: Reading,
+  request: ListRequest,
+): Promise<Listed | null> {
+  const probe = await openStaleList(client, noSuchKey, request);
+  if (probe.body !== null) throw notConsul();
+  const known = before.get("kv");
+  if (known?.index === probe.index && (known.names !== null || !needsNames)) return known;
+  const leastIndex = probe.isFromLeader ? leader : probe.index;
+  const { index, isFiltered, body } = await openStaleList(client, lists.kv.path, { ...request, leastIndex });
+  const names = await readKeyNames(body);
+  return isFiltered ? null : toListed(index, names);
+}
+
+async function readRecords(
+  client: ConsulClient,
+  kind: Exclude<ListedKind, "kv">,
+  paths: readonly string[],
+  request: ListRequest,
+): Promise<Listed | null> {
+  const names = createNameSet();
+  let index = 0;
+  for (const path of paths) {
+    const list = await openStaleList(client, path, request);
+    if (list.body === null) throw notConsul();
+    await readRecordNames(kind, list.body, names);
+    if (list.isFiltered) return null;
+    index = list.index;
+  }
+  return toListed(index, names);
+}
+
+const notConsul = () =>
+  new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
+
+const toListed = (index: number, names: NameSet): Listed => ({
+  index,
+  count: names.size(),
+  digest: names.digest(),
+  names,
+});

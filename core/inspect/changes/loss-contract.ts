@@ -1,0 +1,108 @@
+import { z } from "zod";
+import { keyName } from "#core/inspect/contents/contract.ts";
+import { liveCheckStates, lossKinds } from "./names.ts";
+import { confirmRemovalInput, removal } from "./removal-contract.ts";
+
+const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
+const onlyMissing = z.literal(true);
+const restorableKind = z.enum(lossKinds).exclude(["kv", "node", "service"]);
+
+/** A selection for the plan of a partial restore. It changes nothing that exists. */
+const missingSelection = z.union([
+  z.object({ keyId: z.string(), onlyMissing }),
+  z.object({ prefix: z.string(), onlyMissing }),
+  z.object({ kind: restorableKind, identity: z.string(), onlyMissing }),
+  z.object({ kind: restorableKind, onlyMissing }),
+]);
+
+/** The missing keys of one folder, one missing key, or the missing records of another type. Locks never count. */
+export const missingPart = z.object({
+  kind: z.enum(lossKinds),
+  /** Only for keys. The folder with an empty name contains all keys. */
+  place: keyName.extend({ isFolder: z.boolean() }).nullable(),
+  count: z.number(),
+  /** How many the snapshot has in this folder, or of this type. */
+  of: z.number(),
+  /** The first 20 names. */
+  names: z.array(z.string()),
+  /** Empty for nodes and services, which only a full restore writes. */
+  selections: z.array(missingSelection),
+});
+export type MissingPart = z.infer<typeof missingPart>;
+
+/** Records that were removed at about the same time, not as a routine, and are still missing. */
+export const loss = z.object({
+  id: z.string(),
+  clusterId: z.string(),
+  datacenter: z.string(),
+  /** The sum of its parts. */
+  count: z.number(),
+  /** Keys first, the largest part first. */
+  parts: z.array(missingPart),
+  /** The innermost folder that contains all its keys. null if there is none, or if no key is missing. */
+  folder: z.string().nullable(),
+  /** The last snapshot that has all of it. */
+  snapshot: heldBy,
+  /** The selections of all parts. With `snapshot`, they are the input of a partial restore's plan. */
+  selections: z.array(missingSelection),
+  /** When Snapkeep first saw that they are missing. */
+  firstSeenAt: z.string(),
+  /** The first snapshot without them. null: they were removed after the latest snapshot. */
+  missingIn: heldBy.nullable(),
+  /** Whether it is large enough for the verdict and the alert: ten records, or an ACL policy, role or config entry. */
+  leads: z.boolean(),
+  /** It leads, and it is in a watched folder or a large part of the datacenter. */
+  isCritical: z.boolean(),
+  /** The suspected or open removal that it belongs to. Such a loss doesn't end after a day. */
+  removalId: z.string().nullable(),
+});
+export type Loss = z.infer<typeof loss>;
+
+export const liveCheck = z.object({
+  state: z.enum(liveCheckStates),
+  /** When names were last read from Consul, or null. */
+  checkedAt: z.string().nullable(),
+  /** How many keys Consul listed then, or null. */
+  keys: z.number().nullable(),
+  /** Why the state is `partial` or `failed`, in whole sentences. */
+  problem: z.string().nullable(),
+  notChecked: z.array(z.enum(lossKinds)),
+});
+export type LiveCheck = z.infer<typeof liveCheck>;
+
+/** What is missing in a datacenter now. */
+export const liveState = z.object({
+  clusterId: z.string(),
+  datacenter: z.string(),
+  check: liveCheck,
+  /** Critical ones first, then those that lead, then the newest. A failed check leaves them as they were last seen. */
+  losses: z.array(loss),
+  /** A suspected or open removal, unless its keys are back. Where a loss has its ID, that loss has the exact counts. */
+  removal: removal.nullable(),
+});
+export type LiveState = z.infer<typeof liveState>;
+
+/** The records of a snapshot that the datacenter lacks. */
+export const comingBack = z.object({
+  /** live: the names that the live check read. snapshot: the latest snapshot, because there are no such names. */
+  comparedWith: z.enum(["live", "snapshot"]),
+  /** The sum of the parts. */
+  count: z.number(),
+  /** `lossId`: the loss that this part belongs to. These parts come first. */
+  parts: z.array(missingPart.extend({ lossId: z.string().nullable() })),
+  /** The keys that the datacenter has and the snapshot lacks. null: there are no live names. */
+  newerKeys: z.number().nullable(),
+});
+export type ComingBack = z.infer<typeof comingBack>;
+
+export const lossesInput = z.object({
+  clusterId: z.string().min(1).max(60).optional(),
+  datacenter: z.string().trim().min(1).max(200).optional(),
+});
+export const lossesAnswer = z.object({ datacenters: z.array(liveState) });
+
+/** `id`: of a loss or of a removal. */
+export const markIntendedInput = confirmRemovalInput.extend({
+  /** The count that the user saw. If more is missing by now, nothing is marked. */
+  count: z.number().int().min(1).optional(),
+});

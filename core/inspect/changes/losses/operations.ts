@@ -1,0 +1,26 @@
+import { touches } from "#core/platform/access/contract.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { lossesAnswer, lossesInput } from "../contract.ts";
+import type { LossReports } from "./reports.ts";
+
+export function createLossOperations({ losses }: { losses: Pick<LossReports, "all"> }) {
+  return {
+    "losses.list": operation({
+      api: ["GET /losses", "List what is missing in each datacenter now"],
+      input: lossesInput,
+      output: lossesAnswer,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "loss.list",
+      target: () => ({ kind: "loss", id: null, label: "losses" }),
+      run: async ({ reach }, { clusterId, datacenter }) => ({
+        datacenters: (await losses.all()).filter(
+          (one) =>
+            one.clusterId === (clusterId ?? one.clusterId) &&
+            one.datacenter === (datacenter ?? one.datacenter) &&
+            touches(reach, one),
+        ),
+      }),
+    }),
+  };
+}

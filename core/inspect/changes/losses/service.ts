@@ -1,0 +1,91 @@
+import { hasKey } from "#core/engine/archive/changes/index.ts";
+import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ComingBack } from "../contract.ts";
+import { liveNamesOf } from "../live/check.ts";
+import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
+import type { Summary } from "../routine.ts";
+import { findComingBack } from "./coming-back.ts";
+import { openIndex } from "./judge.ts";
+import { createLossReports, type ReportDeps } from "./reports.ts";
+import { historyOf } from "./sources.ts";
+
+export type Losses = ReturnType<typeof createLosses>;
+
+/** Open pages repeat their requests. */
+const answersMax = 20;
+
+/** Says what is missing in a datacenter now. Only the checks in the background ask Consul. */
+export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<ClusterService, "exists"> }) {
+  const { store, clock } = deps;
+  const reports = createLossReports(deps);
+  const checks = createLiveChecks(deps);
+  const answers = new Map<string, Promise<ComingBack | null>>();
+
+  return {
+    ...reports,
+    checks,
+    watch: checks.watch,
+
+    /** The summaries from which `createRoutine` learns. */
+    history: (dc: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
+      historyOf(store, dc, since, until),
+
+    /** Whether a key existed at the last check. null: there are no live names. */
+    hasKey(dc: Datacenter, key: Uint8Array): boolean | null {
+      const names = liveNamesOf(checks.memoryOf(dc)).get("kv");
+      return names === undefined ? null : hasKey(names, key);
+    },
+
+    /** What a snapshot has and the datacenter lacks. null: an index can't be read, or there is nothing to compare with. */
+    async comingBack(dc: Datacenter, snapshotId: string): Promise<ComingBack | null> {
+      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
+      if (latestId === undefined) return null;
+      const memory = checks.memoryOf(dc);
+      const live = liveNamesOf(memory.listedAfter === latestId ? memory : { ...memory, listings: new Map() });
+      // What was missing in this snapshot already says nothing about its keys in the same folder, which may be routine.
+      const takenAt = (await store.good(snapshotId))?.takenAt.toISOString() ?? "";
+      const losses = (await reports.of(dc)).losses.filter(
+        ({ missingIn }) => missingIn === null || missingIn.takenAt > takenAt,
+      );
+      const key = JSON.stringify([
+        snapshotId,
+        latestId,
+        [...live.values()].map((names) => names.digest()),
+        losses,
+      ]);
+      const find = async () => {
+        const [picked, latest] = [await openIndex(deps, snapshotId), await openIndex(deps, latestId)];
+        return picked === null || latest === null
+          ? null
+          : findComingBack(snapshotId, { picked, latest, live }, losses);
+      };
+      const answer = answers.get(key) ?? find();
+      answers.set(key, answer);
+      for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
+      const found = await answer.catch((error: unknown) => {
+        answers.delete(key);
+        if (error instanceof ContentsIndexError) return null;
+        throw error;
+      });
+      if (found === null) answers.delete(key);
+      return found;
+    },
+
+    /**
+     * The snapshots that retention has to keep: a loss that leads is restored from them, or a newer one hasn't been
+     * searched for losses yet.
+     */
+    async neededIn(dc: Datacenter): Promise<string[]> {
+      // Snapshots outlive their cluster.
+      if (!(await deps.clusters.exists(dc.clusterId))) return [];
+      // Read first, because a check in between replaces it with the losses that it finds.
+      const judgedId = (await store.report(dc)).found?.latestId;
+      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
+      const { losses } = await reports.of(dc);
+      const needed = losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
+      return judgedId === undefined || judgedId === latestId ? needed : [...needed, judgedId];
+    },
+  };
+}

@@ -1,0 +1,60 @@
+import { type FoundMissing, findMissingKeys } from "#core/engine/archive/changes/index.ts";
+import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { MissingKeys } from "./contract.ts";
+import { createEarlierSnapshots, type Good, type Looked, toHeldBy } from "./earlier-snapshots.ts";
+import type { ChangeFilter, ChangeStore } from "./store.ts";
+
+const pathsMax = 100;
+/** How many results are cached, because pages repeat requests. The data behind them never changes. */
+const answersMax = 20;
+
+type Found = FoundMissing<Good>;
+
+/** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
+export function createMissingKeys({ store, archives }: { store: ChangeStore; archives: ArchiveStore }) {
+  const answers = new Map<string, Promise<Found | null>>();
+  const earlierOf = createEarlierSnapshots({ store, archives });
+
+  /** Null: the index of the latest snapshot can't be read. */
+  async function find({ openLatest, earlier }: Looked): Promise<Found | null> {
+    const index = await openLatest();
+    if (index === null) return null;
+    return findMissingKeys(index, earlier).catch((error: unknown) => {
+      if (error instanceof ContentsIndexError) return null;
+      throw error;
+    });
+  }
+
+  function findOnce(looked: Looked): Promise<Found | null> {
+    const { latest, earlier } = looked;
+    const key = JSON.stringify([latest.id, ...earlier.map(({ source, places: keyPaths }) => [source.id, keyPaths])]);
+    const found = answers.get(key) ?? find(looked);
+    answers.delete(key);
+    answers.set(key, found);
+    // An index that could not be read may be available next time.
+    found.then(
+      (answer) => answer?.isWhole !== true && answers.delete(key),
+      () => answers.delete(key),
+    );
+    for (const old of [...answers.keys()].slice(0, -answersMax)) answers.delete(old);
+    return found;
+  }
+
+  return async (filter: ChangeFilter & Datacenter): Promise<MissingKeys | null> => {
+    const looked = await earlierOf(filter);
+    if (looked === null) return null;
+    const found = await findOnce(looked);
+    if (found === null) return null;
+    return {
+      places: found.places.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
+        ...keyPath,
+        last: { ...toHeldBy(source), raftIndex: lastIndex },
+      })),
+      keys: found.places.reduce((sum, { keys }) => sum + keys, 0),
+      from: toHeldBy(looked.latest),
+      isWhole: found.isWhole && looked.isWhole,
+    };
+  };
+}

@@ -1,0 +1,61 @@
+import { operation } from "#core/engine/db/index.ts";
+import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import {
+  changeAnswer,
+  changeInput,
+  changesInput,
+  changesPage,
+  findKeysInput,
+  foundKeys,
+  suggestedFolders,
+  suggestFoldersInput,
+} from "./contract.ts";
+import type { ChangeService } from "./service.ts";
+
+/** The results contain names of keys, so they need the same permission as the contents of a snapshot. */
+const reading = { permission: "snapshot.read", audit: "none", auditAction: "snapshot.changes" } as const;
+
+export function createChangeOperations(deps: {
+  summaries: ChangeService;
+  snapshots: Pick<SnapshotService, "scopeOf">;
+}) {
+  const { summaries, snapshots } = deps;
+  return {
+    "changes.get": operation({
+      api: ["GET /snapshots/{id}/changes", "Get what changed since the snapshot before"],
+      input: changeInput,
+      output: changeAnswer,
+      ...reading,
+      seenWith: "snapshot.read",
+      target: (_, { id }) => snapshotTarget(snapshots, id),
+      run: async (_, { id }) => ({ change: await summaries.get(id) }),
+    }),
+    "changes.list": operation({
+      api: ["GET /changes", "List what changed from snapshot to snapshot, newest first"],
+      uses: "contents",
+      input: changesInput,
+      output: changesPage,
+      ...reading,
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: (context, input) => summaries.page(input, context.reach),
+    }),
+    "changes.suggestFolders": operation({
+      api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
+      uses: "contents",
+      input: suggestFoldersInput,
+      output: suggestedFolders,
+      ...reading,
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: (context, { clusterId }) => summaries.suggestFolders(clusterId, context.reach),
+    }),
+    "changes.findKeys": operation({
+      api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],
+      uses: "contents",
+      input: findKeysInput,
+      output: foundKeys,
+      ...reading,
+      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      run: (context, input) => summaries.findKeys(input, context.reach),
+    }),
+  };
+}

@@ -1,0 +1,168 @@
+import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+
+/** Missing records: the usual number, and how many are left. */
+export type Lost = { name: string; usual: number; left: number };
+
+/** Smaller losses raise no alert, whatever their share. */
+export const fewerLeast = 10;
+/** A snapshot with this share of the usual number counts as full. */
+const fullShare = 0.9;
+
+/** The lowest count of each type. If it was that low in normal operation, it raises no alert. */
+export function lowestOf(all: readonly RecordCounts[]): RecordCounts {
+  const lowest: Record<string, number> = {};
+  for (const counts of all)
+    for (const [name, count] of Object.entries(counts))
+      lowest[name] = Math.min(count, lowest[name] ?? Number.POSITIVE_INFINITY);
+  return lowest;
+}
+
+/** The counts that a new snapshot is compared with. A type that one of them lacks isn't judged by it. */
+export type References = {
+  /** The lowest counts of the month. */
+  usual: RecordCounts;
+  /** The lowest counts of the last hours. */
+  recent?: RecordCounts;
+  /** The counts of the previous snapshot. */
+  last?: RecordCounts;
+};
+
+/** The percentage of the recent count up to which a type counts as wiped out. */
+const wipedPercent = 10;
+/** Fleets scale down by nine tenths every night, so only the month's counts say what is usual for them. */
+const scaling: readonly string[] = ["nodes", "services"];
+
+/**
+ * Finds the types that lack at least ten records, and that have a tenth of the recent number at most, less than the
+ * given share of the usual number, or none at all. The usual number isn't enough: one small early snapshot keeps it low
+ * for a month.
+ * @param percent the share that must be left; 0 disables the check
+ */
+export function findLost(now: RecordCounts, { usual, recent, last }: References, percent: number): Lost[] {
+  if (percent === 0) return [];
+  return Object.entries(now).flatMap(([name, left]) => {
+    const isWiped = (had: number) =>
+      !scaling.includes(name) && left * 100 <= had * Math.min(percent, wipedPercent);
+    const lostOf = (had: number | undefined, isLost: (had: number) => boolean): number =>
+      had !== undefined && had - left >= fewerLeast && isLost(had) ? had : 0;
+    // The larger number leads to the snapshot with more records, such as the one before a deletion in steps.
+    const had =
+      Math.max(
+        lostOf(recent?.[name], isWiped),
+        lostOf(usual[name], (had) => left * 100 < had * percent),
+      ) || lostOf(last?.[name], () => left === 0 && name in usual);
+    return had === 0 ? [] : [{ name, usual: had, left }];
+  });
+}
+
+export const isFull = (left: number, usual: number): boolean => left >= usual * fullShare;
+
+/**
+ * Whether a snapshot has the usual number of records.
+ * @param lost these types need nine tenths; others can lack a few, because one of three nodes is often down. undefined:
+ * all types need nine tenths
+ */
+export function hasUsual(counts: RecordCounts, usual: RecordCounts, lost?: readonly Lost[]): boolean {
+  return Object.entries(usual).every(([name, normal]) => {
+    const count = counts[name];
+    if (count === undefined || isFull(count, normal)) return true;
+    return lost !== undefined && normal - count < fewerLeast && lost.every((one) => one.name !== name);
+  });
+}
+
+/** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
+const todayMs = dayMs;
+/** Nothing is usual yet in the first two days of a datacenter. */
+const newMs = 2 * dayMs;
+/** Records that existed for a shorter time, such as a burst of leases, can go without an alert. */
+const recentMs = 3 * hourMs;
+export const usualDays = 31;
+
+/** A snapshot by Snapkeep, with its counts. */
+export type Counted = { atMs: number; counts: RecordCounts };
+
+/** Explains lower counts from a time on: a user confirmed them, or Snapkeep restored or rolled back data. */
+export type Reason = {
+  atMs: number;
+  /** The new maximum of the usual counts. */
+  most?: RecordCounts;
+  /** By how much the usual counts decrease. */
+  fewer?: RecordCounts;
+};
+
+/**
+ * Finds what a snapshot is compared with.
+ * @param history earlier snapshots, newest first, without those of a removal
+ */
+export function referencesAt(
+  nowMs: number,
+  history: readonly Counted[],
+  reasons: readonly Reason[],
+): References {
+  const [last] = history;
+  if (last === undefined) return { usual: {} };
+  return {
+    usual: usualAt(nowMs, history, reasons),
+    recent: recentAt(nowMs, history, reasons),
+    last: lower(last.counts, last.atMs, reasons),
+  };
+}
+
+/** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
+function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
+  const before = history.filter(({ atMs }) => atMs <= nowMs - todayMs);
+  const [newest] = before;
+  if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) return {};
+  const month = before.filter(({ atMs }) => atMs >= nowMs - usualDays * dayMs);
+  const usual = lowestOf((month.length > 0 ? month : [newest]).map(({ counts }) => counts));
+  return lower(usual, newest.atMs, reasons);
+}
+
+/** The lowest counts since the newest snapshot that is at least three hours old. */
+function recentAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
+  const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
+  const since = history.slice(0, first + 1);
+  return lower(lowestOf(since.map(({ counts }) => counts)), since.at(-1)?.atMs ?? nowMs, reasons);
+}
+
+/** Lowers the counts by everything that was explained since then. */
+function lower(counts: RecordCounts, sinceMs: number, reasons: readonly Reason[]): RecordCounts {
+  const lowered: Record<string, number> = { ...counts };
+  for (const { atMs, most, fewer } of reasons) {
+    if (atMs < sinceMs) continue;
+    for (const [name, count] of Object.entries(lowered)) {
+      const all = name.startsWith("folder:") ? "keys" : name;
+      lowered[name] = Math.max(0, Math.min(count, most?.[name] ?? count) - (fewer?.[all] ?? 0));
+    }
+  }
+  return lowered;
+}
+
+export type Standing = {
+  state: "suspected" | "open";
+  startedMs: number;
+  lost: readonly Lost[];
+  usual: RecordCounts;
+};
+
+/**
+ * Updates a removal with the next snapshot. The first one only raises a suspicion, because a job that deletes
+ * everything and writes it again within minutes is harmless. The usual counts stay those from the start of the removal.
+ * @returns `lost` is empty if the removal is over
+ */
+export function follow(
+  { state, startedMs, lost, usual }: Standing,
+  { atMs, counts }: Counted,
+  { percent, removalCheckMs }: { percent: number; removalCheckMs: number },
+): Pick<Standing, "lost" | "state"> {
+  const found = findLost(counts, { usual }, percent);
+  if (state === "suspected")
+    return { lost: found, state: atMs - startedMs >= removalCheckMs ? "open" : "suspected" };
+  const stillLost = lost.flatMap(({ name, usual }) => {
+    const left = counts[name];
+    const isKnown = left !== undefined && found.every((one) => one.name !== name);
+    return isKnown && !isFull(left, usual) ? [{ name, usual, left }] : [];
+  });
+  return { lost: [...found, ...stillLost], state };
+}

@@ -1,0 +1,67 @@
+import type { z } from "zod";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
+import { createKeyFinder } from "./find-keys.ts";
+import { createMissingKeys } from "./missing-keys.ts";
+import type { RemovalStore } from "./removal-store.ts";
+import { viewOf } from "./removal-view.ts";
+import { toBars, toChange } from "./rows.ts";
+import type { ChangeRecord, ChangeStore } from "./store.ts";
+import { createFolderSuggestions } from "./suggest-folders.ts";
+
+export type ChangeService = ReturnType<typeof createChangeService>;
+
+const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 } as const;
+
+/** Returns the changes between snapshots that `summaries.ts` found. */
+export function createChangeService(deps: {
+  store: ChangeStore;
+  removals: RemovalStore;
+  archives: ArchiveStore;
+  clock: Clock;
+}) {
+  const { store, removals, clock } = deps;
+  const findMissing = createMissingKeys(deps);
+  const findKeys = createKeyFinder(deps);
+
+  async function toChanges(rows: readonly ChangeRecord[]): Promise<SnapshotChange[]> {
+    const ids = rows.flatMap(({ id, beforeId }) => (beforeId === null ? [id] : [id, beforeId]));
+    const kept = await store.goodAmong(ids);
+    return rows.map((row) => toChange(row, kept));
+  }
+
+  return {
+    findKeys,
+    suggestFolders: createFolderSuggestions(deps),
+    async get(id: string): Promise<SnapshotChange | null> {
+      const found = await store.find(id);
+      return found === null ? null : ((await toChanges([found]))[0] ?? null);
+    },
+
+    async page(input: z.output<typeof changesInput>, reach: Reach): Promise<ChangesPage> {
+      const { clusterId, datacenter, cursor, limit } = input;
+      const filter = { clusterId, datacenter, reach, since: sinceOf(input.since, clock.nowMs()) };
+      const found = await store.page(filter, readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
+      const [standing] = await removals.standing(filter);
+      const removal = standing === undefined ? null : await viewOf(standing, removals);
+      const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter), removal };
+      const nothing = { missing: null, bars: [] };
+      if (clusterId === undefined || datacenter === undefined || cursor !== undefined)
+        return { ...page, ...nothing };
+      const dc = { ...filter, clusterId, datacenter };
+      if (!touches(reach, dc)) return { ...page, ...nothing };
+      return { ...page, missing: await findMissing(dc), bars: toBars(await store.counts(dc)) };
+    },
+  };
+}
+
+/** `24h` ago, or a time. */
+export function sinceOf(text: string, nowMs: number): Date {
+  const span = /^(\d+)([mhdw])$/.exec(text);
+  if (span === null) return new Date(text);
+  return new Date(nowMs - Number(span[1]) * unitMs[span[2] as keyof typeof unitMs]);
+}

@@ -1,0 +1,199 @@
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import type { Prisma, Removal, SnapshotChange } from "#core/engine/db/generated/client.ts";
+import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+
+export type ChangeRecord = SnapshotChange;
+export type RemovalRecord = Removal;
+export type ChangeStore = ReturnType<typeof createChangeStore>;
+export type Waiting = Pick<ChangeRecord, "id" | "clusterId" | "datacenter" | "takenAt">;
+
+export type ChangeFilter = {
+  clusterId?: string | undefined;
+  datacenter?: string | undefined;
+  since: Date;
+  reach: Reach;
+};
+
+const good = { state: { in: ["verified", "stale"] } } as const;
+/** Good snapshots that weren't compared yet or need it again. */
+const uncompared = {
+  ...good,
+  recordChangesJson: null,
+  NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
+};
+/** A row with `beforeId` but without `beforeAt` has only counts: the index of the earlier snapshot wasn't there. */
+const compared = { OR: [{ beforeId: null }, { beforeAt: { not: null } }] };
+const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
+
+/** Damaged snapshots, and those compared with one of them. */
+const damagedSql = `
+  SELECT "id" FROM "Snapshot" WHERE "state" = 'corrupt' AND "recordChangesJson" IS NOT NULL
+  UNION SELECT later."id" FROM "Snapshot" earlier
+    JOIN "SnapshotChange" change ON change."beforeId" = earlier."id" JOIN "Snapshot" later ON later."id" = change."id"
+  WHERE earlier."state" = 'corrupt' AND later."recordChangesJson" IS NOT NULL
+  LIMIT 500`;
+
+/** Snapshots of a cluster that were counted before all of these were. */
+const uncountedSql = (words: SqlWords): string => `
+  SELECT change."id" FROM "SnapshotChange" change JOIN "Snapshot" ON "Snapshot"."id" = change."id"
+  WHERE change."clusterId" = ? AND change."takenAt" >= ? AND change."isTaken" AND "Snapshot"."recordChangesJson" IS NOT NULL
+    AND EXISTS (SELECT 1 FROM (${words.texts("?")}) AS "wanted" WHERE "value" NOT IN (${words.names('change."countsJson"')}))
+  LIMIT 500`;
+
+export function createChangeStore({ prisma, words }: Database) {
+  const scopeOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
+    ...(clusterId === undefined ? {} : { clusterId }),
+    ...(datacenter === undefined ? {} : { datacenter }),
+    takenAt: { gte: since },
+  });
+  const compareAgain = (ids: string[], tx: Tx = prisma) =>
+    tx.snapshot.updateMany({ where: { id: { in: ids } }, data: { recordChangesJson: null } });
+
+  return {
+    find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...compared } }),
+    put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
+      tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
+    /** Whether this is the latest good snapshot that Snapkeep took there. */
+    isLatestTaken: async ({ id, clusterId, datacenter, takenAt }: Waiting, now: Date): Promise<boolean> =>
+      (await prisma.snapshot.count({
+        where: {
+          ...{ clusterId, datacenter, state: "verified", NOT: { mode: "file" } },
+          AND: [
+            { takenAt: { gte: takenAt, lte: now } },
+            { OR: [{ takenAt: { gt: takenAt } }, { id: { gt: id } }] },
+          ],
+        },
+      })) === 0,
+
+    /** The latest snapshots that need a comparison. */
+    async due(limit: number): Promise<Waiting[]> {
+      const found = await prisma.snapshot.findMany({
+        where: uncompared,
+        orderBy: newestFirst,
+        take: limit,
+        select: { id: true, clusterId: true, datacenter: true, takenAt: true },
+      });
+      return found.flatMap(({ clusterId, datacenter, ...rest }) =>
+        clusterId === null || datacenter === null ? [] : [{ ...rest, clusterId, datacenter }],
+      );
+    },
+    /** The previous good snapshot. */
+    before: ({ id, clusterId, datacenter, takenAt }: Waiting) =>
+      prisma.snapshot.findFirst({
+        where: { AND: [{ clusterId, datacenter, ...good }, behind("takenAt", { at: takenAt, id })] },
+        orderBy: newestFirst,
+        select: { id: true, takenAt: true },
+      }),
+    /** The next good snapshot has to be compared again, unless it was compared with this one. */
+    async compareNextAgain({ id, clusterId, datacenter, takenAt }: Waiting, tx: Tx): Promise<void> {
+      const next = await tx.snapshot.findFirst({
+        where: {
+          ...{ clusterId, datacenter, ...good, takenAt: { gte: takenAt } },
+          OR: [{ takenAt: { gt: takenAt } }, { id: { gt: id } }],
+        },
+        orderBy: [{ takenAt: "asc" }, { id: "asc" }],
+        select: { id: true, recordChangesJson: true },
+      });
+      if (next === null || next.recordChangesJson === null) return;
+      const change = await tx.snapshotChange.findUnique({
+        where: { id: next.id },
+        select: { beforeId: true },
+      });
+      if (change?.beforeId !== id) await compareAgain([next.id], tx);
+    },
+    /** Snapshots compared with a damaged one have to be compared again. */
+    async forgetDamaged(): Promise<void> {
+      for (;;) {
+        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(damagedSql);
+        if (found.length === 0) return;
+        await compareAgain(found.map(({ id }) => id));
+      }
+    },
+
+    /** Counts recent snapshots again if they lack one of these counts. */
+    async countAlso(clusterId: string, names: readonly string[], since: Date): Promise<void> {
+      for (;;) {
+        const params = [clusterId, since, JSON.stringify(names)];
+        const found = await prisma.$queryRawUnsafe<{ id: string }[]>(uncountedSql(words), ...params);
+        if (found.length === 0) return;
+        await compareAgain(found.map(({ id }) => id));
+      }
+    },
+
+    page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
+      prisma.snapshotChange.findMany({
+        where: { AND: [scopeOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
+        orderBy: newestFirst,
+        take: limit + 1,
+      }),
+    /** The datacenters that have good snapshots, by name. */
+    async datacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {
+      const found = await prisma.snapshot.groupBy({
+        by: ["datacenter", "clusterId"],
+        where: {
+          AND: [good, withinReach(reach), clusterId === undefined ? {} : { clusterId }],
+          NOT: { OR: [{ clusterId: null }, { datacenter: null }] },
+        },
+        orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
+        ...(limit === undefined ? {} : { take: limit }),
+      });
+      return found.flatMap(({ clusterId, datacenter }) =>
+        clusterId === null || datacenter === null ? [] : [{ clusterId, datacenter }],
+      );
+    },
+    /** The good ones of these snapshots. */
+    async goodAmong(ids: string[]): Promise<ReadonlySet<string>> {
+      const found = await prisma.snapshot.findMany({
+        where: { id: { in: ids }, ...good },
+        select: { id: true },
+      });
+      return new Set(found.map(({ id }) => id));
+    },
+    /** The good snapshots of a datacenter, newest first. */
+    goodOf: ({ clusterId, datacenter }: Datacenter, limit: number) =>
+      prisma.snapshot.findMany({
+        where: { clusterId, datacenter, ...good },
+        orderBy: newestFirst,
+        take: limit,
+        select: { id: true, takenAt: true, stateSha256: true },
+      }),
+    /** Removed keys of a datacenter with their times and folders, newest first. */
+    removals: (filter: ChangeFilter & Datacenter, limit: number) =>
+      prisma.snapshotChange.findMany({
+        where: { ...scopeOf(filter), removedFromJson: { not: "[]" } },
+        orderBy: newestFirst,
+        take: limit,
+        select: { beforeAt: true, removedFromJson: true },
+      }),
+    /** The counts of a datacenter, oldest first. */
+    counts: (filter: ChangeFilter & Datacenter) =>
+      prisma.snapshotChange.findMany({
+        where: { ...scopeOf(filter), beforeAt: { not: null } },
+        orderBy: [{ takenAt: "asc" }, { id: "asc" }],
+        select: { beforeAt: true, takenAt: true, kindsJson: true },
+      }),
+    /** The size of the latest archive up to a time, or of the first one if all are later. */
+    async sizeAt({ clusterId, datacenter }: Datacenter, at: Date) {
+      const where = { clusterId, datacenter, isTaken: true, archiveBytes: { not: null } };
+      const select = { takenAt: true, archiveBytes: true };
+      const found =
+        (await prisma.snapshotChange.findFirst({
+          where: { ...where, takenAt: { lte: at } },
+          orderBy: newestFirst,
+          select,
+        })) ?? (await prisma.snapshotChange.findFirst({ where, orderBy: { takenAt: "asc" }, select }));
+      return found && { atMs: found.takenAt.getTime(), bytes: Number(found.archiveBytes) };
+    },
+    waiting: (filter: ChangeFilter) =>
+      prisma.snapshot.count({ where: { AND: [scopeOf(filter), withinReach(filter.reach), uncompared] } }),
+
+    /** Deletes the changes of snapshots that no longer exist. */
+    removeBefore: (at: Date) =>
+      prisma.$executeRawUnsafe(
+        `DELETE FROM "SnapshotChange" WHERE "takenAt" < ? AND "id" NOT IN (SELECT "id" FROM "Snapshot")`,
+        at,
+      ),
+  };
+}

@@ -1,0 +1,59 @@
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { SuggestedFolders } from "./contract.ts";
+import { openIndexOf } from "./earlier-snapshots.ts";
+import { foldersBelow } from "./folders.ts";
+import { toPaths } from "./rows.ts";
+import { fewerLeast } from "./rule.ts";
+import type { ChangeStore } from "./store.ts";
+
+type Suggestion = SuggestedFolders["folders"][number];
+
+const datacentersMax = 20;
+const suggestionsMax = 6;
+/** A folder that lost keys this often in a week would raise false alerts. */
+const turnoversLeast = 3;
+
+/**
+ * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without an alert:
+ * Vault's leases hide its secrets in this way.
+ */
+export function createFolderSuggestions(deps: { store: ChangeStore; archives: ArchiveStore; clock: Clock }) {
+  const { store, archives, clock } = deps;
+
+  return async (clusterId: string, reach: Reach): Promise<SuggestedFolders> => {
+    const since = new Date(clock.nowMs() - 7 * dayMs);
+    const found = new Map<string, Suggestion>();
+    for (const datacenter of await store.datacenters(reach, datacentersMax, clusterId)) {
+      const filter = { ...datacenter, reach, since };
+      const [latest] = await store.goodOf(datacenter, 1);
+      const index = latest === undefined ? null : await openIndexOf(archives, latest);
+      if (index === null) continue;
+      const removals = (await store.removals(filter, 200)).map((row) => toPaths(row.removedFromJson));
+      const turnsOver = ({ folder }: Suggestion): boolean =>
+        removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
+        turnoversLeast;
+      for (const one of await hiddenIn(index))
+        if (!turnsOver(one) && !found.has(one.folder)) found.set(one.folder, one);
+    }
+    return { folders: [...found.values()].sort((a, b) => b.keys - a.keys).slice(0, suggestionsMax) };
+  };
+}
+
+/** The folders of the first two levels that lie beside one with most of the keys. */
+async function hiddenIn(index: ContentsIndex): Promise<Suggestion[]> {
+  const all = await index.kv.stats("");
+  const hasMost = ({ keys }: KvChild): boolean => keys > all.keys / 2;
+  const first = await foldersBelow(index, "");
+  const large = first.find(hasMost);
+  if (large === undefined) return [];
+  const second = await foldersBelow(index, large.path.text);
+  const larger = second.find(hasMost);
+  const hiddenBy = (larger ?? large).path.text;
+  return [...first, ...(larger === undefined ? [] : second)]
+    .filter((one) => !hasMost(one) && one.keys >= fewerLeast)
+    .map(({ path, keys }) => ({ folder: path.text, keys, hiddenBy }));
+}

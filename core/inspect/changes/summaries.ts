@@ -1,0 +1,173 @@
+import {
+  type ChangeSummary,
+  countRecords,
+  folderName,
+  summarizeChanges,
+} from "#core/engine/archive/changes/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Removals } from "./removals.ts";
+import { usualDays } from "./rule.ts";
+import type { ChangeStore, Waiting } from "./store.ts";
+import { toKindsJson } from "./stored-kinds.ts";
+
+const checkEveryMs = 15_000;
+/** A summary stays after its snapshot is deleted, like the retention history. */
+const keptMs = 400 * dayMs;
+/** After this many, search for the newest ones again, so that a new snapshot doesn't wait for all older ones. */
+const atOnce = 20;
+/** When to retry an unreadable index, because its archive folder may be available again. */
+const againMs = 3_600_000;
+const unknown: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
+
+export type SummariesDeps = {
+  db: Database;
+  store: ChangeStore;
+  contents: Pick<ContentsService, "openWhole">;
+  snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
+  clusters: Pick<ClusterService, "get" | "list">;
+  removals: Pick<Removals, "judge">;
+  /** Called for every new snapshot by Snapkeep after it was compared. */
+  onNew: (id: string) => Promise<void>;
+  /** How much can be read per day to create missing indexes. */
+  bytesPerDay: number;
+  clock: SeenClock;
+  log: Logger;
+};
+
+/** Compares every good snapshot with the previous one, wherever it came from, newest first and one at a time. */
+export function createSummaries(deps: SummariesDeps) {
+  const { db, store, contents, snapshots, clusters, removals, bytesPerDay, clock, log } = deps;
+  const stopping = new AbortController();
+  /** Snapshots whose index could not be had, and when to try again. */
+  const unreadable = new Map<string, number>();
+  /** The earliest time to create the next missing index. */
+  let nextMakingMs = 0;
+  let working: Promise<void> = Promise.resolve();
+  let isNews = true;
+
+  /** null: the index is missing, and it can't be created yet. */
+  async function open(id: string) {
+    const found = await contents.openWhole(id, null);
+    if (found !== null || bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return found;
+    const { awayAt, archiveBytes } = await snapshots.get(id);
+    // To fetch a whole archive for this would be too much.
+    if (awayAt !== null) return null;
+    // The unused allowance of the last hour can still be used.
+    const fromMs = Math.max(nextMakingMs, clock.monotonicMs() - againMs);
+    nextMakingMs = fromMs + ((archiveBytes ?? 0) / bytesPerDay) * dayMs;
+    return contents.openWhole(id, stopping.signal);
+  }
+
+  /** @returns false: an index isn't there. */
+  async function summarize(snapshot: Waiting): Promise<boolean> {
+    const earlier = await store.before(snapshot);
+    const after = await open(snapshot.id);
+    const before = earlier === null ? null : await open(earlier.id);
+    if (after === null) return false;
+    // After a restore of Snapkeep, the earlier index is gone. Its counts in the database are enough to judge.
+    const isCompared = before !== null || earlier === null;
+    const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
+    const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
+    const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
+    const counts = await countRecords(after, cluster?.watchedFolders);
+    const isTaken = mode !== "file" && state === "verified";
+    const isJudged = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
+    const isNew = isJudged && (await store.find(snapshot.id)) === null;
+    if (!isCompared && !isNew) return false;
+    const verdict = isJudged ? await removals.judge({ ...snapshot, counts }) : null;
+    const row = {
+      ...snapshot,
+      countsJson: JSON.stringify(counts),
+      archiveBytes,
+      isTaken,
+      beforeId: earlier?.id ?? null,
+      beforeAt: isCompared ? (earlier?.takenAt ?? null) : null,
+      kindsJson: toKindsJson(kinds),
+      mostlyInJson: JSON.stringify(mostlyIn),
+      removedFromJson: JSON.stringify(removedFrom),
+    };
+    const totals = { ...totalsOf(kinds), isFirst: before === null };
+    await db.transaction(async (tx) => {
+      await store.put(verdict === null ? row : { ...row, removalId: await verdict(tx) }, tx);
+      if (!isCompared) return;
+      await snapshots.setRecordChanges(snapshot.id, totals, tx);
+      await store.compareNextAgain(snapshot, tx);
+    });
+    if (isNew && isCompared) await deps.onNew(snapshot.id);
+    return isCompared;
+  }
+
+  /** Runs one comparison at a time, for all callers. */
+  function work(): Promise<void> {
+    working = working.catch(() => undefined).then(compareAll);
+    return working;
+  }
+
+  /** A newly watched folder is compared with its earlier contents. */
+  async function countWatched(): Promise<void> {
+    const since = new Date(clock.nowMs() - usualDays * dayMs);
+    for (const { id, watchedFolders } of await clusters.list())
+      if (watchedFolders.length > 0) await store.countAlso(id, watchedFolders.map(folderName), since);
+  }
+
+  async function compareAll(): Promise<void> {
+    await store.forgetDamaged();
+    await countWatched();
+    for (;;) {
+      const nowMs = clock.monotonicMs();
+      for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
+      const due = (await store.due(atOnce + unreadable.size)).filter(({ id }) => !unreadable.has(id));
+      if (due.length === 0 || stopping.signal.aborted) return;
+      for (const snapshot of due.slice(0, atOnce)) {
+        if (stopping.signal.aborted) return;
+        const isDone = await summarize(snapshot).catch((error: unknown) => {
+          log.info(
+            { err: error, snapshotId: snapshot.id },
+            "snapshot could not be compared with the one before it",
+          );
+          return false;
+        });
+        const againAtMs = clock.monotonicMs() + againMs;
+        if (!isDone) unreadable.set(snapshot.id, nextMakingMs > nowMs ? nextMakingMs : againAtMs);
+      }
+    }
+  }
+
+  async function runRound(): Promise<void> {
+    if (!isNews && unreadable.size === 0) return;
+    isNews = false;
+    await work();
+    await store.removeBefore(longAgo(clock, keptMs));
+  }
+
+  const rounds = createRounds(runRound, {
+    everyMs: checkEveryMs,
+    log,
+    failure: "snapshots could not be compared",
+  });
+  return {
+    /** Something about snapshots was written. */
+    onChange(): void {
+      isNews = true;
+    },
+    work,
+    start: () => rounds.start({ atOnce: true }),
+    stop(): Promise<void> {
+      stopping.abort();
+      return rounds.stop();
+    },
+  };
+}
+
+export const totalsOf = (kinds: ChangeSummary["kinds"]) => ({
+  added: kinds.reduce((sum, one) => sum + one.added, 0),
+  changed: kinds.reduce((sum, one) => sum + one.changed, 0),
+  removed: kinds.reduce((sum, one) => sum + one.removed, 0),
+});

@@ -1,0 +1,71 @@
+import { pageKeyBytesFull } from "#core/engine/archive/contents-index/index.ts";
+import type { RecordKind } from "#core/engine/archive/index.ts";
+import type { DifferenceLine, DifferenceSection } from "#core/engine/archive/thread/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+
+/** How many lines are searched per page, so that a rare match doesn't block other requests. */
+const lookedAtMax = 50_000;
+
+export type DifferenceQuery = {
+  readonly kind: RecordKind;
+  readonly matches: (line: DifferenceLine) => boolean;
+  readonly limit: number;
+  /** The start position in bytes within the section. Initially 0. */
+  readonly from: number;
+};
+export type FoundLine = { readonly line: DifferenceLine; readonly at: number };
+export type DifferencePage = {
+  readonly found: readonly FoundLine[];
+  /** The start of the next page, or null at the end. */
+  readonly next: number | null;
+  readonly ended: "end" | "limit" | "budget";
+};
+
+/** Reads the stored differences in their order, without loading all of them. */
+export function createDifferencesReader(
+  store: ArchiveStore,
+  id: string,
+  sections: readonly DifferenceSection[],
+) {
+  async function* linesOf(kind: RecordKind, from: number): AsyncGenerator<FoundLine & { next: number }> {
+    const section = sections.find((one) => one.kind === kind);
+    if (section === undefined || section.from + from >= section.to) return;
+    const source = await store.open(id, { start: section.from + from, end: section.to - 1 });
+    let at = from;
+    /** The pieces of a line without its end. They are joined once, because a line can have megabytes. */
+    let begun: Buffer[] = [];
+    for await (const piece of source as AsyncIterable<Buffer>) {
+      begun.push(piece);
+      if (!piece.includes(10)) continue;
+      let rest = Buffer.concat(begun);
+      for (let end = rest.indexOf(10); end >= 0; end = rest.indexOf(10)) {
+        const next = at + end + 1;
+        yield { line: JSON.parse(rest.toString("utf8", 0, end)) as DifferenceLine, at, next };
+        rest = rest.subarray(end + 1);
+        at = next;
+      }
+      begun = [rest];
+    }
+  }
+
+  return {
+    async page({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
+      const found: FoundLine[] = [];
+      let lookedAt = 0;
+      let nameBytes = 0;
+      for await (const { line, at, next } of linesOf(kind, from)) {
+        if (found.length === limit || nameBytes >= pageKeyBytesFull)
+          return { found, next: at, ended: "limit" };
+        if (matches(line)) {
+          found.push({ line, at });
+          nameBytes += line.id.length;
+        }
+        lookedAt += 1;
+        if (lookedAt === lookedAtMax) return { found, next, ended: "budget" };
+      }
+      return { found, next: null, ended: "end" };
+    },
+    lines: linesOf,
+    kinds: sections.map((section) => section.kind),
+  };
+}

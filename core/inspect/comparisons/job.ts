@@ -1,0 +1,103 @@
+import type { z } from "zod";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { startInput } from "./contract.ts";
+import type { Entry } from "./register.ts";
+import { runComparison } from "./run.ts";
+
+export type JobDeps = {
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  log: Logger;
+  /** Only for the temporary snapshots of live sides. */
+  live: RemovableStore;
+  /** For the differences. */
+  results: RemovableStore;
+};
+type Asked = { input: z.output<typeof startInput>; token: string | undefined };
+
+/** Gets both sides, taking a snapshot of a live one, and compares them. */
+export function createComparisonJob({ snapshots, clusters, log, live, results }: JobDeps) {
+  async function archiveOf(
+    { progress: entry, signal }: Job<Entry>,
+    side: "a" | "b",
+    { input, token }: Asked,
+  ): Promise<StoredArchive> {
+    const wanted = input[side];
+    if ("snapshotId" in wanted) return snapshots.stored(wanted.snapshotId);
+    entry.phase = "taking";
+    const id = `live-${entry.id.slice(2)}${side}`;
+    entry.liveIds.push(id);
+    const onBytes = () => undefined;
+    const taken = await snapshots.takeTemporary({ ...wanted, id, token, store: live, signal, onBytes });
+    const { report, takenAtMs } = taken;
+    entry[side] = {
+      ...entry[side],
+      takenAt: new Date(takenAtMs).toISOString(),
+      raftIndex: report.meta?.index ?? null,
+      archiveBytes: report.archiveBytes,
+      state: "verified",
+    };
+    return { id, store: live, stateSha256: report.digests.stateSha256 ?? "" };
+  }
+
+  /**
+   * The primary datacenter of the live side. null if both sides are snapshots: replicated changes then count like all
+   * others.
+   */
+  async function primaryOf({ a, b }: Asked["input"]): Promise<Primary | null> {
+    const side = "clusterId" in a ? a : b;
+    if (!("clusterId" in side)) return null;
+    const client = await clusters.client(side.clusterId);
+    return readPrimary(client, side.datacenter).catch((error: unknown) => {
+      log.warn({ err: error, datacenter: side.datacenter }, "the primary datacenter could not be read");
+      return null;
+    });
+  }
+
+  async function compare(job: Job<Entry>, asked: Asked): Promise<string> {
+    const { progress: entry, signal } = job;
+    const a = await archiveOf(job, "a", asked);
+    const b = await archiveOf(job, "b", asked);
+    entry.archives = [a, b];
+    entry.phase = "comparing";
+    entry.bytesTotal = (await a.store.stat(a.id))?.bytes ?? 0;
+    entry.bytesTotal += (await b.store.stat(b.id))?.bytes ?? 0;
+    const onBytes = (bytes: number) => {
+      entry.bytesDone += bytes;
+    };
+    const sides = [a, b] as const;
+    const primary = await primaryOf(asked.input);
+    const work = { id: entry.id, sides, primary, results, signal, onBytes };
+    const { summary, sections } = await runComparison(work);
+    entry.sections = sections;
+    entry.summary = summary;
+    const { added, changed, removed } = summary.total;
+    return `${added} added, ${changed} changed, ${removed} removed`;
+  }
+
+  /** @param subject null: the comparison has no audit entry of its own. */
+  return async function run(job: Job<Entry>, asked: Asked, subject: AuditSubject | null): Promise<void> {
+    const { id, progress: entry } = job;
+    const end = await compare(job, asked).then(
+      (text) => ({ outcome: "ok" as const, text }),
+      async (error: unknown) => {
+        log.warn({ comparisonId: id, err: error }, "a comparison failed");
+        if (isAppError(error) && error.code === "archive_invalid")
+          for (const side of [asked.input.a, asked.input.b])
+            if ("snapshotId" in side) await snapshots.recheckArchive(side.snapshotId);
+        return { outcome: "failed" as const, text: toAppError(error).userMessage };
+      },
+    );
+    entry.state = end.outcome === "ok" ? "ready" : "failed";
+    entry.failureText = end.outcome === "ok" ? null : end.text;
+    if (subject !== null) await job.end({ subject, ...end });
+    entry.phase = "done";
+  };
+}

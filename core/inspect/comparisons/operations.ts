@@ -1,0 +1,172 @@
+import { evaluate } from "#core/platform/access/contract.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
+import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { type Caller, ticketOwnerId } from "#core/kernel/operation.ts";
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import {
+  comparison,
+  comparisonRef,
+  differencesInput,
+  differencesPage,
+  exportTicket,
+  recordDifference,
+  recordDifferenceInput,
+  revealDifferenceInput,
+  startInput,
+  valueDifference,
+  valueDifferenceInput,
+} from "./contract.ts";
+import type { ComparisonService } from "./service.ts";
+
+export function createComparisonOperations(deps: {
+  comparisons: ComparisonService;
+  snapshots: SnapshotService;
+  tickets: TicketService;
+}) {
+  const { comparisons, snapshots, tickets } = deps;
+  const targetOf = (id: string) => {
+    const { a, b } = comparisons.get(id);
+    const label = `${nameOf(a)} and ${nameOf(b)}`;
+    const [first, second = null] = [a.snapshotId, b.snapshotId].filter((one) => one !== null);
+    return { kind: "comparison", id: first ?? null, label, snapshotId: second, scopes: [a, b].map(toScope) };
+  };
+  const scopeOf = (side: Side) =>
+    "snapshotId" in side ? snapshots.scopeOf(side.snapshotId) : Promise.resolve(toScope(side));
+  const seenWith = "snapshot.read" as const;
+  const reading = {
+    seenWith,
+    audit: "none" as const,
+    auditAction: "snapshot.compare",
+    permission: "snapshot.read" as const,
+  };
+
+  return {
+    "comparisons.start": operation({
+      api: ["POST /comparisons", "Compare two snapshots, or one with the live cluster", { status: 202 }],
+      uses: "comparison",
+      input: startInput,
+      output: comparisonRef,
+      permission: "snapshot.read",
+      audit: "long-act",
+      auditAction: "snapshot.compare",
+      seenWith,
+      target: async (_, input) => {
+        const [first, second = null] = [input.a, input.b].flatMap((side) =>
+          "snapshotId" in side ? [side.snapshotId] : [],
+        );
+        const label = `${wordsOf(input.a)} and ${wordsOf(input.b)}`;
+        const scopes = [await scopeOf(input.a), await scopeOf(input.b)];
+        return { kind: "snapshot", id: first ?? null, label, snapshotId: second, scopes };
+      },
+      run: async (context, input) => {
+        for (const side of [input.a, input.b])
+          if (!("snapshotId" in side)) mayTake(context.caller, toScope(side));
+        const { id, start } = await comparisons.prepare(input, context.caller.name);
+        context.afterCommit(() => start(context.subject));
+        return { id };
+      },
+    }),
+    "comparisons.get": operation({
+      api: ["GET /comparisons/{id}", "Get the progress and counts of a comparison"],
+      input: comparisonRef,
+      output: comparison,
+      ...reading,
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => comparisons.get(input.id),
+    }),
+    "comparisons.differences": operation({
+      api: ["GET /comparisons/{id}/differences", "List differences"],
+      uses: "contents",
+      input: differencesInput,
+      output: differencesPage,
+      ...reading,
+      target: (_, input) => targetOf(input.id),
+      run: (_, input) => comparisons.differences(input),
+    }),
+    "comparisons.value": operation({
+      api: ["GET /comparisons/{id}/value", "Get the value of a key in both snapshots", { alsoPost: true }],
+      uses: "contents",
+      input: valueDifferenceInput,
+      output: valueDifference,
+      ...reading,
+      permission: "snapshot.values",
+      audit: "read",
+      auditAction: "snapshot.values",
+      detail: (input) => `key ${keyLabel(input.keyId)}, in both`,
+      judge: ({ before, after }) => judgeValues(before, after),
+      target: (_, input) => targetOf(input.id),
+      run: (_, input) => comparisons.value(input.id, input.keyId),
+    }),
+    "comparisons.record": operation({
+      api: ["GET /comparisons/{id}/record", "Get a record in both snapshots", { alsoPost: true }],
+      uses: "contents",
+      input: recordDifferenceInput,
+      output: recordDifference,
+      ...reading,
+      target: (_, input) => targetOf(input.id),
+      run: (_, input) => comparisons.record(input.id, input.kind, input.identity),
+    }),
+    "comparisons.reveal": operation({
+      api: [
+        "POST /comparisons/{id}/value/reveal",
+        "Reveal a redacted value in both snapshots; requires a reason",
+      ],
+      uses: "contents",
+      input: revealDifferenceInput,
+      output: valueDifference,
+      permission: "secret.reveal",
+      audit: "act",
+      signIn: "recent",
+      auditAction: "secret.reveal",
+      seenWith,
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      detail: (input) => `key ${keyLabel(input.keyId)}, in both`,
+      run: (_, input) => comparisons.reveal(input.id, input.keyId),
+    }),
+    "comparisons.export": operation({
+      uses: "transfer",
+      input: comparisonRef,
+      output: exportTicket,
+      permission: "snapshot.read",
+      audit: "change",
+      auditAction: "snapshot.exportDifferences",
+      seenWith,
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        const userId = ticketOwnerId(context.caller);
+        const { correlationId } = context;
+        const issued = await tickets.issue(
+          { kind: "export", objectId: input.id, userId, correlationId },
+          context.tx,
+        );
+        return { url: `/stream/exports/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
+      },
+    }),
+  };
+}
+
+type Side = { snapshotId: string } | Datacenter;
+
+/** A live side takes a snapshot, which needs more than the permission to read. */
+function mayTake(caller: Caller, scope: Scope): void {
+  if (caller.kind === "system") return;
+  const verdict = evaluate(caller, "snapshot.take", [scope]);
+  if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+}
+
+function nameOf(side: { snapshotId: string | null; datacenter: string | null }): string {
+  return side.snapshotId === null
+    ? `${side.datacenter} (live)`
+    : snapshotLabel(side.datacenter, side.snapshotId);
+}
+
+const toScope = ({ clusterId, datacenter }: Scope): Scope => ({ clusterId, datacenter });
+
+function wordsOf(side: Side): string {
+  return "snapshotId" in side ? side.snapshotId : `${side.datacenter} (live)`;
+}

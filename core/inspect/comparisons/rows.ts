@@ -1,0 +1,71 @@
+import type { FieldDifference as EngineFieldDifference, TextDiff } from "#core/engine/archive/compare/index.ts";
+import { toShortName } from "#core/engine/archive/contents-index/index.ts";
+import { toPlainJson } from "#core/engine/archive/index.ts";
+import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import type { DifferenceLine, LineSide } from "#core/engine/archive/thread/index.ts";
+import { isElsewhere, namespaceWords } from "#core/inspect/contents/contract.ts";
+import type { DifferenceRow, DiffLine, FieldDifference } from "./contract.ts";
+
+export function toDifferenceRow(line: DifferenceLine): DifferenceRow {
+  const name = line.kind === "kv" ? toShortName(line.id) : null;
+  const [partition, namespace] = line.ns.split("/");
+  const ns = isElsewhere({ partition, namespace }) ? ` (${namespaceWords({ partition, namespace })})` : "";
+  return {
+    key: `${line.kind}:${name?.keyId ?? line.id}${ns}`,
+    kind: line.kind,
+    typeName: line.typeName,
+    label: `${name?.text ?? line.id}${ns}`,
+    name,
+    change: line.change,
+    churn: line.churn,
+    parts: [...line.parts],
+    closed: name === null ? null : credentialRule(name.text),
+    before: toSide(line.before),
+    after: toSide(line.after),
+    byConsul: line.byConsul ?? null,
+  };
+}
+
+function toSide(side: LineSide | null) {
+  return side === null ? null : { bytes: side.valueBytes ?? side.bytes, modifyIndex: side.modifyIndex };
+}
+
+export function toFieldDifference({ path, before, after, churn }: EngineFieldDifference): FieldDifference {
+  return {
+    path: path.reduce<string>((text, part) => text + toStep(part, text === ""), ""),
+    ...(before !== undefined && { before: toPlainJson(before) }),
+    ...(after !== undefined && { after: toPlainJson(after) }),
+    churn,
+  };
+}
+
+function toStep(part: string | number, isFirst: boolean): string {
+  if (typeof part === "number") return `[${part}]`;
+  return isFirst ? part : `.${part}`;
+}
+
+/** The hunks for the page, or a sentence that explains why there are none. */
+export function toTextHunks(diff: TextDiff): { hunks: { lines: DiffLine[] }[] } | { without: string } {
+  switch (diff.kind) {
+    case "too-large":
+      return { without: "The values are too large for a line-by-line diff." };
+    case "too-different":
+      return { without: "The values are too different for a line-by-line diff." };
+    case "lines":
+      if (diff.hunks.length === 0) return { without: "Only the formatting or the order of fields differs." };
+      return { hunks: diff.hunks.map(({ lines }) => ({ lines: lines.map(toLine) })) };
+    default:
+      return diff satisfies never;
+  }
+}
+
+type EngineLine = Extract<TextDiff, { kind: "lines" }>["hunks"][number]["lines"][number];
+
+function toLine({ kind, before, after, parts }: EngineLine): DiffLine {
+  return {
+    kind,
+    beforeLine: before,
+    afterLine: after,
+    parts: parts.map((part) => ({ text: part.text, marked: part.changed })),
+  };
+}

@@ -1,0 +1,163 @@
+import type { z } from "zod";
+import type { RecordKind } from "#core/engine/archive/index.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { createJobs } from "#core/platform/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { newComparisonId } from "#core/kernel/ids.ts";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { Comparison, DifferencesPage, differencesInput, startInput } from "./contract.ts";
+import { createDifferencesReader } from "./differences-file.ts";
+import { createComparisonJob, type JobDeps } from "./job.ts";
+import { toMatcher } from "./matcher.ts";
+import { createRegister, type Entry } from "./register.ts";
+import { toDifferenceRow } from "./rows.ts";
+import { liveSide, snapshotSide } from "./sides.ts";
+import { createValues } from "./values.ts";
+
+export type ComparisonDeps = JobDeps & {
+  db: Database;
+  audit: AuditService;
+  contents: ContentsService;
+  clock: Clock;
+};
+export type ComparisonService = ReturnType<typeof createComparisonService>;
+type StartRequest = z.output<typeof startInput>;
+
+/** Compares snapshots, and keeps the results while they are in use. */
+export function createComparisonService(deps: ComparisonDeps) {
+  const { snapshots, contents, clusters, clock, log, live, results } = deps;
+  const jobs = createJobs<Entry>({ ...deps, noun: "comparison" });
+  const register = createRegister(clock, async ({ id, liveIds }) => {
+    await results.remove(id);
+    for (const liveId of liveIds) {
+      contents.forget(liveId);
+      await live.remove(liveId);
+    }
+  });
+
+  const run = createComparisonJob(deps);
+  const values = createValues(contents);
+
+  function readyEntry(id: string): Entry & { archives: readonly [StoredArchive, StoredArchive] } {
+    const entry = register.get(id);
+    const { archives } = entry;
+    if (entry.state === "ready" && archives !== null) return { ...entry, archives };
+    const userMessage = entry.failureText ?? "The comparison is still running.";
+    throw new AppError({ code: "conflict", userMessage });
+  }
+
+  return {
+    /**
+     * Reuses a comparison of the same two snapshots. A live side is always read again.
+     * @param token replaces the cluster's token for a live side.
+     * @returns `start` resolves when the comparison has ended.
+     */
+    async prepare(
+      input: StartRequest,
+      byName: string,
+      token?: string,
+    ): Promise<{ id: string; start: (subject: AuditSubject | null) => Promise<void> }> {
+      const isLive = !("snapshotId" in input.a && "snapshotId" in input.b);
+      const known = isLive ? null : register.find(input);
+      if (known !== null) {
+        const { id } = known;
+        const end = { outcome: "ok" as const, text: "compared before" };
+        const start = async (subject: AuditSubject | null) => {
+          if (subject === null) return;
+          const onFailure = (error: unknown) =>
+            log.error({ err: error, comparisonId: id }, "its look has no outcome");
+          await jobs.settle({ subject, ...end }).catch(onFailure);
+        };
+        return { id, start };
+      }
+      const sideOf = (side: StartRequest["a"]) =>
+        "snapshotId" in side ? snapshotSide(snapshots, side.snapshotId) : liveSide(clusters, side, byName);
+      const [a, b] = [await sideOf(input.a), await sideOf(input.b)];
+      const entry = register.add({ id: newComparisonId(), input, a, b });
+      const start = (subject: AuditSubject | null) =>
+        jobs.start(entry.id, { progress: entry, run: (job) => run(job, { input, token }, subject) }).done;
+      return { id: entry.id, start };
+    },
+
+    get(id: string): Comparison {
+      const entry = register.get(id);
+      const { state, phase, failureText, a, b, summary } = entry;
+      return {
+        id,
+        state,
+        phase,
+        progress:
+          phase === "comparing" && entry.bytesTotal > 0
+            ? Math.min(1, entry.bytesDone / entry.bytesTotal)
+            : null,
+        failureText,
+        a,
+        b,
+        startedAt: new Date(entry.startedAtMs).toISOString(),
+        summary:
+          state !== "ready" || summary === null
+            ? null
+            : {
+                identical: summary.identical,
+                total: { ...summary.total },
+                kinds: summary.kinds.map(({ type: _, ...counts }) => ({ ...counts })),
+              },
+      };
+    },
+
+    /** Both archives, A first, for as long as the comparison is kept. */
+    archives: (id: string): readonly [StoredArchive, StoredArchive] => readyEntry(id).archives,
+
+    async differences(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
+      const entry = readyEntry(input.id);
+      const from = Number(input.cursor ?? 0);
+      if (!Number.isSafeInteger(from) || from < 0)
+        throw new AppError({
+          code: "invalid_input",
+          field: "cursor",
+          userMessage: "Invalid page.",
+        });
+      const page = await createDifferencesReader(results, entry.id, entry.sections).page({
+        kind: input.kind,
+        matches: toMatcher(input),
+        limit: input.limit,
+        from,
+      });
+      return {
+        rows: page.found.map(({ line }) => toDifferenceRow(line)),
+        nextCursor: page.next === null ? null : String(page.next),
+        ended: page.ended,
+      };
+    },
+
+    /** Every difference as a row, in order, churn left out; for an export. */
+    async *rows(id: string) {
+      const entry = readyEntry(id);
+      const reader = createDifferencesReader(results, entry.id, entry.sections);
+      for (const kind of reader.kinds) {
+        for await (const { line } of reader.lines(kind, 0)) if (!line.churn) yield toDifferenceRow(line);
+      }
+    },
+
+    value: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, false),
+    reveal: async (id: string, keyId: string) => values.ofKey(readyEntry(id).archives, keyId, true),
+    record: async (id: string, kind: RecordKind, identity: string) =>
+      values.ofRecord(readyEntry(id).archives, kind, identity),
+
+    /** Removes the files of an earlier process, whose comparisons ended with it. */
+    async sweep(): Promise<void> {
+      for (const store of [live, results]) {
+        for (const id of await store.list()) await store.remove(id);
+        await store.removePartials();
+      }
+    },
+
+    async stop(): Promise<void> {
+      await jobs.stop();
+      await register.stop();
+    },
+  };
+}

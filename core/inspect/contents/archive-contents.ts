@@ -1,0 +1,141 @@
+import {
+  type ContentsIndex,
+  ContentsIndexError,
+  type KvEntry,
+  openContentsIndex,
+  parseKeyId,
+  shortKey,
+} from "#core/engine/archive/contents-index/index.ts";
+import {
+  ArchiveFormatError,
+  decodeRecord,
+  isKvRecord,
+  type OtherRecord,
+  readStateRange,
+} from "#core/engine/archive/index.ts";
+import { readInThread } from "#core/engine/archive/thread/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+
+/** The maximum size of a record to show. No Consul writes larger ones. */
+const readBytesMax = 64 * 1024 * 1024;
+
+const making = new Map<string, Promise<void>>();
+
+/**
+ * Opens the index of an archive's contents. Creates it from the archive if it is missing, damaged or belongs to another
+ * archive.
+ * @param isOutdated create it again in any case
+ * @throws AppError `archive_invalid` if the archive no longer verifies, `not_found`, `storage_failed`.
+ */
+export async function openContents(
+  archive: StoredArchive,
+  fingerprintKey: string,
+  { signal, isOutdated = false }: { signal?: AbortSignal; isOutdated?: boolean } = {},
+): Promise<ContentsIndex> {
+  const find = () =>
+    openStored(archive).catch((error: unknown) => {
+      if (error instanceof ContentsIndexError) return null;
+      throw error;
+    });
+  const found = isOutdated ? null : await find();
+  if (found !== null) return found;
+  // Parallel calls for the same index share its creation. If the first caller was stopped, the next one takes over.
+  for (let other = making.get(archive.id); other !== undefined; other = making.get(archive.id)) {
+    await other.catch(() => undefined);
+    const shared = await find();
+    if (shared !== null) return shared;
+  }
+  const work = makeIndex(archive, fingerprintKey, signal).finally(() => making.delete(archive.id));
+  making.set(archive.id, work);
+  await work;
+  const made = await openStored(archive);
+  if (made === null) throw new Error("the index that was just made is not there");
+  return made;
+}
+
+/** The directory at the end usually fits into this, so that the file is read once instead of three times. */
+const endBytes = 32 * 1024;
+
+/** The stored index, or null if there is none. @throws ContentsIndexError */
+export async function openStored(
+  { id, store, stateSha256 }: StoredArchive,
+  cacheBytes = 8 * 1024 * 1024,
+): Promise<ContentsIndex | null> {
+  const facts = await store.stat(id, "contents");
+  if (facts === null) return null;
+  const readFile = (offset: number, length: number) =>
+    store.read(id, { start: offset, end: offset + length - 1 }, "contents");
+  const endAt = Math.max(0, facts.bytes - endBytes);
+  const end = readFile(endAt, facts.bytes - endAt);
+  const read = async (offset: number, length: number): Promise<Uint8Array> =>
+    offset < endAt ? readFile(offset, length) : (await end).subarray(offset - endAt, offset - endAt + length);
+  return await openContentsIndex({ bytes: facts.bytes, read }, { stateSha256, cacheBytes });
+}
+
+async function makeIndex(
+  { id, store }: StoredArchive,
+  fingerprintKey: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  const writer = await store.create(id, "contents");
+  try {
+    const { report, isIndexed, indexFault } = await readInThread(
+      { kind: "verify", index: { fingerprintKey } },
+      [() => store.open(id)],
+      { signal, onOutput: (bytes) => writer.write(bytes) },
+    );
+    if (!report.ok) throw damaged(report.findings[0]?.text);
+    if (!isIndexed) throw notIndexed(indexFault);
+    await writer.commit();
+  } catch (error) {
+    await writer.abort();
+    throw error;
+  }
+}
+
+/** Reads the value of a key out of the archive. Null for nil. */
+export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
+  const record = await readRecord(archive, entry);
+  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortKey(record.key))) {
+    throw damaged("the index names another key at this place");
+  }
+  return record.value;
+}
+
+/** Reads any record except keys from the archive, without redaction. */
+export async function readOther(
+  archive: StoredArchive,
+  range: { readonly offset: number; readonly bytes: number },
+): Promise<OtherRecord> {
+  const record = await readRecord(archive, range);
+  if (isKvRecord(record)) throw damaged("the index names a key at this place");
+  return record;
+}
+
+async function readRecord(
+  archive: StoredArchive,
+  range: { readonly offset: number; readonly bytes: number },
+) {
+  if (range.bytes > readBytesMax) {
+    throw new AppError({ code: "too_large", userMessage: "This record is too large to display." });
+  }
+  try {
+    return decodeRecord(await readStateRange(await archive.store.open(archive.id), range));
+  } catch (error) {
+    throw error instanceof ArchiveFormatError ? damaged(error.message) : error;
+  }
+}
+
+function damaged(text = "It does not verify."): AppError {
+  return new AppError({
+    code: "archive_invalid",
+    userMessage: `The stored archive has changed since it was verified: ${text}`,
+  });
+}
+
+const notIndexed = (fault: string | null): AppError =>
+  new AppError({
+    code: "too_large",
+    userMessage: `The contents can't be listed. ${fault} The archive is intact, and can be downloaded and restored.`,
+  });

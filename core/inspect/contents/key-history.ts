@@ -1,0 +1,116 @@
+import { findMissingKeys } from "#core/engine/archive/changes/index.ts";
+import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import type { HistoryStep, KeyHistory } from "./contract.ts";
+
+const stepsMax = 200;
+/** How many indexes are opened at once: enough to use the disk fully. */
+const openedAtOnce = 32;
+/** If a folder shrank longer ago, its keys don't count as missing. */
+const missingWithinMs = 30 * 24 * 3_600_000;
+/** How many snapshots before a change of the folder are compared with the latest one. */
+const comparedMax = 50;
+
+/** A snapshot to search, with a function that opens its index or returns null. */
+export type Looked = { id: string; takenAt: Date; open: () => Promise<ContentsIndex | null> };
+
+/** The data of a name in one snapshot. */
+type Held = {
+  snapshot: { snapshotId: string; takenAt: string };
+  /** One entry per partition and namespace of Enterprise. */
+  keys: readonly { modifyIndex: number; createIndex: number; valueBytes: number }[];
+  below: { keys: number; valueBytes: number };
+};
+
+/**
+ * Finds when a key or a folder was added, changed and removed, in all snapshots of a datacenter. Each index needs one
+ * or two of its blocks, so searching a thousand snapshots takes less than a second.
+ * @param snapshots oldest first.
+ */
+export async function historyOf(name: string, snapshots: readonly Looked[]): Promise<KeyHistory> {
+  const found: (Held | null)[] = [];
+  for (let at = 0; at < snapshots.length; at += openedAtOnce)
+    found.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map((one) => look(name, one)))));
+  const all = found.filter((one) => one !== null);
+  const isKey = !name.endsWith("/") && all.some(({ keys }) => keys.length > 0);
+  const measures = all.map(isKey ? measureKey : measureFolder);
+  const steps: HistoryStep[] = [];
+  for (const [at, { snapshot }] of all.entries()) {
+    const [before, now] = [measures[at - 1], measures[at]];
+    const change = changeOf(before, now);
+    if (change === null || now === undefined) continue;
+    const { keys, valueBytes, modifyIndex } = now;
+    steps.push({ ...snapshot, change, before: all[at - 1]?.snapshot ?? null, keys, valueBytes, modifyIndex });
+  }
+  const lastAt = measures.findLastIndex(({ keys }) => keys > 0);
+  const last = all[lastAt];
+  const isNewest = lastAt === all.length - 1;
+  const newestFirst = steps.reverse();
+  return {
+    kind: isKey ? "key" : "folder",
+    keyId: Buffer.from(name).toString("base64url"),
+    steps: newestFirst.slice(0, stepsMax),
+    last: last === undefined ? null : { ...last.snapshot, isNewest, keys: measures[lastAt]?.keys ?? 0 },
+    missing:
+      isKey || last === undefined || !isNewest ? null : await lossOf(name, newestFirst, snapshots, last),
+    snapshots: all.length,
+    unread: found.length - all.length,
+  };
+}
+
+/** A folder that still has keys may have lost others. */
+async function lossOf(
+  name: string,
+  steps: readonly HistoryStep[],
+  snapshots: readonly Looked[],
+  { snapshot: latest }: Held,
+): Promise<KeyHistory["missing"]> {
+  const openOf = (id: string) => snapshots.find((one) => one.id === id)?.open() ?? Promise.resolve(null);
+  const sinceMs = Date.parse(latest.takenAt) - missingWithinMs;
+  const earlier = steps
+    .flatMap(({ change, takenAt, before }) =>
+      change !== "added" && before !== null && Date.parse(takenAt) >= sinceMs ? [before] : [],
+    )
+    .slice(0, comparedMax)
+    .map((source) => ({
+      source,
+      places: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],
+      open: () => openOf(source.snapshotId),
+    }));
+  const index = earlier.length === 0 ? null : await openOf(latest.snapshotId);
+  if (index === null) return null;
+  const [loss] = (await findMissingKeys(index, earlier)).places;
+  return loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source };
+}
+
+async function look(name: string, { id, takenAt, open }: Looked): Promise<Held | null> {
+  const index = await open();
+  if (index === null) return null;
+  const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
+  return {
+    snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
+    keys,
+    below: await index.kv.stats(name),
+  };
+}
+
+type Measure = { keys: number; valueBytes: number; modifyIndex: number | null; isSame: string };
+
+const measureKey = ({ keys }: Held): Measure => ({
+  keys: keys.length,
+  valueBytes: keys.reduce((sum, { valueBytes }) => sum + valueBytes, 0),
+  modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
+  isSame: keys.map(({ createIndex, modifyIndex }) => `${createIndex} ${modifyIndex}`).join(),
+});
+const measureFolder = ({ below }: Held): Measure => ({
+  ...below,
+  modifyIndex: null,
+  isSame: `${below.keys} ${below.valueBytes}`,
+});
+
+function changeOf(before: Measure | undefined, now: Measure | undefined): HistoryStep["change"] | null {
+  if (now === undefined) return null;
+  if (before === undefined) return now.keys > 0 ? "first" : null;
+  if (before.keys === 0) return now.keys > 0 ? "added" : null;
+  if (now.keys === 0) return "removed";
+  return before.isSame === now.isSame ? null : "changed";
+}

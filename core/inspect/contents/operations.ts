@@ -1,0 +1,136 @@
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import {
+  childrenInput,
+  childrenPage,
+  contentsSummary,
+  historyInput,
+  type KeyValue,
+  keyHistory,
+  keyValue,
+  recordsInput,
+  recordsPage,
+  revealedRecord,
+  revealedValue,
+  revealRecordInput,
+  revealValueInput,
+  searchInput,
+  searchPage,
+  summaryInput,
+  valueInput,
+} from "./contract.ts";
+import { keyIdOf, keyLabel } from "./rows.ts";
+import type { ContentsService } from "./service.ts";
+
+/** An answer without a value is no reading. */
+export const judgeValues = (...values: (KeyValue | null)[]) =>
+  values.some((one) => one?.value.state === "open") ? { outcome: "ok" as const } : null;
+
+export function createContentsOperations(deps: { contents: ContentsService; snapshots: SnapshotService }) {
+  const { contents, snapshots } = deps;
+  const targetOf = (id: string) => snapshotTarget(snapshots, id);
+  const lookedInto = (_: ActContext, { id }: { id: string }) => targetOf(id);
+  const seenWith = "snapshot.read" as const;
+  const reading = { audit: "none" as const, auditAction: "snapshot.look", seenWith, target: lookedInto };
+  const revealing = {
+    seenWith,
+    permission: "secret.reveal" as const,
+    signIn: "recent" as const,
+    audit: "act" as const,
+    auditAction: "secret.reveal",
+  };
+
+  return {
+    "contents.summary": operation({
+      api: ["GET /snapshots/{id}/contents", "List record types with counts and sizes"],
+      uses: "contents",
+      input: summaryInput,
+      output: contentsSummary,
+      permission: "snapshot.read",
+      ...reading,
+      run: (_, input) => contents.summary(input.id),
+    }),
+    "contents.children": operation({
+      api: ["GET /snapshots/{id}/keys", "List keys and folders under a prefix", { alsoPost: true }],
+      uses: "contents",
+      input: childrenInput,
+      output: childrenPage,
+      permission: "snapshot.read",
+      ...reading,
+      run: (_, input) => contents.children(input),
+    }),
+    "contents.search": operation({
+      api: ["GET /snapshots/{id}/keys/search", "Search keys by prefix or pattern"],
+      uses: "contents",
+      input: searchInput,
+      output: searchPage,
+      permission: "snapshot.read",
+      ...reading,
+      run: (_, input) => contents.search(input),
+    }),
+    "contents.history": operation({
+      api: [
+        "GET /clusters/{clusterId}/datacenters/{datacenter}/keys/history",
+        "Get the history of a key or prefix across all snapshots",
+      ],
+      uses: "contents",
+      input: historyInput,
+      output: keyHistory,
+      permission: "snapshot.read",
+      ...reading,
+      target: (_, { clusterId, datacenter }) => ({
+        kind: "datacenter",
+        id: null,
+        label: datacenter,
+        scopes: [{ clusterId, datacenter }],
+      }),
+      run: (_, input) => contents.history(input),
+    }),
+    "contents.records": operation({
+      api: ["GET /snapshots/{id}/records", "List records of one type, with secrets redacted"],
+      uses: "contents",
+      input: recordsInput,
+      output: recordsPage,
+      permission: "snapshot.read",
+      ...reading,
+      run: (_, input) => contents.records(input),
+    }),
+    "contents.value": operation({
+      api: ["GET /snapshots/{id}/value", "Get the value of a key", { alsoPost: true }],
+      uses: "contents",
+      input: valueInput,
+      output: keyValue,
+      permission: "snapshot.values",
+      // A value can be a secret without looking like one, so reads are logged.
+      audit: "read",
+      auditAction: "snapshot.values",
+      seenWith,
+      target: lookedInto,
+      detail: (input) => `key ${keyLabel(keyIdOf(input))}`,
+      judge: judgeValues,
+      run: (_, input) => contents.value(input.id, keyIdOf(input)),
+    }),
+    "contents.revealValue": operation({
+      api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],
+      uses: "contents",
+      input: revealValueInput,
+      output: revealedValue,
+      ...revealing,
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      detail: (input) => `key ${keyLabel(keyIdOf(input))}`,
+      run: (_, input) => contents.revealValue(input.id, keyIdOf(input)),
+    }),
+    "contents.revealRecord": operation({
+      api: ["POST /snapshots/{id}/records/reveal", "Reveal the secrets of a record; requires a reason"],
+      uses: "contents",
+      input: revealRecordInput,
+      output: revealedRecord,
+      ...revealing,
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      detail: (input) => `${input.kind} ${input.identity.slice(0, 200)}`,
+      run: (_, input) => contents.revealRecord(input.id, input.kind, input.identity),
+    }),
+  };
+}

@@ -1,0 +1,120 @@
+import { describeValue } from "#core/engine/archive/compare/index.ts";
+import type { ContentsIndex, IndexedRecord, KvChild, KvEntry } from "#core/engine/archive/contents-index/index.ts";
+import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
+import { credentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
+import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import {
+  type ContentsSummary,
+  isElsewhere,
+  isOneOfSeveral,
+  type KeyChild,
+  type KeyEntry,
+  type KeyValue,
+  namespaceWords,
+  type RecordRow,
+  type RevealedValue,
+  shownValueBytesMax,
+} from "./contract.ts";
+
+export function toSummary(id: string, index: ContentsIndex): ContentsSummary {
+  const inspection = index.facts.inspection as unknown as Inspection;
+  return {
+    id,
+    lastIndex: index.facts.lastIndex,
+    stateBytes: inspection.stateBytes,
+    edition: inspection.edition,
+    consulVersions: [...inspection.serverVersions.names],
+    datacenters: [...inspection.datacenters.names],
+    clusterId: inspection.clusterId,
+    types: inspection.types.map(({ type, name, count, bytes }) => ({ type, name, count, bytes })),
+    kinds: index.kinds().map(({ kind, count, bytes }) => ({ kind, count, bytes })),
+    keys: inspection.kv.count,
+    valueBytes: inspection.kv.valueBytes,
+  };
+}
+
+export function toKeyEntry(entry: KvEntry): KeyEntry {
+  const { keyId, text, isUtf8, valueBytes, flags, lockIndex, session, createIndex, modifyIndex } = entry;
+  const { partition, namespace } = entry;
+  return {
+    keyId,
+    text,
+    isUtf8,
+    valueBytes,
+    flags: String(flags),
+    lockIndex,
+    session,
+    createIndex,
+    modifyIndex,
+    closed: credentialRule(text),
+    ...(isElsewhere(entry) || isOneOfSeveral(keyId) ? { partition, namespace } : {}),
+  };
+}
+
+export function toKeyChild(child: KvChild): KeyChild {
+  const { name, path, isFolder, keys, valueBytes, entry } = child;
+  return {
+    name,
+    path: { keyId: path.keyId, text: path.text, isUtf8: path.isUtf8 },
+    isFolder,
+    keys,
+    valueBytes,
+    entry: entry === undefined ? null : toKeyEntry(entry),
+  };
+}
+
+export function toRecordRow({ kind, identity, typeName, bytes, fields }: IndexedRecord): RecordRow {
+  return { kind, identity, typeName, bytes, fields: toPlainFields(fields), hasSecrets: holdsSecret(fields) };
+}
+
+/** A value for a page. It is redacted if its name requires that, unless it is revealed. */
+export function toKeyValue(
+  entry: KeyEntry,
+  value: Uint8Array | null,
+  fingerprintKey: string,
+  isRevealed = false,
+): KeyValue {
+  const bytes = value ?? new Uint8Array();
+  if (entry.closed === null || isRevealed) return { entry, value: { state: "open", ...toRevealed(value) } };
+  const fingerprint = createFingerprinter(fingerprintKey)(bytes);
+  return { entry, value: { state: "closed", rule: entry.closed, bytes: bytes.length, fingerprint } };
+}
+
+export function toRevealed(value: Uint8Array | null): RevealedValue {
+  const bytes = value ?? new Uint8Array();
+  const shown = bytes.subarray(0, shownValueBytesMax);
+  const isCut = shown.length < bytes.length;
+  return {
+    base64: Buffer.from(shown).toString("base64"),
+    isCut,
+    isNil: value === null,
+    form: describeValue(shown),
+  };
+}
+
+/** Which key is meant: by its text, or by the id of its bytes. */
+export function keyIdOf({ key, keyId }: { key?: string | undefined; keyId?: string | undefined }): string {
+  const id = key === undefined ? keyId : Buffer.from(key).toString("base64url");
+  if (id !== undefined) return id;
+  throw new AppError({
+    code: "invalid_input",
+    field: "key",
+    userMessage: "Specify the key with key or keyId.",
+  });
+}
+
+/** For the audit log. The operation itself rejects invalid IDs. */
+export function keyLabel(keyId: string): string {
+  const [id = "", ns] = keyId.split(".").map((part) => Buffer.from(part, "base64url").toString("utf8"));
+  const text = id.length > 200 ? `${id.slice(0, 200)}…` : id;
+  if (ns === undefined) return text;
+  const [partition, namespace] = ns.split("/");
+  return `${text} (${namespaceWords({ partition, namespace })})`;
+}
+
+function holdsSecret(value: unknown): boolean {
+  if (typeof value !== "object" || value === null || value instanceof Uint8Array) return false;
+  if (isRedactedValue(value)) return true;
+  return Object.values(value as RecordFields).some(holdsSecret);
+}

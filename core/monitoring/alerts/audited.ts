@@ -1,0 +1,30 @@
+import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
+import type { ChannelRecord } from "./store.ts";
+import { channelHost } from "./view.ts";
+
+/** The fields of a channel that the audit log shows. */
+export const auditFields = [
+  "name",
+  "kind",
+  "sendsTo",
+  "config",
+  "clusterId",
+  "datacenter",
+  "leastSeverity",
+  "onlyJson",
+  "repeatHours",
+  "enabled",
+];
+
+/** The log has more readers than the form. Any URL can contain a key, and some mail services use one as the username. */
+const alwaysSecret = ["url", "username"];
+
+/** A channel for the audit log. @param config null: the key of its settings is lost. */
+export function toAudited(record: ChannelRecord, config: ChannelConfig | null) {
+  if (config === null) return record;
+  const { kind, ...settings } = config;
+  const hidden = [...secretFields[kind], ...alwaysSecret];
+  const part = (isSecret: boolean) =>
+    Object.fromEntries(Object.entries(settings).filter(([name]) => hidden.includes(name) === isSecret));
+  return { ...record, sendsTo: channelHost(config), config: part(false), secrets: part(true) };
+}

@@ -1,0 +1,85 @@
+import { troubleOf } from "#core/platform/clusters/names.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { ConditionAction, Found, Known } from "./condition.ts";
+import type { DatacenterStatus, Ending } from "./system-status.ts";
+
+/** Longer than an election, which takes seconds. */
+export const patienceMs = 60_000;
+
+type Judge = (facts: DatacenterStatus, name: string, nowMs: number) => Found["said"] | null;
+
+/** For conditions that a datacenter has at most once. */
+export const inEach =
+  (judge: Judge) =>
+  ({ datacenters, nowMs }: Known): Found[] =>
+    datacenters.flatMap((facts) => {
+      const { clusterId, clusterName, datacenter } = facts;
+      const said = judge(facts, nameOf(facts), nowMs);
+      return said === null ? [] : [{ clusterId, clusterName, datacenter, said }];
+    });
+
+export const nameOf = ({ datacenter, clusterName }: { datacenter: string; clusterName: string }): string =>
+  `${datacenter} in ${clusterName}`;
+
+export const link = (label: string, href: string): ConditionAction => ({ kind: "link", label, href });
+
+export const importedText = (takenAt: string): string =>
+  `It only has imported or uploaded snapshots. The latest good one is from ${utc(takenAt)}.`;
+
+/** Describes a missing leader or an unreachable datacenter, and the consequence for its data. */
+export function troubled(which: "no_leader" | "unreachable"): Judge {
+  return (facts, name, nowMs) => {
+    const { state, since, problem, serversHealthy, serversTotal } = facts.health;
+    if (state === "unknown") return "as before";
+    if (state !== which) return null;
+    const isYoung = since !== null && nowMs - Date.parse(since) < patienceMs;
+    const servers = serversTotal === null ? "" : `${serversHealthy ?? 0} of ${serversTotal} servers respond.`;
+    const why = state === "no_leader" ? (isYoung ? "The servers may be electing one." : servers) : problem;
+    const loss =
+      facts.lastGood !== null
+        ? `Restoring now would lose all writes since ${utc(facts.lastGood.takenAt)}.`
+        : facts.importedAt === undefined
+          ? "There is no good snapshot to restore."
+          : importedText(facts.importedAt);
+    return {
+      severity: isYoung ? "notice" : "critical",
+      title: state === "no_leader" ? `${name} has no leader.` : `${name} is unreachable.`,
+      detail: `${sentence(why ?? "")} ${loss}`.trim(),
+      action: wayOut(facts),
+    };
+  };
+}
+
+/** The action that leads to the next good snapshot, or to the problem that prevents it. */
+export function wayOut({ health, lastAttempt }: DatacenterStatus): ConditionAction {
+  const trouble = troubleOf(health);
+  if (trouble === "unreachable") return link("Check cluster…", "/clusters");
+  if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
+  const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
+  return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };
+}
+
+const noticeDays = 30;
+const warningDays = 7;
+
+/** Certificates and tokens that expire soon or have expired. */
+export function endings(all: readonly Ending[], nowMs: number, what: string, detail: string): Found[] {
+  return all.flatMap(({ clusterId, clusterName, validUntil }): Found[] => {
+    if (validUntil === "never") return [];
+    if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
+    const leftMs = Date.parse(validUntil) - nowMs;
+    if (leftMs > noticeDays * dayMs) return [];
+    const said = {
+      severity: leftMs <= warningDays * dayMs ? "warning" : "notice",
+      title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${utc(validUntil)}.`,
+      detail,
+      action: link("Replace…", "/clusters"),
+    } as const;
+    return [{ clusterId, clusterName, said }];
+  });
+}
+
+export const utc = (at: string): string => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+export const toDestinations = link("Destinations", "/destinations");

@@ -1,0 +1,89 @@
+import type { ApprovalStore } from "#core/platform/approvals/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { Growth, Losses } from "#core/inspect/changes/index.ts";
+import type { Severity } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Destination } from "#core/backup/destinations/contract.ts";
+import type { DatabaseUse } from "#core/backup/destinations/names.ts";
+import type { DrillStore } from "#core/restore/drills/index.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { Permission } from "#core/kernel/permission.ts";
+import type { RestoreStore } from "#core/restore/full/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { SystemStatus } from "./system-status.ts";
+
+/** The data for the entries of `conditions.ts`. */
+export type Known = SystemStatus & {
+  nowMs: number;
+  /** Sources for data that only one entry needs. */
+  ask: {
+    approvals: Pick<ApprovalStore, "list">;
+    audit: { feeds: Pick<AuditService["feeds"], "failing"> };
+    clusters: Pick<ClusterService, "list">;
+    growth: Pick<Growth, "largestIn" | "of">;
+    drills: Pick<DrillStore, "newestEnded">;
+    losses: Pick<Losses, "all">;
+    oldDatabase: Pick<OldDatabase, "view">;
+    restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
+    /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */
+    backups: () => Promise<
+      readonly ({ id: string; name: string; ageMs: number | null } & Destination["backup"])[]
+    >;
+    /** Whether each destination gets the database. `fault`: why refused backups couldn't be deleted. */
+    databaseUses: () => Promise<
+      readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
+    >;
+    managed: Pick<Managed, "doubt">;
+    proxyFault: () => Promise<string | null>;
+    /** Whether the database was checked since the start. */
+    isChecked: () => boolean;
+  };
+};
+
+/** The action that fixes the problem. */
+export type ConditionAction =
+  /**
+   * `failedId`: a snapshot that just failed because there is no leader. Its page lists what the servers still respond.
+   */
+  | { kind: "take"; label: string; mode: "consistent" | "stale"; failedId: string | null }
+  | { kind: "link"; label: string; href: string };
+
+export type Said = {
+  severity: Severity;
+  /** A complete sentence: "dc1 in prod has no leader." */
+  title: string;
+  detail: string;
+  action: ConditionAction;
+};
+
+/**
+ * The location. Together with the condition's name, it identifies an incident in services like PagerDuty, so it must
+ * never change for the same problem.
+ */
+export type Where = {
+  clusterId?: string | null;
+  clusterName?: string;
+  datacenter?: string | null;
+  /** Distinguishes several problems in the same place. */
+  id?: string;
+  /** Instead of the usual key. */
+  key?: string;
+};
+
+/**
+ * `as before`: an open alert stays open, and no new one starts. The state is currently unknown, or another alert
+ * explains it.
+ */
+export type Found = Where & ({ said: Said } | { said: "as before" });
+
+export type ConditionKind = {
+  /** The name in a channel's settings. */
+  label: string;
+  /** The highest possible severity. Default: `warning`. Channels with a higher threshold never get it. */
+  worst?: Severity;
+  /** The permission to see it. Default: `snapshot.read`. */
+  seenWith?: Permission;
+  /** It affects all clusters, so the permission for any of them is enough. */
+  isShared?: true;
+  find: (known: Known) => readonly Found[] | Promise<readonly Found[]>;
+};

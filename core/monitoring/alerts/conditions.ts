@@ -1,0 +1,400 @@
+import { textForAll } from "#core/platform/approvals/index.ts";
+import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { objectiveWords } from "#core/kernel/time-words.ts";
+import { bytesText, countOf } from "#core/kernel/words.ts";
+import { staleText } from "#core/restore/new-servers/index.ts";
+import { openRepairsOf } from "#core/restore/full/index.ts";
+import { isMissing } from "#core/backup/snapshots/names.ts";
+import { auditFeedProblems } from "./audit-feed-problems.ts";
+import { backupProblems } from "./backup-problems.ts";
+import type { ConditionKind, Found } from "./condition.ts";
+import {
+  endings,
+  importedText,
+  inEach,
+  link,
+  nameOf,
+  patienceMs,
+  toDestinations,
+  troubled,
+  utc,
+  wayOut,
+} from "./condition-words.ts";
+import { copyProblems } from "./copy-problems.ts";
+import { exposures } from "./exposures.ts";
+import { findLosses } from "./loss-alerts.ts";
+import { changeHref, proofDaysMost } from "./names.ts";
+import { sizeProblems } from "./size-problems.ts";
+
+/** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
+const restoreDays = 7;
+
+/**
+ * All possible problems. The overview, the *Alerts* page, notifications, `/metrics` and the page of a restore show what
+ * these entries find. Never rename an entry: channels store the names, and keys contain them.
+ */
+export const conditions = {
+  "no-snapshot": {
+    label: "No good snapshot",
+    worst: "critical",
+    find: inEach((facts, name, nowMs) => {
+      const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = facts;
+      if (lastGood !== null) return null;
+      // A new cluster's first snapshot is probably about to be taken.
+      const isNew =
+        lastAttempt === null && nowMs - Date.parse(health.since ?? "") < objectiveMinutes * minuteMs;
+      const words =
+        importedAt === undefined
+          ? {
+              title: `${name} has no good snapshot.`,
+              detail: "Until there is one, a restore needs an uploaded or imported snapshot.",
+            }
+          : { title: `Snapkeep has taken no good snapshot of ${name}.`, detail: importedText(importedAt) };
+      return { severity: isNew ? "notice" : "critical", ...words, action: wayOut(facts) };
+    }),
+  },
+  overdue: {
+    label: "Overdue",
+    worst: "critical",
+    find: inEach((facts, name, nowMs) => {
+      const { lastGood, health, objectiveMinutes, removal } = facts;
+      const { overdueMs } = conditionOf(
+        { ...health, objectiveMinutes, removal },
+        lastGood?.takenAt ?? null,
+        nowMs,
+      );
+      if (overdueMs === null || lastGood === null) return null;
+      return {
+        severity: "critical",
+        title: `${name} has had no good snapshot since ${utc(lastGood.takenAt)}.`,
+        detail: `The objective is ${objectiveWords(objectiveMinutes)}.`,
+        action: wayOut(facts),
+      };
+    }),
+  },
+  failing: {
+    label: "Latest snapshot failed",
+    find: inEach(({ lastAttempt, health }, name, nowMs) => {
+      if (lastAttempt === null) return null;
+      const { id, state, takenAt, failureCode, failureText } = lastAttempt;
+      if (state !== "failed" && state !== "stale" && state !== "corrupt") return null;
+      // If Consul has no leader or doesn't respond, the alert for that replaces this one as soon as the problem is
+      // confirmed.
+      const isByConsul = state === "stale" || failureCode?.startsWith("consul_") === true;
+      const isYoung = nowMs - Date.parse(takenAt) < patienceMs;
+      if (isByConsul && (isYoung || troubleOf(health) !== null)) return "as before";
+      return {
+        severity: "warning",
+        title: isMissing(lastAttempt)
+          ? `The archive of the latest snapshot of ${name} is missing.`
+          : `The latest snapshot of ${name} ${state === "failed" ? "failed" : `is ${state}`}.`,
+        detail: failureText ?? (state === "stale" ? "Recent writes may be missing." : ""),
+        action: link("Open", `/snapshots/${id}`),
+      };
+    }),
+  },
+  "no-leader": { label: "No leader", worst: "critical", find: inEach(troubled("no_leader")) },
+  unreachable: {
+    label: "Unreachable",
+    worst: "critical",
+    find: async (known) => {
+      const { datacenters, own, nowMs, ask } = known;
+      const never = own.unreached.map(({ clusterId, clusterName, problem, since }): Found => {
+        const said = {
+          severity: nowMs - Date.parse(since) < patienceMs ? "notice" : "critical",
+          title: `Snapkeep has never connected to ${clusterName}.`,
+          detail: `${sentence(problem)} Check the address.`,
+          action: link("Check address…", "/clusters"),
+        } as const;
+        return { clusterId, clusterName, said };
+      });
+      const asked = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
+      const notYet = (await ask.clusters.list()).filter(({ id }) => !asked.has(id));
+      return [
+        ...inEach(troubled("unreachable"))(known),
+        ...never,
+        ...notYet.map(({ id }): Found => ({ clusterId: id, said: "as before" })),
+      ];
+    },
+  },
+  servers: {
+    label: "Unhealthy servers",
+    find: inEach(({ health }, name) => {
+      const { state, serversHealthy: healthy, serversTotal: total } = health;
+      if (state === "unknown") return "as before";
+      if (troubleOf(health) !== null || healthy === null || total === null || healthy >= total) return null;
+      const down = total - healthy;
+      return {
+        severity: down === 1 ? "notice" : "warning",
+        title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
+        detail: "Snapshots keep working as long as there is a leader.",
+        action: link("Check cluster…", "/clusters"),
+      };
+    }),
+  },
+  removal: {
+    label: "Records removed",
+    worst: "critical",
+    find: inEach(({ clusterId, datacenter, removal }, name) => {
+      if (removal === null) return null;
+      const { lost, after, before, lastFull } = removal;
+      const when = after === null ? `before ${utc(before)}` : `between ${utc(after)} and ${utc(before)}`;
+      const way =
+        lastFull === null
+          ? "No snapshot that has them is left."
+          : `The snapshot of ${utc(lastFull.takenAt)} is the last one that has them.`;
+      return {
+        severity: "critical",
+        title: `${name} has lost ${lost}.`,
+        detail: `They were removed ${when}. ${way} Retention keeps the snapshots from before until the records are back or you mark the removal as intended.`,
+        action: link("Open", datacenterHref({ clusterId, datacenter })),
+      };
+    }),
+  },
+  loss: { label: "Records missing", worst: "critical", find: findLosses },
+  size: { label: "Unusual size", find: sizeProblems },
+  clock: {
+    label: "Snapshot dated in the future",
+    worst: "notice",
+    find: inEach(
+      ({ ahead }, name) =>
+        ahead && {
+          severity: "notice",
+          title: `A snapshot of ${name} has a timestamp in the future: ${utc(ahead.takenAt)}.`,
+          detail:
+            "The Snapkeep host's clock was wrong when it was taken. It doesn't count as the latest snapshot.",
+          action: link("Open", `/snapshots/${ahead.id}`),
+        },
+    ),
+  },
+  drill: {
+    label: "Restore drill failed",
+    find: async ({ datacenters, ask }) => {
+      const all = datacenters.map(async ({ clusterId, clusterName, datacenter }): Promise<Found[]> => {
+        const last = await ask.drills.newestEnded({ clusterId, datacenter });
+        if (last === null || last.state === "passed") return [];
+        const name = nameOf({ clusterName, datacenter });
+        const said = {
+          severity: "warning",
+          title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : "failed"}.`,
+          // Only the drill's page shows Consul's own words.
+          detail: "Its page says why.",
+          action: link("Open", `/drills/${last.id}`),
+        } as const;
+        return [{ clusterId, clusterName, datacenter, said }];
+      });
+      return (await Promise.all(all)).flat();
+    },
+  },
+  proof: {
+    label: "Restore drill overdue",
+    find: inEach(({ lastProven }, name, nowMs) => {
+      if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) return null;
+      return {
+        severity: "warning",
+        title: `No restore or drill of ${name} has succeeded since ${utc(lastProven.at)}.`,
+        detail: `Run a drill of the latest snapshot at least every ${proofDaysMost} days.`,
+        action: link("Restore drills", "/drills"),
+      };
+    }),
+  },
+  restore: {
+    label: "Unknown outcome of a restore",
+    worst: "critical",
+    seenWith: "restore.read",
+    find: async ({ ask, nowMs }) =>
+      (await ask.restores.unsettled(new Date(nowMs - restoreDays * dayMs))).map(
+        ({ id, clusterId, clusterName, datacenter, state, returnOf }): Found => {
+          const what = `a ${returnOf === null ? "restore" : "rollback"} of ${nameOf({ clusterName, datacenter })}`;
+          const words =
+            state === "interrupted"
+              ? {
+                  title: `${what[0]?.toUpperCase()}${what.slice(1)} was interrupted.`,
+                  detail: "Snapkeep is checking what data the datacenter has now.",
+                }
+              : { title: `The outcome of ${what} is unknown.`, detail: "Its data may have been replaced." };
+          const said = { severity: "critical", ...words, action: link("View", `/restores/${id}`) } as const;
+          return { id, clusterId, clusterName, datacenter, said };
+        },
+      ),
+  },
+  repairs: {
+    label: "Restore needs a repair",
+    worst: "critical",
+    seenWith: "restore.read",
+    find: async ({ ask }) =>
+      (await ask.restores.withOpenRepairs()).map((row): Found => {
+        const { id, clusterId, clusterName, datacenter } = row;
+        const { staleNodes = 0, unsyncedNodes = 0 } = openRepairsOf(row) ?? {};
+        const name = nameOf({ clusterName, datacenter });
+        const words =
+          staleNodes + unsyncedNodes > 0
+            ? {
+                title: `${staleText(staleNodes + unsyncedNodes)} in the catalog of ${name}.`,
+                detail: "Since the restore, lookups can return hosts that no longer exist.",
+              }
+            : {
+                title: `Snapshots of ${name} fail since its restore.`,
+                detail: "Consul rejects the cluster's saved ACL token, because it isn't in the snapshot.",
+              };
+        const action = link(staleNodes > 0 ? "Repair nodes…" : "View", `/restores/${id}`);
+        return { id, clusterId, clusterName, datacenter, said: { severity: "critical", ...words, action } };
+      }),
+  },
+  approval: {
+    label: "Waiting for approval",
+    worst: "notice",
+    find: async ({ ask, nowMs }) => {
+      const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
+      const changes = await ask.approvals.list(new Date(nowMs - restoreDays * dayMs));
+      return [
+        ...(await ask.restores.waiting()).map(({ id, clusterId, clusterName, datacenter, byName }): Found => {
+          const said = {
+            severity: "notice",
+            title: `A restore of ${nameOf({ clusterName, datacenter })} is waiting for approval.`,
+            detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
+            action: link("View", `/restores/${id}`),
+          } as const;
+          return { id, clusterId, clusterName, datacenter, said };
+        }),
+        ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): Found => {
+          const said = {
+            severity: "notice",
+            title: "A change is waiting for approval.",
+            detail: `Requested by ${byName}: ${sentence(textForAll(asked))}`,
+            action: link("View", changeHref(id)),
+          } as const;
+          return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, said };
+        }),
+      ];
+    },
+  },
+  copies: { label: "Missing or damaged copies", find: copyProblems },
+  locks: {
+    label: "Object Lock of copies expiring",
+    find: inEach(({ unlocked: { count, text } }, name) => {
+      if (count === 0) return null;
+      const whose = count === 1 ? "The Object Lock of a copy" : `The Object Locks of ${count} copies`;
+      return {
+        severity: "warning",
+        title: `${whose} of ${name} can't be extended.`,
+        detail: text ?? "",
+        action: toDestinations,
+      };
+    }),
+  },
+  store: {
+    label: "Archive disk space",
+    worst: "critical",
+    isShared: true,
+    find: ({ own: { store } }) => {
+      const diskSpace = store.freeBytes === null ? "" : `${bytesText(store.freeBytes)} left.`;
+      const words = {
+        ok: null,
+        low: ["warning", "The archive disk is almost full.", diskSpace, "Free up space…"],
+        full: [
+          "critical",
+          "The archive disk is full.",
+          `${diskSpace} The next snapshot won't fit.`,
+          "Free up space…",
+        ],
+        missing: [
+          "critical",
+          "The archive folder is missing.",
+          "Snapshots can't be taken or restored until it is back. Snapkeep then resumes automatically.",
+          "Snapshots",
+        ],
+      } as const;
+      const found = words[store.state];
+      if (found === null) return [];
+      const [severity, title, detail, label] = found;
+      return [{ said: { severity, title, detail, action: link(label, "/snapshots") } }];
+    },
+  },
+  records: {
+    label: "Snapkeep database",
+    worst: "critical",
+    isShared: true,
+    find: async ({ own: { recordsFault, unlisted }, ask }) => {
+      const found: Found[] = recordsFault === null && !ask.isChecked() ? [{ said: "as before" }] : [];
+      if (recordsFault !== null) {
+        const title = "Snapkeep's database is damaged.";
+        const action = link("Download archives…", "/snapshots");
+        found.push({ said: { severity: "critical", title, detail: recordsFault, action } });
+      }
+      const old = await ask.oldDatabase.view();
+      if (old !== null) {
+        const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} kept from retention.`;
+        const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
+        const action = link("Release…", "/schedules");
+        found.push({ key: "old", said: { severity: "warning", title, detail, action } });
+      }
+      if (unlisted === 0) return found;
+      if (unlisted === null) return [...found, { key: "unlisted", said: "as before" }];
+      const said = {
+        severity: "warning",
+        title: `${unlisted === 1 ? "1 archive is" : `${unlisted} archives are`} not in the history.`,
+        detail:
+          "Snapkeep's database is older than they are. Run `snapkeep import` on the archive folder to add them.",
+        action: link("Snapshots", "/snapshots"),
+      } as const;
+      return [...found, { key: "unlisted", said }];
+    },
+  },
+  backup: {
+    label: "Backup of Snapkeep's database",
+    isShared: true,
+    find: backupProblems,
+  },
+  "audit-feed": {
+    label: "Audit entries not sent",
+    seenWith: "audit.read",
+    find: auditFeedProblems,
+  },
+  exposure: { label: "Readable data in a destination", seenWith: "destination.manage", find: exposures },
+  certificate: {
+    label: "CA certificate expiring",
+    find: ({ own, nowMs }) =>
+      endings(
+        own.certificates,
+        nowMs,
+        "CA certificate",
+        "Snapkeep can't connect to Consul over TLS without a valid CA certificate.",
+      ),
+  },
+  token: {
+    label: "ACL token expiring",
+    find: ({ own, nowMs }) =>
+      endings(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
+  },
+  settings: {
+    label: "Settings file",
+    seenWith: "cluster.manage",
+    find: ({ ask }) => {
+      const doubt = ask.managed.doubt();
+      const said = {
+        severity: "warning",
+        title: "A part of the settings file has no effect.",
+        detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
+        action: link("Schedules", "/schedules"),
+      } as const;
+      return doubt === null ? [] : [{ said }];
+    },
+  },
+  proxy: {
+    label: "Untrusted proxy",
+    worst: "notice",
+    seenWith: "access.manage",
+    find: async ({ ask }) => {
+      const detail = await ask.proxyFault();
+      const said = {
+        severity: "notice",
+        title: "No proxy is trusted.",
+        action: link("Users…", "/access"),
+      } as const;
+      return detail === null ? [] : [{ said: { ...said, detail } }];
+    },
+  },
+} as const satisfies Record<string, ConditionKind>;

@@ -1,0 +1,158 @@
+import { z } from "zod";
+import { channelConfig, channelKinds } from "#core/monitoring/channels/contract.ts";
+import { severities } from "#core/monitoring/channels/names.ts";
+import { conditionNames } from "./find-conditions.ts";
+import { silenceOfAlert } from "./silence-contract.ts";
+
+export type { ConditionName } from "./find-conditions.ts";
+export * from "./names.ts";
+export type { SilenceList, SilenceView } from "./silence-contract.ts";
+
+const deliveryStates = ["waiting", "sent", "failed"] as const;
+
+/** How to fix it: take a snapshot of the datacenter, or open a page. */
+const action = z.discriminatedUnion("kind", [
+  z.object({
+    kind: z.literal("take"),
+    label: z.string(),
+    mode: z.enum(["consistent", "stale"]),
+    /** The snapshot that just failed for want of a leader. */
+    failedId: z.string().nullable(),
+  }),
+  z.object({ kind: z.literal("link"), label: z.string(), href: z.string() }),
+]);
+const alert = z.object({
+  id: z.string(),
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  condition: z.enum(conditionNames),
+  severity: z.enum(severities),
+  title: z.string(),
+  detail: z.string(),
+  /** null after the alert has ended. */
+  action: action.nullable(),
+  since: z.string(),
+  endedAt: z.string().nullable(),
+  /** The last notifications about an open alert, and their state. Only for users who manage channels. */
+  told: z.array(z.object({ channelName: z.string(), at: z.string(), state: z.enum(deliveryStates) })),
+  /** While it is set, channels get neither the alert nor reminders. */
+  silence: silenceOfAlert.nullable(),
+});
+
+/** Whether each datacenter could be restored now, and all alerts. */
+export const alertList = z.object({
+  datacenters: z.array(
+    z.object({
+      clusterId: z.string(),
+      clusterName: z.string(),
+      datacenter: z.string(),
+      /** recoverable: a leader responds, and the latest good snapshot meets the objective. */
+      condition: z.enum(["recoverable", "unknown", "overdue", "none", "removal", "no_leader", "unreachable"]),
+      lastGoodAt: z.string().nullable(),
+      ageSeconds: z.number().nullable(),
+      objectiveSeconds: z.number(),
+    }),
+  ),
+  /** Open alerts first, sorted by severity, then ended ones. */
+  alarms: z.array(alert),
+});
+export type AlertList = z.infer<typeof alertList>;
+export type AlertView = AlertList["alarms"][number];
+
+const scope = {
+  /** null: every cluster, and Snapkeep itself. */
+  clusterId: z.string().min(1).max(60).nullable().default(null),
+  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+};
+
+export const saveChannelInput = z.object({
+  /** If unset, creates a channel. */
+  id: z.string().max(60).optional(),
+  name: z.string().trim().min(1, "Enter a name").max(60, "At most 60 characters"),
+  ...scope,
+  leastSeverity: z.enum(severities).default("warning"),
+  /** Only these alerts. Empty: all. */
+  only: z.array(z.enum(conditionNames)).max(1_000).default([]),
+  repeatHours: z.number().int().min(0).max(720).default(24),
+  enabled: z.boolean().default(true),
+  /** Write-only. If unset, a saved channel keeps its settings. */
+  config: channelConfig.optional(),
+});
+export type SaveChannelInput = z.input<typeof saveChannelInput>;
+/** The unsaved channel of a form. */
+export const tryChannelInput = z.object({
+  name: z.string().trim().max(60).default(""),
+  ...scope,
+  config: channelConfig,
+});
+export type TryChannelInput = z.input<typeof tryChannelInput>;
+
+export const channel = z.object({
+  id: z.string(),
+  name: z.string(),
+  kind: z.enum(channelKinds),
+  /** The host name of its destination, without secrets. */
+  host: z.string(),
+  /** Its other settings by name, without secrets. */
+  settings: z.record(z.string(), z.string()),
+  /** The names of the secrets that are set. */
+  secrets: z.array(z.string()),
+  clusterId: z.string().nullable(),
+  datacenter: z.string().nullable(),
+  leastSeverity: z.enum(severities),
+  only: z.array(z.enum(conditionNames)),
+  repeatHours: z.number(),
+  enabled: z.boolean(),
+  /** Set if the channel is managed in the settings file and can't be changed here. */
+  fixed: z.string().nullable(),
+  byName: z.string(),
+  updatedAt: z.string(),
+  /** The result of the latest message or ping. */
+  last: z.object({ at: z.string(), state: z.enum(deliveryStates), text: z.string().nullable() }).nullable(),
+});
+export type ChannelView = z.infer<typeof channel>;
+export const channelList = z.object({
+  channels: z.array(channel),
+  /** All conditions that a channel can report. */
+  conditions: z.array(
+    z.object({
+      name: z.enum(conditionNames),
+      label: z.string(),
+      /** The highest possible severity. */
+      severity: z.enum(severities),
+      /** The latest alert and its location. `datacenter` null: Snapkeep itself or a whole cluster. */
+      last: z
+        .object({
+          since: z.string(),
+          endedAt: z.string().nullable(),
+          clusterName: z.string(),
+          datacenter: z.string().nullable(),
+        })
+        .nullable(),
+    }),
+  ),
+});
+export type ChannelList = z.infer<typeof channelList>;
+export const channelRef = z.object({ id: z.string().min(1).max(60) });
+
+export const delivery = z.object({
+  id: z.string(),
+  channelId: z.string(),
+  channelName: z.string(),
+  kind: z.enum(["raised", "repeated", "resolved", "test", "snapshot"]),
+  /** Its first line. */
+  title: z.string(),
+  state: z.enum(deliveryStates),
+  attempts: z.number(),
+  at: z.string(),
+  finishedAt: z.string().nullable(),
+  text: z.string().nullable(),
+});
+export const deliveryPage = z.object({ rows: z.array(delivery), nextCursor: z.string().nullable() });
+export type DeliveryPage = z.infer<typeof deliveryPage>;
+export const deliveryListInput = z.object({
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});
+export type DeliveryListInput = z.input<typeof deliveryListInput>;

@@ -1,0 +1,186 @@
+import { setTimeout as after } from "node:timers/promises";
+import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
+import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { type Clock, hasCome } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { fullText, toAppError } from "#core/kernel/errors.ts";
+import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
+import type { ChannelRecord, DeliveryRecord, AlertStore } from "./store.ts";
+
+/** One day in total. After that, users must read the alerts on the page. */
+const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
+/** Proxies in front of Snapkeep time out after a minute, but a mail server can need ten. */
+const testWaitMs = 30_000;
+
+export type Deliveries = ReturnType<typeof createDeliveries>;
+
+export const configContext = encryptedColumns.Channel.sealedConfig;
+
+/** null: the settings were encrypted with a lost key. */
+export function knownChannelConfig(
+  box: SecretBox,
+  { id, sealedConfig }: ChannelRecord,
+): ChannelConfig | null {
+  const text = openIfFits(box, sealedConfig, configContext(id));
+  return text === null ? null : (JSON.parse(text) as ChannelConfig);
+}
+
+/** Sends saved messages, and retries for one day. */
+export function createDeliveries(deps: {
+  store: AlertStore;
+  box: SecretBox;
+  targets: TargetPolicy;
+  isRehearsal: boolean;
+  clock: Clock;
+  log: Logger;
+}) {
+  const { store, box, targets, clock, log } = deps;
+  const lanes = createKeyedQueue();
+  const stopping = new AbortController();
+  const now = () => new Date(clock.nowMs());
+
+  const configOf = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
+    channelConfig.parse(JSON.parse(box.decrypt(sealedConfig, configContext(id))));
+
+  async function sendOne(delivery: DeliveryRecord): Promise<void> {
+    if (deps.isRehearsal) return finish(delivery, "failed", { text: notInRehearsal("messages").userMessage });
+    const channel = await store.findChannel(delivery.channelId);
+    if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
+      const text = channel === null ? "The channel was removed." : "The channel was disabled.";
+      return finish(delivery, "failed", { text });
+    }
+    const message = readMessage(delivery);
+    const arrived: AlertText[] = [];
+    // Saved before the attempt, because after a crash the outcome would be unknown.
+    await store.updateDelivery(delivery.id, {
+      messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
+    });
+    try {
+      const text = await send(configOf(channel), message, targets, {
+        arrived: (alert) => arrived.push(alert),
+        signal: stopping.signal,
+      });
+      await finish(delivery, "sent", { text, attempts: delivery.attempts + 1 });
+    } catch (error) {
+      // An attempt that ends with the process is repeated by the next one.
+      if (!stopping.signal.aborted) await tryLater(delivery, { channel, message, arrived, error });
+    }
+  }
+
+  async function tryLater(
+    delivery: DeliveryRecord,
+    tried: { channel: ChannelRecord; message: StoredMessage; arrived: AlertText[]; error: unknown },
+  ): Promise<void> {
+    const { channel, message, arrived } = tried;
+    const fault = toAppError(tried.error);
+    // Only administrators read deliveries.
+    const text = fullText(fault);
+    log.warn({ channel: channel.name, reason: text }, "notification could not be delivered");
+    const left: StoredMessage = {
+      ...message,
+      alarms: message.alarms.filter((alert) => !arrived.includes(alert)),
+      arrived: [...(message.arrived ?? []), ...arrived],
+      mayHaveArrived: message.mayHaveArrived === true || fault.code === "outcome_unknown",
+    };
+    const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
+    // A test is answered at once, and not tomorrow.
+    const waitMs = delivery.kind === "test" ? undefined : waitsMs[delivery.attempts];
+    if (waitMs === undefined) await finish(delivery, "failed", outcome);
+    else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
+  }
+
+  const finish = async (
+    { id }: Pick<DeliveryRecord, "id">,
+    state: "sent" | "failed",
+    outcome: { text: string | null; attempts?: number; messageJson?: string },
+    tx?: Tx,
+  ): Promise<void> =>
+    void (await store.updateDelivery(id, { ...outcome, state, finishedAt: now(), nextTryAt: null }, tx));
+
+  /** Withdraws messages that are no longer needed. */
+  const settle = (channelId: string): Promise<void> =>
+    store.transaction(async (tx) => {
+      const waiting = await store.waiting(channelId, tx);
+      const ended = waiting
+        .filter(({ kind }) => kind === "resolved")
+        .flatMap((row) => readMessage(row).alarms);
+      if (ended.length === 0) return;
+      const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
+      for (const { id, message } of settleEnded(await store.deliveriesSince(channelId, since, tx))) {
+        if (message.alarms.length > 0)
+          await store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
+        else if (message.kind === "resolved") await store.removeDelivery(id, tx);
+        else {
+          const why = waiting.find((row) => row.id === id)?.text ?? "";
+          const text = `The alert was resolved before it could be sent. ${why}`.trim();
+          const isKnown = (message.arrived ?? []).length > 0;
+          await finish({ id }, isKnown ? "sent" : "failed", { text: isKnown ? null : text }, tx);
+        }
+      }
+    });
+
+  /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
+  async function sendAll(channelId: string): Promise<void> {
+    while (!stopping.signal.aborted) {
+      await settle(channelId);
+      const next = (await store.waiting(channelId)).find(
+        ({ id, nextTryAt }) => !lanes.isBusy(id) && hasCome(nextTryAt, now(), Math.max(...waitsMs)),
+      );
+      if (next === undefined) return;
+      await sendOne(next);
+    }
+  }
+
+  const begin = (key: string, work: () => Promise<void>): Promise<void> =>
+    lanes.begin(key, () =>
+      work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
+    );
+
+  const write = ({ id, name }: ChannelRecord, message: Message, at: Date, tx?: Tx) =>
+    store.createDelivery(
+      {
+        id: message.id,
+        channelId: id,
+        channelName: name,
+        kind: message.kind,
+        messageJson: JSON.stringify(message),
+        state: "waiting",
+        at,
+      },
+      tx,
+    );
+
+  return {
+    configOf,
+    write,
+
+    /** Starts sending all messages that are due, independently for each channel. */
+    async send(): Promise<void> {
+      const channels = new Set((await store.waiting()).map(({ channelId }) => channelId));
+      for (const id of channels) void begin(id, () => sendAll(id));
+    },
+
+    /**
+     * Sends a message immediately, whatever else is waiting for the channel.
+     * @returns the result. If there is no response yet, sending continues.
+     */
+    async sendNow(channel: ChannelRecord, message: Message): Promise<DeliveryRecord | null> {
+      const sending = begin(message.id, async () => sendOne(await write(channel, message, now())));
+      await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
+      return store.findDelivery(message.id);
+    },
+
+    idle: lanes.idle,
+    async stop(): Promise<void> {
+      stopping.abort();
+      await lanes.idle();
+    },
+  };
+}

@@ -1,0 +1,71 @@
+import type { AlertText, Message } from "#core/monitoring/channels/index.ts";
+import type { DeliveryRecord } from "./store.ts";
+
+/** A stored message, with the state of its delivery. */
+export type StoredMessage = Message & {
+  /** Alerts that arrived before the rest failed. They aren't sent again. */
+  arrived?: readonly AlertText[];
+  /** An attempt without a known result may have succeeded. */
+  mayHaveArrived?: boolean;
+  /** Alerts that are still open in the channel, because the message about their end never arrived. */
+  stillOpen?: readonly AlertText[];
+  /** For the end of alerts: it only contains alerts that the channel may have received. */
+  isSettled?: boolean;
+};
+
+type Row = Pick<DeliveryRecord, "id" | "kind" | "messageJson" | "state">;
+type Read = Row & { message: StoredMessage };
+
+export const readMessage = ({ messageJson }: Pick<Row, "messageJson">): StoredMessage =>
+  JSON.parse(messageJson) as StoredMessage;
+
+/**
+ * Keeps the messages of a channel in order, although they wait for different times:
+ * - If an alert ended before the channel received it, neither the alert nor its end is sent. An incident that is opened
+ * after the
+ * end of its alert would never be closed.
+ * - If the same alert is raised again while the message about its end waits, that message is dropped. It would close
+ * the new incident.
+ * @param rows the channel's messages since the start of the alerts whose end is waiting.
+ * @returns the changed messages with their remaining alerts.
+ */
+export function settleEnded(rows: readonly Row[]): { id: string; message: StoredMessage }[] {
+  const all = rows.map((row): Read => ({ ...row, message: readMessage(row) }));
+  const ends = all.filter(({ kind, state }) => kind === "resolved" && state === "waiting");
+  const beginnings = all.filter(({ kind }) => kind === "raised" || kind === "repeated");
+  const heard = new Set(beginnings.flatMap(heardOf).map(nameOf));
+  const ended = new Set(ends.flatMap(({ message }) => message.alarms).map(nameOf));
+  const begun = beginnings.flatMap(({ message }) => message.alarms);
+  const nextOf = ({ key, since }: AlertText) => begun.find((one) => one.key === key && one.since > since);
+
+  const reopened = new Set<string>();
+  const settled = ends.map(({ id, message }) => {
+    const known = message.alarms.filter((alert) => message.isSettled === true || heard.has(nameOf(alert)));
+    for (const next of known.map(nextOf)) if (next !== undefined) reopened.add(nameOf(next));
+    const alerts = known.filter((alert) => nextOf(alert) === undefined);
+    return { id, before: message, message: { ...message, alarms: alerts, isSettled: true } };
+  });
+  const overtaken = beginnings
+    .filter(({ state }) => state === "waiting")
+    .map(({ id, message }) => {
+      const stillOpen = message.alarms.filter((alert) => reopened.has(nameOf(alert)));
+      const alerts = message.alarms.filter((alert) => !ended.has(nameOf(alert)));
+      return {
+        id,
+        before: message,
+        message: { ...message, alarms: alerts, stillOpen: [...(message.stillOpen ?? []), ...stillOpen] },
+      };
+    });
+  return [...overtaken, ...settled]
+    .filter(({ before, message }) => JSON.stringify(before) !== JSON.stringify(message))
+    .map(({ id, message }) => ({ id, message }));
+}
+
+const heardOf = ({ state, message }: Read): readonly AlertText[] => [
+  ...(message.arrived ?? []),
+  ...(message.stillOpen ?? []),
+  ...(state === "sent" || message.mayHaveArrived === true ? message.alarms : []),
+];
+
+/** Includes the time, because the same condition can occur again. */
+const nameOf = ({ key, since }: AlertText): string => `${since} ${key}`;

@@ -1,0 +1,66 @@
+import type { Severity } from "#core/monitoring/channels/names.ts";
+import type { ConditionAction, ConditionKind, Known, Where } from "./condition.ts";
+import { conditions } from "./conditions.ts";
+
+export type ConditionName = keyof typeof conditions;
+export const conditionNames = Object.keys(conditions) as [ConditionName, ...ConditionName[]];
+export const kindOf = (name: ConditionName): ConditionKind => conditions[name];
+
+/** A problem that currently exists. */
+export type Condition = {
+  key: string;
+  clusterId: string | null;
+  clusterName: string;
+  datacenter: string | null;
+  condition: ConditionName;
+  severity: Severity;
+  title: string;
+  detail: string;
+  action: ConditionAction;
+};
+
+export type FoundConditions = {
+  conditions: Condition[];
+  /** Whether an open alert must stay open, because its end can't be confirmed now. */
+  isAsBefore: (alert: { key: string; condition: ConditionName }) => boolean;
+};
+
+/**
+ * Finds all current problems. The result only depends on the arguments.
+ * @param onFailure called if a condition can't be checked. All others are still returned.
+ */
+export async function findConditions(
+  known: Known,
+  onFailure: (condition: ConditionName, error: unknown) => void,
+): Promise<FoundConditions> {
+  const unjudged = new Set<string>();
+  const found = await Promise.all(
+    conditionNames.map(async (condition) => {
+      try {
+        const its = await kindOf(condition).find(known);
+        return its.map((one) => ({ ...one, condition, key: keyOf(condition, one) }));
+      } catch (error) {
+        unjudged.add(condition);
+        onFailure(condition, error);
+        return [];
+      }
+    }),
+  );
+  const all = found.flat();
+  const asBefore = new Set(all.flatMap(({ said, key }) => (said === "as before" ? [key] : [])));
+  return {
+    isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
+    conditions: all.flatMap(({ said, key, condition, clusterId, clusterName, datacenter }) => {
+      if (said === "as before") return [];
+      const scope = {
+        clusterId: clusterId ?? null,
+        clusterName: clusterName ?? "",
+        datacenter: datacenter ?? null,
+      };
+      return [{ key, condition, ...scope, ...said }];
+    }),
+  };
+}
+
+const keyOf = (condition: ConditionName, { key, clusterId, datacenter, id }: Where): string =>
+  key ?? [clusterId, datacenter, condition, id].filter((part) => part != null).join("/");

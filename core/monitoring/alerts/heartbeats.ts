@@ -1,0 +1,107 @@
+import { send } from "#core/monitoring/channels/index.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
+import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { createConsulServices } from "./consul-service.ts";
+import type { Deliveries } from "./deliveries.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
+import type { DatacenterStatus } from "./system-status.ts";
+
+type Ping = { at: string; state: "sent" | "failed"; text: string | null };
+export type Heartbeats = ReturnType<typeof createHeartbeats>;
+
+/**
+ * Pings monitoring services every minute while all is well. They send an alert when the pings stop, so that users also
+ * learn about a dead host, a dead scheduler and a bad archive.
+ */
+export function createHeartbeats(deps: {
+  store: AlertStore;
+  deliveries: Pick<Deliveries, "configOf">;
+  clusters: Pick<ClusterService, "client">;
+  targets: TargetPolicy;
+  isRehearsal: boolean;
+  /** The name of a destination that this instance has left to another one with the same database, or null. */
+  yieldedDestination: () => Promise<string | null>;
+  clock: Clock;
+}) {
+  const { store, deliveries, targets, clock } = deps;
+  const pings = new Map<string, Ping>();
+  const lanes = createKeyedQueue();
+  const services = createConsulServices(deps);
+
+  /** @returns a warning about a successful ping, or null. @throws the reason if nothing was sent. */
+  async function ping(channel: ChannelRecord, its: readonly DatacenterStatus[]): Promise<string | null> {
+    // The pings of a copy would hide that production is dead.
+    if (deps.isRehearsal) throw notInRehearsal("messages");
+    const yielded = await deps.yieldedDestination();
+    if (yielded !== null)
+      throw conflict(`Ping not sent: Another instance with a copy of this database is using ${yielded}.`);
+    if (its.length === 0) throw conflict("Ping not sent: It doesn't monitor any datacenter.");
+    const why = faultOf(its, clock.nowMs());
+    const config = deliveries.configOf(channel);
+    if (config.kind === "consul") {
+      // The service's two checks distinguish a dead Snapkeep from one without good snapshots.
+      const clusterIds = new Set(its.map(({ clusterId }) => clusterId));
+      const notice = await services.report(channel.id, config, clusterIds, why);
+      return (
+        [why === null ? "" : `Reported as critical. ${why}`, notice ?? ""].filter(Boolean).join(" ") || null
+      );
+    }
+    if (why !== null) throw conflict(`Ping not sent: ${why}`);
+    await send(config, { id: "", kind: "test", alarms: [], link: "" }, targets);
+    return null;
+  }
+
+  /** @returns the result, or that of the running ping. */
+  async function pingChannel(
+    channel: ChannelRecord,
+    datacenters: readonly DatacenterStatus[],
+  ): Promise<Ping | null> {
+    const its = datacenters.filter(
+      ({ clusterId, datacenter }) =>
+        (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
+    );
+    await lanes.begin(channel.id, async () => {
+      const outcome = await ping(channel, its).then(
+        (text) => ({ state: "sent" as const, text }),
+        (error: unknown) => ({ state: "failed" as const, text: fullText(toAppError(error)) }),
+      );
+      pings.set(channel.id, { at: new Date(clock.nowMs()).toISOString(), ...outcome });
+    });
+    return pings.get(channel.id) ?? null;
+  }
+
+  return {
+    pingChannel,
+    /** Starts all pings. A slow one delays neither the others nor alerts. */
+    async beat(datacenters: readonly DatacenterStatus[]): Promise<void> {
+      const hearts = (await store.channels()).filter(({ kind, enabled }) => isHeartbeat(kind) && enabled);
+      for (const channel of hearts) void pingChannel(channel, datacenters);
+    },
+    idle: lanes.idle,
+    lastPing: (channelId: string): Ping | null => pings.get(channelId) ?? null,
+  };
+}
+
+/** Channels that get a ping every minute while all is well, and no alerts. */
+export const isHeartbeat = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
+
+/** Why a datacenter doesn't meet its objective, with or without a leader, or null. */
+function faultOf(its: readonly DatacenterStatus[], nowMs: number): string | null {
+  const late = its.filter(({ health, objectiveMinutes, removal, lastGood }) => {
+    const now = { state: health.state, objectiveMinutes, removal };
+    const { ageMs, overdueMs } = conditionOf(now, lastGood?.takenAt ?? null, nowMs);
+    return ageMs === null || overdueMs !== null;
+  });
+  const said =
+    late.length === 0 ? [] : [`Objective missed: ${late.map(({ datacenter }) => datacenter).join(", ")}.`];
+  // A removal can stay open for days, and must not hide whether the other datacenters are backed up.
+  if (its.every(({ removal }) => removal !== null))
+    said.push(...its.map(({ datacenter, removal }) => `${datacenter} has lost ${removal?.lost}.`));
+  return said.length === 0 ? null : said.join(" ");
+}

@@ -1,0 +1,107 @@
+import { z } from "zod";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { auditFields } from "./audited.ts";
+import {
+  channelList,
+  channelRef,
+  deliveryListInput,
+  deliveryPage,
+  saveChannelInput,
+  tryChannelInput,
+} from "./contract.ts";
+import type { AlertService } from "./service.ts";
+
+/** Channels contain addresses of users and secrets of services, and report about every cluster. */
+const own = { kind: "channel", id: null, label: "channels", scopes: [everywhere] };
+
+export function createAlertOperations({ alerts }: { alerts: AlertService }) {
+  const targetOf = async (id: string) => {
+    const { name } = await alerts.find(id);
+    return { ...own, id, label: name };
+  };
+  return {
+    "alerts.channels": operation({
+      api: ["GET /alerts/channels", "List notification channels, without addresses and secrets"],
+      output: channelList,
+      permission: "alert.manage",
+      audit: "none",
+      auditAction: "channel.list",
+      target: () => own,
+      run: async () => ({
+        channels: await alerts.channels(),
+        conditions: await alerts.conditions(),
+      }),
+    }),
+    "alerts.deliveries": operation({
+      api: ["GET /alerts/deliveries", "List sent notifications, newest first"],
+      input: deliveryListInput,
+      output: deliveryPage,
+      permission: "alert.manage",
+      audit: "none",
+      auditAction: "channel.deliveries",
+      target: () => own,
+      run: (_, input) => alerts.deliveries(input),
+    }),
+    "alerts.saveChannel": operation({
+      api: ["PUT /alerts/channels", "Add or update a notification channel"],
+      input: saveChannelInput,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "alert.manage",
+      audit: "change",
+      auditAction: "channel.set",
+      auditFields,
+      target: (_, { id, name }) => (id === undefined ? { ...own, label: name } : targetOf(id)),
+      run: async (context, input) => {
+        const { before, after } = await alerts.save(input, context.caller.name, context.tx);
+        context.changed(before && alerts.toAudited(before), alerts.toAudited(after));
+        return { id: after.id };
+      },
+    }),
+    "alerts.removeChannel": operation({
+      api: ["DELETE /alerts/channels/{id}", "Remove a notification channel"],
+      input: channelRef,
+      output: savedRef,
+      whileWaiting: waitingRef,
+      permission: "alert.manage",
+      audit: "change",
+      auditAction: "channel.remove",
+      auditFields,
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        context.changed(alerts.toAudited(await alerts.remove(id, context.tx)), null);
+        return { id };
+      },
+    }),
+    "alerts.tryChannel": operation({
+      api: ["POST /alerts/channels/test", "Send a test notification without saving the channel"],
+      uses: "answer",
+      input: tryChannelInput,
+      output: z.object({}),
+      permission: "alert.manage",
+      audit: "act",
+      auditAction: "channel.test",
+      target: (_, { name, config }) => ({ ...own, label: name || config.kind }),
+      run: async (context, input) => {
+        await alerts.tryOut(input, context.caller.name);
+        return {};
+      },
+    }),
+    "alerts.test": operation({
+      api: ["POST /alerts/channels/{id}/test", "Send a test notification"],
+      uses: "answer",
+      input: channelRef,
+      output: channelRef,
+      permission: "alert.manage",
+      audit: "act",
+      auditAction: "channel.test",
+      target: (_, { id }) => targetOf(id),
+      run: async (context, { id }) => {
+        await alerts.test(id, context.caller.name);
+        return { id };
+      },
+    }),
+  };
+}

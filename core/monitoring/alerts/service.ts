@@ -1,0 +1,240 @@
+import type { z } from "zod";
+import { evaluate, touches } from "#core/platform/access/contract.ts";
+import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
+import { type Message, send } from "#core/monitoring/channels/index.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
+import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { toAudited } from "./audited.ts";
+import type {
+  AlertView,
+  AlertList,
+  ChannelList,
+  ChannelView,
+  DeliveryPage,
+  deliveryListInput,
+  saveChannelInput,
+  tryChannelInput,
+} from "./contract.ts";
+import { configContext, type Deliveries, knownChannelConfig } from "./deliveries.ts";
+import { conditionNames, kindOf } from "./find-conditions.ts";
+import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
+import { isSeenBy, reachFor } from "./seen-by.ts";
+import { readSentNotifications } from "./sent-notifications.ts";
+import { silenceFinder } from "./silence.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
+import type { SystemStatus } from "./system-status.ts";
+import { toAlert, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
+
+/** Short, because the user waits for the result. */
+const trialMs = 30_000;
+
+export type AlertService = ReturnType<typeof createAlertService>;
+
+/** Alerts for users and programs, and the notification channels. */
+export function createAlertService(deps: {
+  store: AlertStore;
+  deliveries: Deliveries;
+  heartbeats: Heartbeats;
+  clusters: ClusterService;
+  facts: () => Promise<SystemStatus>;
+  box: SecretBox;
+  managed: Managed;
+  /** The URL of the alerts page. */
+  link: string;
+  targets: TargetPolicy;
+  clock: SeenClock;
+}) {
+  const { store, deliveries, clusters, box, managed, clock } = deps;
+
+  async function toView(channel: ChannelRecord): Promise<ChannelView> {
+    return toChannel(channel, {
+      config: knownChannelConfig(box, channel),
+      fixed: managed.why(channel.id),
+      last: deps.heartbeats.lastPing(channel.id) ?? toLast(await store.lastDelivery(channel.id)),
+    });
+  }
+
+  async function find(id: string): Promise<ChannelRecord> {
+    const found = await store.findChannel(id);
+    if (found === null) throw noSuch("channel");
+    return found;
+  }
+
+  /** If the objective isn't met, a test doesn't ping the service either, because it would count as a sign of life. */
+  async function tryBeat(channel: ChannelRecord): Promise<void> {
+    if (!channel.enabled) throw conflict("The channel is disabled.");
+    const ping = await deps.heartbeats.pingChannel(channel, (await deps.facts()).datacenters);
+    if (ping?.state !== "sent") throw conflict(ping?.text ?? "Could not send to the channel.");
+  }
+
+  const testMessage = (name: string, byName: string): Message => ({
+    id: newDeliveryId(),
+    kind: "test",
+    link: deps.link,
+    alarms: [
+      {
+        key: "test",
+        severity: "warning",
+        title: `Test notification for ${name}, sent by ${byName}.`,
+        detail: "Snapkeep will send alerts to this channel.",
+        since: new Date(clock.nowMs()).toISOString(),
+      },
+    ],
+  });
+
+  /** An unsaved channel as a row, for code that expects one. */
+  function draftOf({ config, ...rest }: z.output<typeof tryChannelInput>): ChannelRecord {
+    const id = newChannelId();
+    const now = new Date(clock.nowMs());
+    return {
+      ...rest,
+      id,
+      kind: config.kind,
+      sealedConfig: box.encrypt(JSON.stringify(config), configContext(id)),
+      leastSeverity: "warning",
+      onlyJson: "[]",
+      repeatHours: 0,
+      enabled: true,
+      byName: "",
+      createdAt: now,
+      updatedAt: now,
+    };
+  }
+
+  return {
+    /** @param viewer null: Snapkeep itself, which can see everything. */
+    async list(viewer: Rights | null): Promise<AlertList> {
+      const nowMs = clock.nowMs();
+      const { datacenters } = await deps.facts();
+      const records = await store.openAlerts();
+      const isManager = viewer === null || evaluate(viewer, "alert.manage", [everywhere]).allowed;
+      const told = isManager ? await readSentNotifications(store, records) : () => [];
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const open = records.map((alert) => toAlert(alert, told(alert), silenceOf(alert))).sort(worstFirst);
+      const alerts = [...open, ...(await store.endedAlerts()).map((alert) => toAlert(alert))];
+      return {
+        datacenters: datacenters
+          .filter((dc) => touches(reachFor(viewer, "snapshot.read"), dc))
+          .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
+            const lastGoodAt = lastGood?.takenAt ?? null;
+            const now = { state: health.state, objectiveMinutes, removal };
+            const { kind, ageMs } = conditionOf(now, lastGoodAt, nowMs);
+            return {
+              clusterId,
+              clusterName,
+              datacenter,
+              condition: kind,
+              lastGoodAt,
+              ageSeconds: ageMs === null ? null : Math.round(ageMs / 1_000),
+              objectiveSeconds: objectiveMinutes * 60,
+            };
+          }),
+        alarms: alerts.filter(isSeenBy(viewer)),
+      };
+    },
+    /** The open alerts, worst first, without their notifications. */
+    async open(viewer: Rights | null): Promise<AlertView[]> {
+      const silenceOf = silenceFinder(await store.silences(), clock);
+      const seen = (await store.openAlerts()).filter(isSeenBy(viewer));
+      return seen.map((alert) => toAlert(alert, [], silenceOf(alert))).sort(worstFirst);
+    },
+
+    async conditions(): Promise<ChannelList["conditions"]> {
+      const latest = await store.latestAlerts();
+      return conditionNames.map((name) => {
+        const { label, worst = "warning" } = kindOf(name);
+        const last = latest.find(({ condition }) => condition === name);
+        return { name, label, severity: worst, last: last === undefined ? null : toLatest(last) };
+      });
+    },
+    channels: async (): Promise<ChannelView[]> => Promise.all((await store.channels()).map(toView)),
+    find,
+    toAudited: (record: ChannelRecord) => toAudited(record, knownChannelConfig(box, record)),
+
+    async save(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
+      const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
+      if (input.id !== undefined && before === null) throw noSuch("channel");
+      if (before !== null) managed.assertFree(before.id);
+      if (input.clusterId !== null) await clusters.get(input.clusterId);
+      assertAgent(input.config, deps.targets);
+      const id = before?.id ?? newChannelId();
+      const { config, only, ...rest } = input;
+      const sealedConfig =
+        config === undefined ? before?.sealedConfig : box.encrypt(JSON.stringify(config), configContext(id));
+      if (sealedConfig === undefined)
+        throw new AppError({
+          code: "invalid_input",
+          field: "config",
+          userMessage: "Enter the channel settings.",
+        });
+      const now = new Date(clock.nowMs());
+      const after: ChannelRecord = {
+        ...rest,
+        onlyJson: JSON.stringify(only),
+        id,
+        kind: config?.kind ?? before?.kind ?? "webhook",
+        sealedConfig,
+        byName,
+        createdAt: before?.createdAt ?? now,
+        updatedAt: now,
+      };
+      await store.putChannel(after, tx);
+      return { before, after };
+    },
+
+    async remove(id: string, tx: Tx) {
+      managed.assertFree(id);
+      return store.removeChannel(id, tx);
+    },
+
+    /** Sends a test message. @throws AppError with the other server's words. */
+    async test(id: string, byName: string): Promise<void> {
+      const channel = await find(id);
+      if (isHeartbeat(channel.kind)) return tryBeat(channel);
+      const message = testMessage(channel.name, byName);
+      const sent = await deliveries.sendNow(channel, message);
+      if (sent?.state === "waiting")
+        throw conflict("No response yet. Snapkeep keeps waiting. See Notifications for the result.");
+      if (sent?.state !== "sent") throw conflict(sent?.text ?? "Could not deliver the notification.");
+      if (sent.text !== null) throw conflict(`Not delivered to all recipients: ${sent.text}`);
+    },
+
+    /** Sends a test with unsaved settings, and stores nothing. @throws AppError with the other server's words. */
+    async tryOut(input: z.output<typeof tryChannelInput>, byName: string): Promise<void> {
+      const { config, name } = input;
+      if (config.kind === "consul")
+        throw conflict("Save the channel first. A test registers its service in Consul.");
+      if (config.kind === "heartbeat") return tryBeat(draftOf(input));
+      const signal = AbortSignal.timeout(trialMs);
+      const missed = await send(config, testMessage(name || "a new channel", byName), deps.targets, {
+        arrived: () => undefined,
+        signal,
+      });
+      if (missed !== null) throw conflict(`Not delivered to all recipients: ${missed}`);
+    },
+
+    async deliveries({ cursor, limit }: z.output<typeof deliveryListInput>): Promise<DeliveryPage> {
+      const found = await store.deliveries(readTimeCursor(cursor), limit);
+      const { rows, nextCursor } = toTimePage(found, limit, ({ at }) => at);
+      return { rows: rows.map(toDelivery), nextCursor };
+    },
+  };
+}
+
+/** @throws AppError `invalid_input` for an agent's address that can't be used. */
+function assertAgent(config: ChannelConfig | undefined, targets: TargetPolicy): void {
+  if (config?.kind === "consul" && config.address !== undefined)
+    assertTarget(parseConsulAddress(config.address), targets);
+}

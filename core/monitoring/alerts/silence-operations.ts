@@ -1,0 +1,125 @@
+import { evaluate } from "#core/platform/access/contract.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Caller, Rights } from "#core/kernel/operation.ts";
+import { everywhere, keyOf } from "#core/kernel/permission.ts";
+import { inUnits } from "#core/kernel/time-words.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { utc } from "./condition-words.ts";
+import { type SilenceScope, scopeWords } from "./silence.ts";
+import { type CreateSilenceInput, createSilenceInput, silenceList, silenceRef } from "./silence-contract.ts";
+import { type Silences, timesOf } from "./silences.ts";
+
+type Deps = {
+  silences: Silences;
+  approvals: Pick<ApprovalService, "hold">;
+  clusters: Pick<ClusterService, "list">;
+  /** Updates open pages, and sends the alerts that are no longer silenced. */
+  onChanged: () => void;
+};
+
+const viewerOf = (caller: Caller): Rights | null => (caller.kind === "system" ? null : caller);
+
+function targetOf(id: string | null, scopes: readonly SilenceScope[]) {
+  const byKey = new Map(
+    scopes.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
+  );
+  return { kind: "silence", id, label: scopeWords(scopes), scopes: [...byKey.values()] };
+}
+
+/** A silence of everything includes alerts that only administrators see, such as those about the audit log. */
+function assertAllowed(caller: Caller, { clusterId }: CreateSilenceInput): void {
+  if (clusterId !== null || caller.kind === "system") return;
+  const verdict = evaluate(caller, "alert.manage", [everywhere]);
+  if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+}
+
+/**
+ * Channels already have the open alerts. A silence of alerts that don't exist yet is as strong as disabling a channel,
+ * so it waits for approval where that does.
+ * @returns the ID of the request; null: the silence can be created.
+ */
+async function hold({ approvals, clusters }: Deps, context: ActContext, input: CreateSilenceInput) {
+  if (input.alerts !== undefined) return null;
+  const covered = (await clusters.list()).filter(({ id }) => id === (input.clusterId ?? id));
+  const guarded = covered.find(({ restoreApproval }) => restoreApproval === "second-person");
+  if (guarded === undefined) return null;
+  const from = input.startsAt === undefined ? "" : ` from ${utc(new Date(input.startsAt).toISOString())}`;
+  return approvals.hold(context, {
+    operation: "silences.create",
+    input,
+    clusterId: guarded.id,
+    datacenter: input.datacenter,
+    alsoIn: covered.length > 1 ? countOf(covered.length - 1, "more cluster") : null,
+    text: `silence all alerts for ${inUnits(input.minutes * minuteMs, 3)}${from}`,
+    state: "silence",
+  });
+}
+
+export function createSilenceOperations(deps: Deps) {
+  const { silences, onChanged } = deps;
+  const change = {
+    permission: "alert.silence",
+    audit: "change",
+    auditFields: ["startsAt", "endsAt"],
+  } as const;
+  return {
+    "silences.list": operation({
+      api: ["GET /alerts/silences", "List active and planned silences"],
+      output: silenceList,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "silence.list",
+      target: () => ({ kind: "silence", id: null, label: "silences" }),
+      run: async ({ caller }) => ({ silences: await silences.list(viewerOf(caller)) }),
+    }),
+    "silences.create": operation({
+      api: [
+        "POST /alerts/silences",
+        "Stop the notifications of alerts, a datacenter or a cluster for a time",
+      ],
+      ...change,
+      input: createSilenceInput,
+      output: savedRef,
+      auditAction: "silence.create",
+      reason: ({ reason }) => reason,
+      seenWith: "snapshot.read",
+      target: async ({ caller }, input) => {
+        const { scopes, ...target } = targetOf(null, await silences.scopesOf(input, viewerOf(caller)));
+        if (input.clusterId === null) return target;
+        return { ...target, scopes, kind: input.alerts === undefined ? "cluster" : "open alert" };
+      },
+      before: (input) => silences.assertKnown(input),
+      run: async (context, input) => {
+        const { caller, subject, tx } = context;
+        assertAllowed(caller, input);
+        const silence = silences.draft(input, await silences.scopesOf(input, viewerOf(caller)), caller.name);
+        const requestId = await hold(deps, context, input);
+        if (requestId !== null) return waitingRef(requestId);
+        await silences.add(silence, tx);
+        subject.target = targetOf(silence.id, silence.scopes);
+        context.changed(null, timesOf(silence));
+        context.afterCommit(onChanged);
+        return { id: silence.id };
+      },
+    }),
+    "silences.end": operation({
+      api: ["DELETE /alerts/silences/{id}", "End a silence now, or cancel a planned one"],
+      ...change,
+      input: silenceRef,
+      output: silenceRef,
+      auditAction: "silence.end",
+      seenWith: "snapshot.read",
+      target: async (_, { id }) => targetOf(id, (await silences.find(id)).scopes),
+      run: async (context, { id }) => {
+        context.changed(timesOf(await silences.end(id, context.tx)), null);
+        context.afterCommit(onChanged);
+        return { id };
+      },
+    }),
+  };
+}

@@ -1,0 +1,55 @@
+import { type Severity, severities } from "#core/monitoring/channels/names.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { covers, type Scope } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { type ConditionName, kindOf } from "./find-conditions.ts";
+import { commonScope } from "./names.ts";
+
+type Alert = { key: string; condition: ConditionName; severity: Severity };
+/** One alert, or without it all alerts of a datacenter, of a cluster or of the installation. */
+export type SilenceScope = Scope & { clusterName: string; alert?: Alert };
+
+/** A silence as it is stored until its end. Times are milliseconds since 1970. */
+export type Silence = {
+  id: string;
+  scopes: SilenceScope[];
+  startsMs: number;
+  endsMs: number;
+  reason: string;
+  byName: string;
+  /** The wall clock minus the time that Snapkeep had been running, when the silence was created. */
+  clockOffsetMs: number;
+};
+
+type Clock = Pick<SeenClock, "nowMs" | "seenMs">;
+
+/** The time that Snapkeep has been running counts, too, so a clock that is set back makes no silence longer. */
+export function stateOf({ startsMs, endsMs, clockOffsetMs }: Silence, clock: Clock) {
+  const nowMs = Math.max(clock.nowMs(), clock.seenMs() + clockOffsetMs);
+  if (nowMs >= endsMs) return "ended";
+  return nowMs >= startsMs ? "active" : "planned";
+}
+
+/** A silence of one alert also covers its return, but not a higher severity: that is news. */
+function includes({ alert: named, ...scope }: SilenceScope, alert: Scope & Alert): boolean {
+  if (named === undefined) return covers(scope, alert);
+  return named.key === alert.key && severities.indexOf(alert.severity) <= severities.indexOf(named.severity);
+}
+
+/** @returns a function that finds the active silence of an alert. Of several, it is the one that ends last. */
+export function silenceFinder(all: readonly Silence[], clock: Clock) {
+  const active = all.filter((one) => stateOf(one, clock) === "active").sort((a, b) => b.endsMs - a.endsMs);
+  return (alert: Scope & Alert): Silence | undefined =>
+    active.find(({ scopes }) => scopes.some((scope) => includes(scope, alert)));
+}
+
+/** "all alerts of dc1 in prod", "the alert Overdue of dc1 in prod", "3 alerts of prod". */
+export function scopeWords(scopes: readonly SilenceScope[]): string {
+  const [first, ...others] = scopes;
+  const { clusterId, datacenter } = commonScope(scopes);
+  const of =
+    clusterId === null ? "" : ` of ${datacenter === null ? "" : `${datacenter} in `}${first?.clusterName}`;
+  if (first?.alert === undefined) return `all alerts${of}`;
+  if (others.length > 0) return `${countOf(scopes.length, "alert")}${of}`;
+  return `the alert “${kindOf(first.alert.condition).label}”${of}`;
+}

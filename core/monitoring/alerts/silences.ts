@@ -1,0 +1,120 @@
+import { touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { newSilenceId } from "#core/kernel/ids.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { silenceLimits } from "./names.ts";
+import { isSeenBy, reachFor } from "./seen-by.ts";
+import { type SilenceScope, type Silence, scopeWords, stateOf } from "./silence.ts";
+import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
+import type { AlertStore } from "./store.ts";
+import type { SystemStatus } from "./system-status.ts";
+
+export type Silences = ReturnType<typeof createSilences>;
+
+const badStart = (userMessage: string) =>
+  new AppError({ code: "invalid_input", field: "startsAt", userMessage });
+
+/** The active and planned silences. After its end, a silence is only in the audit log. */
+export function createSilences(deps: {
+  store: AlertStore;
+  clusters: Pick<ClusterService, "get">;
+  facts: () => Promise<SystemStatus>;
+  clock: SeenClock;
+}) {
+  const { store, clock } = deps;
+  const current = async (tx?: Tx): Promise<Silence[]> =>
+    (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
+
+  async function find(id: string, tx?: Tx): Promise<Silence> {
+    const found = (await current(tx)).find((one) => one.id === id);
+    if (found === undefined) throw noSuch("silence");
+    return found;
+  }
+
+  /** Leaves out alerts that were resolved a moment ago, so that the rest of their group is silenced. */
+  async function ofAlerts(ids: ReadonlySet<string>, viewer: Rights | null): Promise<SilenceScope[]> {
+    const open = (await store.openAlerts()).filter(({ id }) => ids.has(id)).filter(isSeenBy(viewer));
+    if (open.length === 0) throw noSuch("open alert");
+    return open.map(({ clusterId, clusterName, datacenter, key, condition, severity }) => ({
+      ...{ clusterId, clusterName, datacenter },
+      alert: { key, condition, severity },
+    }));
+  }
+
+  return {
+    find,
+
+    async list(viewer: Rights | null): Promise<SilenceView[]> {
+      const reach = reachFor(viewer, "snapshot.read");
+      const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
+        alert === undefined
+          ? scope.clusterId === null || touches(reach, scope)
+          : isSeenBy(viewer)({ ...scope, ...alert });
+      return (await current())
+        .map((one) => ({ ...one, scopes: one.scopes.filter(isSeen) }))
+        .filter(({ scopes }) => scopes.length > 0)
+        .sort((a, b) => a.startsMs - b.startsMs)
+        .map((one) => ({
+          ...one,
+          ...timesOf(one),
+          state: stateOf(one, clock) === "planned" ? "planned" : "active",
+          scope: scopeWords(one.scopes),
+          places: one.scopes.map((scope) => ({ ...scope, condition: scope.alert?.condition ?? null })),
+        }));
+    },
+
+    async scopesOf(input: CreateSilenceInput, viewer: Rights | null): Promise<SilenceScope[]> {
+      const { alerts, clusterId = null, datacenter } = input;
+      if (alerts !== undefined) return ofAlerts(new Set(alerts), viewer);
+      if (clusterId === null) return [{ ...everywhere, clusterName: "" }];
+      return [{ clusterId, clusterName: (await deps.clusters.get(clusterId)).name, datacenter }];
+    },
+
+    /** A misspelled name would silence nothing. @throws AppError `not_found` */
+    async assertKnown({ clusterId, datacenter }: CreateSilenceInput): Promise<void> {
+      if (datacenter === null) return;
+      const { datacenters } = await deps.facts();
+      if (!datacenters.some((one) => one.clusterId === clusterId && one.datacenter === datacenter))
+        throw noSuch("datacenter");
+    },
+
+    /** A silence that isn't stored yet. A start in the past doesn't move its end. */
+    draft({ startsAt, minutes, reason }: CreateSilenceInput, scopes: SilenceScope[], byName: string): Silence {
+      const nowMs = clock.nowMs();
+      const startsMs = startsAt === undefined ? nowMs : Date.parse(startsAt);
+      const endsMs = startsMs + minutes * minuteMs;
+      if (endsMs <= nowMs) throw badStart("This silence would be over already. Enter a later start.");
+      if (startsMs > nowMs + silenceLimits.daysAhead * dayMs)
+        throw badStart(`A silence can start at most ${silenceLimits.daysAhead} days from now.`);
+      const times = { startsMs: Math.max(startsMs, nowMs), endsMs, clockOffsetMs: nowMs - clock.seenMs() };
+      return { id: newSilenceId(), scopes, reason, byName, ...times };
+    },
+
+    async add(silence: Silence, tx: Tx): Promise<void> {
+      const others = await current(tx);
+      if (others.length >= silenceLimits.atOnce)
+        throw conflict(
+          `At most ${countOf(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
+        );
+      await store.putSilences([...others, silence], tx);
+    },
+
+    async end(id: string, tx: Tx): Promise<Silence> {
+      const ended = await find(id, tx);
+      const others = (await current(tx)).filter((one) => one.id !== id);
+      await store.putSilences(others, tx);
+      return ended;
+    },
+  };
+}
+
+export const timesOf = ({ startsMs, endsMs }: Silence) => ({
+  startsAt: new Date(startsMs).toISOString(),
+  endsAt: new Date(endsMs).toISOString(),
+});

@@ -1,0 +1,43 @@
+import { kindWords } from "#core/engine/archive/names.ts";
+import { jumpOf, type SizeChange } from "#core/inspect/changes/index.ts";
+import { bytesText, formatCount } from "#core/kernel/words.ts";
+import type { Found, Known } from "./condition.ts";
+import { link, nameOf, utc } from "./condition-words.ts";
+
+/** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
+export async function sizeProblems({ datacenters, ask: { growth } }: Known): Promise<Found[]> {
+  const found: Found[] = [];
+  for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
+    if (lastGood === null) continue;
+    const latest = { clusterId, datacenter, ...lastGood };
+    const change = (await growth.of(latest)) ?? jumpOf(sizes);
+    if (change === null) continue;
+    const largest = await growth.largestIn(latest);
+    const cause =
+      largest === null
+        ? ""
+        : `${kindWords(largest.kind, "Other records").title} take ${largest.percent}% of it (${formatCount(largest.count)} records). `;
+    const folder = largest?.folder ?? null;
+    const said = {
+      severity: "warning",
+      title: titleOf(change, nameOf({ clusterName, datacenter })),
+      detail: `${cause}Check whether something writes too much.`,
+      // Only pages show the action, so only it can name a folder.
+      action:
+        folder === null
+          ? link("Open", `/snapshots/${latest.id}`)
+          : link(`Open ${shortened(folder.text)}`, `/snapshots/${latest.id}?prefix=${folder.keyId}`),
+    } as const;
+    found.push({ clusterId, clusterName, datacenter, said });
+  }
+  return found;
+}
+
+function titleOf({ bytes, earlierBytes, sinceMs }: SizeChange, name: string): string {
+  const [now, earlier] = [bytesText(bytes), bytesText(earlierBytes)];
+  return sinceMs === null
+    ? `The latest snapshot of ${name} is ${now} instead of the usual ${earlier}.`
+    : `The snapshots of ${name} have grown from ${earlier} to ${now} since ${utc(new Date(sinceMs).toISOString())}.`;
+}
+
+const shortened = (text: string): string => (text.length > 40 ? `${text.slice(0, 39)}…` : text);

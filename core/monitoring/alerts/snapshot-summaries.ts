@@ -1,0 +1,48 @@
+import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
+import { changeWords } from "#core/inspect/changes/names.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { newDeliveryId } from "#core/kernel/ids.ts";
+import type { Deliveries } from "./deliveries.ts";
+import type { ChannelRecord, AlertStore } from "./store.ts";
+
+/**
+ * Sends the changes in a new snapshot to webhooks that ask for them. They only get numbers, because Snapkeep can't
+ * check who can read names of keys behind a webhook.
+ */
+export function createSnapshotSummaries(deps: {
+  store: AlertStore;
+  deliveries: Deliveries;
+  /** The URL of the console. */
+  link: string;
+  clock: Clock;
+}) {
+  const { store, deliveries, link, clock } = deps;
+  const isWanted = (channel: ChannelRecord): boolean => {
+    if (!channel.enabled || channel.kind !== "webhook") return false;
+    const config = deliveries.configOf(channel);
+    return config.kind === "webhook" && config.summaries === "on";
+  };
+  return async (change: SnapshotChange): Promise<void> => {
+    const { snapshotId, takenAt, clusterId, datacenter, before, added, changed, removed } = change;
+    const counts = { added, changed, removed };
+    const kinds = change.kinds.map(({ churn: _, ...kind }) => kind);
+    const title = `Snapshot of ${datacenter}: ${changeWords(counts)}`;
+    const channels = (await store.channels()).filter(
+      (channel) =>
+        (channel.clusterId === null || channel.clusterId === clusterId) &&
+        (channel.datacenter === null || channel.datacenter === datacenter) &&
+        isWanted(channel),
+    );
+    for (const channel of channels) {
+      const message = {
+        id: newDeliveryId(),
+        kind: "snapshot" as const,
+        alarms: [{ key: snapshotId, severity: "notice" as const, title, detail: "", since: takenAt }],
+        snapshot: { snapshotId, takenAt, clusterId, datacenter, before, ...counts, kinds },
+        link: new URL(`/snapshots/${snapshotId}`, link).href,
+      };
+      await deliveries.write(channel, message, new Date(clock.nowMs()));
+    }
+    if (channels.length > 0) await deliveries.send();
+  };
+}

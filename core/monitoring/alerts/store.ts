@@ -1,0 +1,101 @@
+import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { SilenceScope, Silence } from "./silence.ts";
+
+export type AlertRecord = Alarm;
+export type ChannelRecord = Channel;
+export type DeliveryRecord = Delivery;
+export type AlertStore = ReturnType<typeof createAlertStore>;
+
+const endedShown = 30;
+const silencesKey = "alerts.silences";
+
+export function createAlertStore({ prisma, transaction }: Database) {
+  const storedSilences = async (tx: Tx): Promise<string> => (await readSetting(tx, silencesKey)) ?? "[]";
+
+  /** A silence ends with its cluster, unless an alert about that cluster is still open. */
+  async function silences(tx: Tx = prisma): Promise<Silence[]> {
+    const stored = JSON.parse(await storedSilences(tx)) as Silence[];
+    if (stored.length === 0) return stored;
+    const clusters = await tx.cluster.findMany({ select: { id: true } });
+    const alerts = await tx.alarm.groupBy({ by: ["clusterId"], where: { endedAt: null } });
+    const known = new Set([null, ...clusters.map(({ id }) => id)]);
+    const alerting = new Set(alerts.map(({ clusterId }) => clusterId));
+    const applies = ({ clusterId, alert }: SilenceScope): boolean =>
+      known.has(clusterId) || (alert !== undefined && alerting.has(clusterId));
+    return stored
+      .map((one) => ({ ...one, scopes: one.scopes.filter(applies) }))
+      .filter(({ scopes }) => scopes.length > 0);
+  }
+
+  return {
+    transaction,
+    openAlerts: (tx: Tx = prisma) =>
+      tx.alarm.findMany({ where: { endedAt: null }, orderBy: { since: "desc" } }),
+    /** Old notices aren't useful: elections, restarted servers. */
+    endedAlerts: () =>
+      prisma.alarm.findMany({
+        where: { endedAt: { not: null }, severity: { not: "notice" } },
+        orderBy: { endedAt: "desc" },
+        take: endedShown,
+      }),
+    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: row }),
+    updateAlert: (id: string, data: Prisma.AlarmUncheckedUpdateInput, tx: Tx) =>
+      tx.alarm.update({ where: { id }, data }),
+    /** The latest alert of each condition. If several have the same time, open ones come first. */
+    async latestAlerts() {
+      const latest = await prisma.alarm.groupBy({ by: ["condition"], _max: { since: true } });
+      return prisma.alarm.findMany({
+        where: { OR: latest.map(({ condition, _max }) => ({ condition, since: _max.since ?? new Date(0) })) },
+        orderBy: { endedAt: { sort: "asc", nulls: "first" } },
+      });
+    },
+    removeAlertsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
+
+    silences,
+    putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),
+    /** The same, if they differ from what is stored. */
+    async keepSilences(all: readonly Silence[], tx: Tx): Promise<void> {
+      const text = JSON.stringify(all);
+      if (text !== (await storedSilences(tx))) await writeSetting(tx, silencesKey, text);
+    },
+
+    channels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }),
+    findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
+    putChannel: (row: ChannelRecord, tx: Tx) =>
+      tx.channel.upsert({ where: { id: row.id }, create: row, update: row }),
+    removeChannel: (id: string, tx: Tx) => tx.channel.delete({ where: { id } }),
+
+    createDelivery: (row: Prisma.DeliveryUncheckedCreateInput, tx: Tx = prisma) =>
+      tx.delivery.create({ data: row }),
+    updateDelivery: (id: string, data: Prisma.DeliveryUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.delivery.update({ where: { id }, data }),
+    removeDelivery: (id: string, tx: Tx) => tx.delivery.delete({ where: { id } }),
+    /** The messages of one channel or all, oldest first. */
+    waiting: (channelId?: string, tx: Tx = prisma) =>
+      tx.delivery.findMany({
+        where: { state: "waiting", ...(channelId === undefined ? {} : { channelId }) },
+        orderBy: { at: "asc" },
+      }),
+    deliveriesSince: (channelId: string, since: Date, tx: Tx) =>
+      tx.delivery.findMany({ where: { channelId, at: { gte: since } } }),
+    findDelivery: (id: string) => prisma.delivery.findUnique({ where: { id } }),
+    /** The messages sent at these times. */
+    deliveriesAt: (times: readonly Date[]) =>
+      prisma.delivery.findMany({
+        where: { at: { in: [...times] } },
+        select: { channelId: true, channelName: true, at: true, state: true },
+      }),
+    lastDelivery: (channelId: string) =>
+      prisma.delivery.findFirst({ where: { channelId }, orderBy: [{ at: "desc" }, { id: "desc" }] }),
+    deliveries: (before: TimeCursor | null, limit: number) =>
+      prisma.delivery.findMany({
+        where: behind("at", before),
+        orderBy: [{ at: "desc" }, { id: "desc" }],
+        take: limit + 1,
+      }),
+    removeDeliveriesBefore: (time: Date) =>
+      prisma.delivery.deleteMany({ where: { at: { lt: time }, NOT: { state: "waiting" } } }),
+  };
+}

@@ -1,0 +1,237 @@
+import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { readTokenSelf } from "#core/engine/consul/index.ts";
+import type { CopyStore, createListingTimes } from "#core/backup/destinations/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { hourMs } from "#core/kernel/durations.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+
+const sizesCompared = 11;
+
+/** A datacenter's data for alerts and metrics. Times in ISO 8601. */
+export type DatacenterStatus = {
+  clusterId: string;
+  clusterName: string;
+  datacenter: string;
+  health: Pick<DatacenterHealth, "problem" | "serversHealthy" | "serversTotal" | "since" | "state">;
+  removal: DatacenterHealth["removal"];
+  objectiveMinutes: number;
+  lastGood: { id: string; takenAt: string; archiveBytes: number | null; verifiedAt: string | null } | null;
+  /** Only without `lastGood`: the time of the latest good snapshot that was uploaded or imported. */
+  importedAt?: string | undefined;
+  lastAttempt: {
+    id: string;
+    takenAt: string;
+    state: SnapshotState;
+    failureCode: string | null;
+    failureText: string | null;
+  } | null;
+  /** A snapshot with a date in the future. */
+  ahead: { id: string; takenAt: string } | null;
+  /** The sizes of the latest good snapshots, newest first. */
+  sizes: readonly number[];
+  /** The latest snapshot that a drill or a restore has proven. */
+  lastProven: { at: string; ms: number | null } | null;
+  /** Copies that are bad, or that have failed for a day, and the reason. */
+  copies: { bad: number; text: string | null; areUnreadable?: boolean };
+  /** Copies whose lock ends within a day because it could not be extended. */
+  unlocked: { count: number; text: string | null };
+};
+
+export type SnapkeepStatus = {
+  store: { state: "ok" | "low" | "full" | "missing"; freeBytes: number | null };
+  recordsFault: string | null;
+  /** Archives that the history doesn't list; null: not known yet. */
+  unlisted: number | null;
+  certificates: readonly Ending[];
+  tokens: readonly Ending[];
+  /** Clusters that have never responded, so that their datacenters are unknown. */
+  unreached: readonly UnreachedCluster[];
+  /** Only destinations with a problem: on hold, with the reason, or without a new copy for a day. */
+  destinations: readonly {
+    id: string;
+    name: string;
+    held: string | null;
+    failingSince: string | null;
+    text: string | null;
+  }[];
+  /**
+   * What the listings of destinations found: snapshots that wait to be accepted, why there is no listing, and how many archives
+   * exist only in a disabled destination whose copies no longer count.
+   */
+  listings: readonly {
+    id: string;
+    name: string;
+    unaccepted: number;
+    fault: string | null;
+    unchecked: number;
+    /** Files that stayed readable in an encrypted destination. */
+    unencrypted: Awaited<ReturnType<CopyStore["unencrypted"]>>;
+  }[];
+};
+
+/** An ISO time, `never`, or `unknown`. */
+type Until = string;
+/** When a token or certificate of a cluster expires. */
+export type Ending = { clusterId: string; clusterName: string; validUntil: Until };
+
+export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatus };
+
+/** Collects the data for alerts and metrics: the current state of each datacenter that Consul or the history knows. */
+export function createStatusReader(deps: {
+  clusters: Pick<ClusterService, "client" | "list">;
+  health: Pick<HealthMonitor, "datacenters">;
+  snapshots: Pick<SnapshotService, "lastProven" | "latest" | "newestFileAt" | "unlisted">;
+  copies: Pick<
+    CopyStore,
+    "destinations" | "late" | "newestFault" | "onlyThere" | "unaccepted" | "unencrypted" | "unlocked"
+  >;
+  listingTimes: Pick<ReturnType<typeof createListingTimes>, "faultOf">;
+  clock: Clock;
+}) {
+  const { clusters, health, snapshots, copies, clock } = deps;
+  const tokens = new Map<string, { askedMs: number; changedAt: string; ends: Until }>();
+
+  /**
+   * When a cluster's own token expires in Consul, requested once an hour. If Consul can't respond, the last result is
+   * used.
+   */
+  async function tokenEnd({ id, updatedAt }: ClusterView): Promise<Until> {
+    const known = tokens.get(id);
+    const before = known?.changedAt === updatedAt ? known : undefined;
+    if (before !== undefined && clock.monotonicMs() - before.askedMs < hourMs) return before.ends;
+    const ends = await clusters
+      .client(id)
+      .then((client) => readTokenSelf(client))
+      .then(
+        (self) => self?.expiresAt ?? "never",
+        () => before?.ends ?? "unknown",
+      );
+    tokens.set(id, { askedMs: clock.monotonicMs(), changedAt: updatedAt, ends });
+    return ends;
+  }
+
+  /** Destinations on hold, and those that stored nothing for a day although copies were waiting. */
+  async function troubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
+    const found = (await copies.destinations()).filter(({ enabled }) => enabled);
+    const troubled = found.map(async ({ id, name, heldFor, heldText, failingSince }) => {
+      if (heldFor !== null && heldFor !== "confirmed" && heldFor !== "unreachable")
+        return [{ id, name, held: heldText ?? "", failingSince: null, text: null }];
+      if (failingSince === null || (failingSince > yesterday && heldFor !== "unreachable")) return [];
+      const text = heldText ?? (await copies.newestFault(id))?.text ?? null;
+      return [{ id, name, held: null, failingSince: failingSince.toISOString(), text }];
+    });
+    return (await Promise.all(troubled)).flat();
+  }
+
+  async function listings(): Promise<SystemStatus["own"]["listings"]> {
+    const found = (await copies.destinations()).map(async (destination) => {
+      const { id, name, enabled, heldFor } = destination;
+      const fault = enabled && heldFor === null ? deps.listingTimes.faultOf(destination) : null;
+      const unchecked = !enabled && heldFor !== null ? (await copies.onlyThere(id)).length : 0;
+      const unencrypted = await copies.unencrypted(id);
+      return { id, name, unaccepted: await copies.unaccepted(id), fault, unchecked, unencrypted };
+    });
+    return Promise.all(found);
+  }
+
+  async function gather(): Promise<SystemStatus> {
+    const yesterday = new Date(clock.nowMs() - 24 * hourMs);
+    const tomorrow = new Date(clock.nowMs() + 24 * hourMs);
+    const destinations = await troubledDestinations(yesterday);
+    const [seen, latest, proven, all, late, unlocked] = await Promise.all([
+      health.datacenters(),
+      snapshots.latest(sizesCompared),
+      snapshots.lastProven(),
+      clusters.list(),
+      copies.late(yesterday),
+      copies.unlocked(tomorrow),
+    ]);
+    const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
+      const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
+      const { state, since, problem, serversHealthy, serversTotal } = one;
+      const dc = { clusterId, datacenter };
+      const key = keyOf(dc);
+      const good = latest.good.get(key) ?? null;
+      const isIts = (copy: CopyFault) => copy.clusterId === clusterId && copy.datacenter === datacenter;
+      const its = late.filter(
+        (copy) =>
+          isIts(copy) &&
+          // The destination's alert already explains why they are waiting.
+          !(copy.state === "waiting" && destinations.some(({ id }) => id === copy.destinationId)),
+      );
+      const itsUnlocked = unlocked.filter(isIts);
+      return {
+        ...dc,
+        clusterName,
+        health: { state, since, problem, serversHealthy, serversTotal },
+        objectiveMinutes,
+        removal,
+        lastGood: good,
+        importedAt: good === null ? (await snapshots.newestFileAt(dc))?.toISOString() : undefined,
+        ahead: latest.ahead.get(key) ?? null,
+        lastAttempt: latest.attempts.get(key) ?? null,
+        sizes: latest.sizes.get(key) ?? [],
+        copies: {
+          bad: its.length,
+          text: textOf(its),
+          areUnreadable: its.every(({ state }) => state === "unreadable"),
+        },
+        unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
+        lastProven: proven.get(key) ?? null,
+      };
+    });
+    return {
+      datacenters: await Promise.all(datacenters),
+      own: {
+        store: latest.store,
+        recordsFault: latest.recordsFault,
+        destinations,
+        listings: await listings(),
+        unlisted: await snapshots.unlisted(),
+        unreached: seen.unreached,
+        tokens: await Promise.all(
+          all
+            .filter(({ hasToken }) => hasToken)
+            .map(async (cluster) => ({
+              clusterId: cluster.id,
+              clusterName: cluster.name,
+              validUntil: await tokenEnd(cluster),
+            })),
+        ),
+        certificates: all.map(({ id, name, caValidUntil }) => ({
+          clusterId: id,
+          clusterName: name,
+          validUntil: caValidUntil ?? "never",
+        })),
+      },
+    };
+  }
+
+  let changes = 0;
+  let known: SystemStatus | null = null;
+  /** Reads all data again. */
+  async function fresh(): Promise<SystemStatus> {
+    const before = changes;
+    const facts = await gather();
+    if (changes === before) known = facts;
+    return facts;
+  }
+  return {
+    fresh,
+    /** Returns the last result if nothing has changed since. With a hundred datacenters, reading takes a second. */
+    recent: async (): Promise<SystemStatus> => known ?? fresh(),
+    /** Call it when the underlying data has changed. */
+    changed(): void {
+      changes += 1;
+      known = null;
+    },
+  };
+}
+
+type CopyFault = { clusterId: string | null; datacenter: string | null; text: string | null };
+
+const textOf = (faults: readonly CopyFault[]): string | null =>
+  faults.find(({ text }) => text !== null)?.text ?? null;

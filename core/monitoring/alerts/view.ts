@@ -1,0 +1,99 @@
+import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
+import { titleOf } from "#core/monitoring/channels/index.ts";
+import { toJson } from "#core/engine/db/index.ts";
+import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
+import { readMessage } from "./ended.ts";
+import type { Silence } from "./silence.ts";
+import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
+
+const lostText = "encrypted with an instance key that is lost. Edit the channel and enter its settings again";
+
+type Known = {
+  /** null: its secrets don't open any more. */
+  config: ChannelConfig | null;
+  /** Why it can't be changed. */
+  fixed: string | null;
+  last: ChannelView["last"];
+};
+
+/** A channel for its page, without secrets. */
+export function toChannel(
+  { sealedConfig: _, onlyJson, createdAt: __, ...rest }: ChannelRecord,
+  { config, fixed, last }: Known,
+): ChannelView {
+  return {
+    ...rest,
+    only: JSON.parse(onlyJson) as ChannelView["only"],
+    fixed,
+    host: config === null ? lostText : channelHost(config),
+    ...settingsOf(config),
+    updatedAt: rest.updatedAt.toISOString(),
+    last,
+  };
+}
+
+export function channelHost(config: ChannelConfig): string {
+  if (config.kind === "email") return config.to;
+  if (config.kind !== "consul") return new URL(config.url).host;
+  return config.address === undefined ? config.service : `${config.service} at ${config.address}`;
+}
+
+/** The settings that the form can show, and the names of the secret ones. */
+function settingsOf(config: ChannelConfig | null): Pick<ChannelView, "secrets" | "settings"> {
+  if (config === null) return { settings: {}, secrets: [] };
+  const { kind, ...fields } = config;
+  const hidden: readonly string[] = secretFields[kind];
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined && value !== "");
+  return {
+    settings: Object.fromEntries(
+      given.filter(([name]) => !hidden.includes(name)).map(([name, value]) => [name, String(value)]),
+    ),
+    secrets: given.filter(([name]) => hidden.includes(name)).map(([name]) => name),
+  };
+}
+
+export function toLast(row: DeliveryRecord | null): ChannelView["last"] {
+  if (row === null) return null;
+  const { at, state, text } = toDelivery(row);
+  return { at, state, text };
+}
+
+/** When a condition was found last, and where. */
+export const toLatest = ({ since, endedAt, clusterName, datacenter }: AlertRecord) => ({
+  since: since.toISOString(),
+  endedAt: endedAt?.toISOString() ?? null,
+  clusterName,
+  datacenter,
+});
+
+export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
+  const { alarms: alerts, arrived = [] } = readMessage(row);
+  return toJson(delivery, {
+    ...row,
+    title: titleOf([...arrived, ...alerts]),
+  });
+}
+
+export function toAlert(
+  { key: _, toldJson: __, actionJson, ...alert }: AlertRecord,
+  told: AlertView["told"] = [],
+  silence?: Silence,
+): AlertView {
+  return {
+    ...alert,
+    action:
+      actionJson === null || alert.endedAt !== null ? null : (JSON.parse(actionJson) as AlertView["action"]),
+    since: alert.since.toISOString(),
+    endedAt: alert.endedAt?.toISOString() ?? null,
+    told,
+    silence:
+      silence === undefined
+        ? null
+        : {
+            id: silence.id,
+            endsAt: new Date(silence.endsMs).toISOString(),
+            reason: silence.reason,
+            byName: silence.byName,
+          },
+  };
+}

@@ -1,0 +1,196 @@
+import type { Message } from "#core/monitoring/channels/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
+import { newAlertId, newDeliveryId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { topicHref } from "#core/kernel/manual.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { ConditionAction, Known } from "./condition.ts";
+import type { Deliveries } from "./deliveries.ts";
+import { type Condition, type FoundConditions, findConditions } from "./find-conditions.ts";
+import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
+import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
+import { silenceFinder, stateOf } from "./silence.ts";
+import type { AlertRecord, ChannelRecord, AlertStore } from "./store.ts";
+import type { SystemStatus } from "./system-status.ts";
+
+const checkEveryMs = 60_000;
+/** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */
+const newsRestMs = 1_000;
+const restsPerLook = 10;
+const failure = "alerts could not be checked";
+const keptMs = 400 * 24 * 3_600_000;
+
+export type WatchDeps = {
+  store: AlertStore;
+  deliveries: { write: (...args: Parameters<Deliveries["write"]>) => Promise<unknown> } & Pick<
+    Deliveries,
+    "idle" | "send" | "stop"
+  >;
+  heartbeats: Pick<Heartbeats, "beat" | "idle">;
+  facts: () => Promise<SystemStatus>;
+  ask: Known["ask"];
+  /** The URL of the alerts page. */
+  link: string;
+  clock: SeenClock;
+  log: Logger;
+};
+
+/**
+ * Checks for problems every minute and after every change. Writes the alerts and the messages for each channel in one
+ * transaction. Pages show the saved alerts, so that they always match the messages.
+ */
+export function createWatch(deps: WatchDeps) {
+  const { store, deliveries, clock, log } = deps;
+  let last: Promise<unknown> = Promise.resolve();
+  let news: NodeJS.Timeout | null = null;
+  let isStopped = false;
+  let tookMs = 0;
+
+  /** One check at a time: an older one must not overwrite the result of a newer one. */
+  function check(): Promise<SystemStatus> {
+    const next = last.then(checkNow, checkNow);
+    last = next;
+    return next;
+  }
+
+  async function checkNow(): Promise<SystemStatus> {
+    const beganMs = performance.now();
+    const facts = await deps.facts();
+    const now = new Date(clock.nowMs());
+    const found = await findConditions(
+      { ...facts, ask: deps.ask, nowMs: now.getTime() },
+      (condition, error) => log.warn({ err: error, condition }, failure),
+    );
+    await store.transaction(async (tx) => {
+      const { open, ended } = await note(found, now, tx);
+      // The end of an alert is never held back: a channel that got its start would keep the incident open.
+      const alerts = { open: await withoutSilenced(open, tx), ended };
+      for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
+    });
+    tookMs = performance.now() - beganMs;
+    // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
+    await deliveries.send();
+    return facts;
+  }
+
+  async function runRound(): Promise<void> {
+    const { datacenters } = await check();
+    await deps.heartbeats.beat(datacenters);
+    await store.removeAlertsBefore(longAgo(clock, keptMs));
+    await store.removeDeliveriesBefore(longAgo(clock, keptMs));
+  }
+
+  /** Opens new alerts and ends old ones. */
+  async function note({ conditions, isAsBefore }: FoundConditions, now: Date, tx: Tx) {
+    const open = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
+    const still: AlertRecord[] = [];
+    for (const condition of conditions) {
+      const known = open.get(condition.key);
+      open.delete(condition.key);
+      const { action, ...rest } = condition;
+      const row = { ...rest, actionJson: JSON.stringify(action) };
+      if (known === undefined) {
+        const level = condition.severity === "notice" ? "info" : "warn";
+        log[level]({ alarm: condition.key, detail: condition.detail }, condition.title);
+        still.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
+      } else if (isChanged(known, row)) still.push(await store.updateAlert(known.id, row, tx));
+      else still.push(known);
+    }
+    const ended: AlertRecord[] = [];
+    for (const alert of open.values()) {
+      if (isAsBefore(alert)) {
+        still.push(alert);
+        continue;
+      }
+      log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
+      ended.push(await store.updateAlert(alert.id, { endedAt: now }, tx));
+    }
+    return { open: still, ended };
+  }
+
+  /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
+  async function withoutSilenced(open: readonly AlertRecord[], tx: Tx): Promise<AlertRecord[]> {
+    const current = (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
+    await store.keepSilences(current, tx);
+    const silenceOf = silenceFinder(current, clock);
+    return open.filter((alert) => silenceOf(alert) === undefined);
+  }
+
+  async function plan(
+    channel: ChannelRecord,
+    alerts: { open: AlertRecord[]; ended: AlertRecord[] },
+    now: Date,
+    tx: Tx,
+  ): Promise<void> {
+    if (!channel.enabled || isHeartbeat(channel.kind)) return;
+    for (const { kind, alarms: its } of pendingMessages(channel, alerts, now)) {
+      const id = newDeliveryId();
+      const message: Message = {
+        id,
+        kind,
+        link: linkOf(its, deps.link),
+        alarms: its.map(({ key, severity, title, detail, since, condition }) => ({
+          key,
+          severity,
+          title,
+          detail,
+          since: since.toISOString(),
+          ...(kind === "resolved" ? {} : { manual: new URL(topicHref("alert", condition), deps.link).href }),
+        })),
+      };
+      await deliveries.write(channel, message, now, tx);
+      for (const alert of its) {
+        alert.toldJson = JSON.stringify({ ...sentTimesOf(alert), [channel.id]: now.toISOString() });
+        await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
+      }
+    }
+  }
+
+  const rounds = createRounds(runRound, {
+    everyMs: checkEveryMs,
+    log,
+    failure,
+  });
+  return {
+    runRound,
+    /** Call it after a change that can start or end a problem. */
+    onChange(): void {
+      // The next start checks changes that happen during shutdown.
+      if (isStopped) return;
+      news ??= setTimeout(
+        () => {
+          news = null;
+          check().catch((error: unknown) => log.warn({ err: error }, failure));
+        },
+        Math.max(newsRestMs, restsPerLook * tookMs),
+      );
+      news.unref();
+    },
+    /** Resolves when nothing is being sent. */
+    idle: async (): Promise<void> => void (await Promise.all([deliveries.idle(), deps.heartbeats.idle()])),
+    start: () => rounds.start(),
+    async stop(): Promise<void> {
+      isStopped = true;
+      if (news !== null) clearTimeout(news);
+      await rounds.stop();
+      await last.catch(() => undefined);
+      // Pings have no state to save, so they can end here.
+      await deliveries.stop();
+    },
+  };
+}
+
+/** The page that helps with a single alert, otherwise the page with all alerts. */
+function linkOf([alert, ...others]: readonly AlertRecord[], all: string): string {
+  if (!alert?.actionJson || others.length > 0) return all;
+  const action = JSON.parse(alert.actionJson) as ConditionAction;
+  if (action.kind !== "link") return all;
+  const url = new URL(action.href, all);
+  // Snapkeep can't check who reads a channel, so no message names a folder of keys.
+  url.searchParams.delete("prefix");
+  return url.href;
+}
+
+const isChanged = (known: AlertRecord, row: Omit<Condition, "action"> & { actionJson: string }): boolean =>
+  (["title", "detail", "severity", "actionJson"] as const).some((name) => known[name] !== row[name]);

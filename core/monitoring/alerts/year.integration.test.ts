@@ -1,0 +1,151 @@
+import path from "node:path";
+import fc from "fast-check";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import type { Message } from "#core/monitoring/channels/index.ts";
+import { type Database, openDatabase } from "#core/engine/db/index.ts";
+import { hourMs } from "#core/kernel/durations.ts";
+import { createLogger } from "#core/kernel/logger.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
+import { nobodyAsked } from "#testing/known-conditions.ts";
+import { removeTempFolder } from "#testing/leftovers.ts";
+import { newDataFolder } from "#testing/runtime.ts";
+import { createAlertStore } from "./store.ts";
+import type { DatacenterStatus, SnapkeepStatus } from "./system-status.ts";
+import { createWatch } from "./watch.ts";
+
+const stepMs = 6 * hourMs;
+const begin = Date.parse("2027-01-01T00:00:00Z");
+const end = begin + 365 * 24 * hourMs;
+const own: SnapkeepStatus = {
+  store: { state: "ok", freeBytes: 1e12 },
+  recordsFault: null,
+  unlisted: 0,
+  certificates: [],
+  tokens: [],
+  unreached: [],
+  destinations: [],
+  listings: [],
+};
+
+let folder: string;
+let db: Database;
+beforeAll(async () => {
+  folder = newDataFolder();
+  db = await openDatabase({ file: path.join(folder, "snapkeep.db"), migrationsFolder });
+  await db.prisma.$queryRawUnsafe("PRAGMA synchronous = OFF");
+});
+afterAll(async () => {
+  await db.close();
+  removeTempFolder(folder);
+});
+
+const outage = fc.record({
+  datacenter: fc.constantFrom("dc1", "dc2"),
+  kind: fc.constantFrom<"takes" | "leader">("takes", "leader"),
+  fromMs: fc.integer({ min: 1, max: 355 * 24 }).map((hours) => begin + hours * hourMs),
+  hours: fc.integer({ min: 1, max: 120 }),
+});
+
+it("in a year of outages, each alert is raised once, repeated while it lasts, and resolved", async () => {
+  const [outages = []] = fc.sample(fc.array(outage, { minLength: 40, maxLength: 40 }), {
+    seed: 16,
+    numRuns: 1,
+  });
+  let nowMs = begin;
+  const told: { key: string; kind: Message["kind"]; atMs: number }[] = [];
+  const lastGood = new Map([
+    ["dc1", begin],
+    ["dc2", begin],
+  ]);
+  const isOut = (datacenter: string, kind: string) =>
+    outages.some(
+      (one) =>
+        one.datacenter === datacenter &&
+        one.kind === kind &&
+        nowMs >= one.fromMs &&
+        nowMs < one.fromMs + one.hours * hourMs,
+    );
+  const factsOf = (datacenter: string): DatacenterStatus => {
+    const isFailing = isOut(datacenter, "takes") || isOut(datacenter, "leader");
+    if (!isFailing) lastGood.set(datacenter, nowMs);
+    const takenAt = new Date(lastGood.get(datacenter) ?? begin).toISOString();
+    return {
+      clusterId: "c-1",
+      clusterName: "prod",
+      datacenter,
+      health: {
+        state: isOut(datacenter, "leader") ? "no_leader" : "ok",
+        since: new Date(nowMs - hourMs).toISOString(),
+        problem: null,
+        serversHealthy: null,
+        serversTotal: null,
+      },
+      objectiveMinutes: 24 * 60,
+      removal: null,
+      lastGood: { id: "s-1", takenAt, archiveBytes: 1, verifiedAt: null },
+      lastAttempt: {
+        id: "s-1",
+        takenAt,
+        state: isFailing ? "failed" : "verified",
+        failureCode: null,
+        failureText: null,
+      },
+      ahead: null,
+      sizes: [],
+      lastProven: null,
+      copies: { bad: 0, text: null },
+      unlocked: { count: 0, text: null },
+    };
+  };
+  const store = createAlertStore(db);
+  const now = new Date(begin);
+  await db.transaction((tx) =>
+    store.putChannel(
+      {
+        id: "n-1",
+        name: "ops",
+        kind: "webhook",
+        sealedConfig: "",
+        clusterId: null,
+        datacenter: null,
+        leastSeverity: "warning",
+        onlyJson: "[]",
+        repeatHours: 24,
+        enabled: true,
+        byName: "ada",
+        createdAt: now,
+        updatedAt: now,
+      },
+      tx,
+    ),
+  );
+  const watch = createWatch({
+    store,
+    deliveries: {
+      write: async (_channel, { kind, alarms: alerts }) => {
+        for (const { key } of alerts) told.push({ key, kind, atMs: nowMs });
+      },
+      send: async () => undefined,
+      idle: async () => undefined,
+      stop: async () => undefined,
+    },
+    heartbeats: { beat: async () => undefined, idle: async () => undefined },
+    facts: async () => ({ datacenters: ["dc1", "dc2"].map(factsOf), own }),
+    ask: nobodyAsked,
+    link: "https://snapkeep.test",
+    clock: { nowMs: () => nowMs, monotonicMs: () => nowMs, seenMs: () => nowMs },
+    log: createLogger("silent"),
+  });
+  for (; nowMs < end; nowMs += stepMs) await watch.runRound();
+
+  const keys = [...new Set(told.map(({ key }) => key))].sort();
+  expect(keys).toEqual(
+    ["dc1", "dc2"].flatMap((name) => ["failing", "no-leader", "overdue"].map((one) => `c-1/${name}/${one}`)),
+  );
+  for (const key of keys) {
+    const its = told.filter((one) => one.key === key);
+    expect(its.map(({ kind }) => kind[2]).join("")).toMatch(/^(i(p*)s)+$/);
+    const repeats = its.filter(({ kind }, index) => kind === "repeated" && index > 0);
+    expect(repeats.every(({ atMs }) => its.some((one) => one.atMs === atMs - 24 * hourMs))).toBe(true);
+  }
+});

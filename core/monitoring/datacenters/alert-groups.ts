@@ -1,0 +1,143 @@
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
+import type { AlertGroup } from "./contract.ts";
+import { sentences } from "./phrase.ts";
+import type { Situation } from "./situation.ts";
+import { deniedText, replaceToken } from "./verdict.ts";
+
+type Known = Pick<Situation, "health" | "denial">;
+type Words = Pick<AlertGroup, "title" | "detail" | "action">;
+type Members = readonly [AlertView, ...AlertView[]];
+
+/** The title for several datacenters. Any other condition needs a decision for each datacenter, so it isn't grouped. */
+const titles: Partial<Record<ConditionName, (who: string) => string>> = {
+  unreachable: (who) => `${who} are unreachable.`,
+  "no-snapshot": (who) => `${who} have no good snapshot.`,
+  overdue: (who) => `The snapshots of ${who} are overdue.`,
+  failing: (who) => `The latest snapshots of ${who} aren't good.`,
+  servers: (who) => `${who} have unhealthy servers.`,
+  size: (who) => `The snapshots of ${who} have an unusual size.`,
+  clock: (who) => `${who} have a snapshot dated in the future.`,
+  drill: (who) => `The latest restore drills of ${who} didn't pass.`,
+  proof: (who) => `The restore drills of ${who} are overdue.`,
+  copies: (who) => `Copies of ${who} are missing, damaged or unreadable.`,
+  locks: (who) => `The Object Locks of copies of ${who} can't be extended.`,
+};
+/** What follows from an outage or a rejected token. */
+const consequences: Partial<Record<ConditionName, string>> = {
+  failing: "Snapshots fail.",
+  overdue: "Snapshots are overdue.",
+  "no-snapshot": "",
+};
+/** The datacenter's page has more help for these than their own action. */
+const pageLabels: Partial<Record<ConditionName, string>> = {
+  "no-leader": "Show next steps",
+  removal: "Show what is lost",
+  loss: "Show what is lost",
+};
+/** The order among groups of one severity. All others follow. */
+const urgent: readonly ConditionName[] = [
+  "removal",
+  "loss",
+  "no-leader",
+  "unreachable",
+  "restore",
+  "repairs",
+];
+const rankOf = ({ condition }: AlertView): number =>
+  urgent.includes(condition) ? urgent.indexOf(condition) : urgent.length;
+
+const isOutage = ({ condition }: AlertView) => condition === "unreachable" || condition === "no-leader";
+const isConsequence = ({ condition }: AlertView) => condition in consequences;
+
+function ownCause({ id, condition, clusterId, datacenter, detail }: AlertView): string {
+  if (datacenter === null || !(condition in titles)) return id;
+  // A destination serves several clusters, and gives all of them the same error.
+  const isOfDestination = (condition === "copies" || condition === "locks") && detail !== "";
+  return `${condition} ${isOfDestination ? detail : clusterId}`;
+}
+
+/**
+ * Groups open alerts by their condition and their cluster, destination or token. Failed and missing snapshots join the
+ * outage behind them.
+ * @param sizes how many datacenters each cluster has
+ */
+export function groupAlerts(
+  alerts: readonly AlertView[],
+  known: readonly Known[],
+  sizes: ReadonlyMap<string, number>,
+): AlertGroup[] {
+  const outages = new Map(alerts.filter(isOutage).map((alert) => [keyOf(alert), alert]));
+  const denials = new Map(known.map(({ health, denial }) => [keyOf(health), denial]));
+  const inCluster = groupBy(known, ({ health }): string | null => health.clusterId);
+  const denialOf = (alert: AlertView) => (isConsequence(alert) ? (denials.get(keyOf(alert)) ?? null) : null);
+  const causeOf = (alert: AlertView): string => {
+    const outage = isConsequence(alert) ? outages.get(keyOf(alert)) : undefined;
+    if (outage !== undefined) return ownCause(outage);
+    return denialOf(alert) === null ? ownCause(alert) : `token ${alert.clusterId}`;
+  };
+  const groups = [...groupBy(alerts, causeOf)].flatMap(([id, all]) => {
+    const [first, ...others] = all.toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (first === undefined) return [];
+    const members: Members = [first, ...others];
+    const affected =
+      first.datacenter === null ? (inCluster.get(first.clusterId) ?? []).map(({ health }) => health) : all;
+    const datacenters = datacentersOf(affected);
+    const denial = denialOf(first);
+    const words = denial === null ? wordsOf(members, datacenters, sizes) : tokenWords(first, denial);
+    const { severity } = all.toSorted(worstFirst)[0] ?? first;
+    const since = all.map((one) => one.since).sort()[0] ?? first.since;
+    return [{ id, severity, since, ...words, datacenters, alerts: [...members], rank: rankOf(first) }];
+  });
+  return groups
+    .sort((a, b) => worstFirst(a, b) || a.rank - b.rank || a.since.localeCompare(b.since))
+    .map(({ rank: _, ...group }) => group);
+}
+
+function datacentersOf(all: readonly Pick<AlertView, "clusterId" | "clusterName" | "datacenter">[]) {
+  const datacenters = all.flatMap(({ clusterId, clusterName, datacenter }) =>
+    clusterId === null || datacenter === null ? [] : [{ clusterId, clusterName, datacenter }],
+  );
+  return [...new Map(datacenters.map((dc) => [keyOf(dc), dc])).values()];
+}
+
+const tokenWords = (alert: AlertView, denial: string): Words => ({
+  title: `${deniedText(alert)}.`,
+  detail: sentence(denial),
+  action: replaceToken,
+});
+
+function wordsOf(all: Members, datacenters: AlertGroup["datacenters"], sizes: ReadonlyMap<string, number>): Words {
+  const [{ condition, clusterId, clusterName, title, action }] = all;
+  const causes = all.filter((one) => one.condition === condition);
+  const effects = all.map((one) => (one.condition === condition ? "" : (consequences[one.condition] ?? "")));
+  const detail = sentences(sharedDetail(causes), ...new Set(effects));
+  const [dc] = datacenters;
+  if (causes.length === 1) {
+    const label = pageLabels[condition];
+    if (label === undefined || dc === undefined) return { title, detail, action };
+    return { title, detail, action: { kind: "link", label, href: datacenterHref(dc) } };
+  }
+  const isOneCluster = datacenters.every((one) => one.clusterId === clusterId);
+  const who = `${countOf(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
+  const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
+  const isShared =
+    action?.kind === "link" &&
+    causes.every((one) => one.action?.kind === "link" && one.action.href === action.href);
+  return {
+    title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(who) ?? title),
+    detail,
+    action: isShared ? action : null,
+  };
+}
+
+/** The sentences that are true for all of them. */
+function sharedDetail(alerts: readonly AlertView[]): string {
+  const [first = [], ...others] = alerts.map(({ detail }) => detail.split(/(?<=\.) /));
+  return sentences(...first.filter((one) => others.every((its) => its.includes(one))));
+}

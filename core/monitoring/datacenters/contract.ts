@@ -1,0 +1,80 @@
+import { z } from "zod";
+import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
+import { alertList } from "#core/monitoring/alerts/contract.ts";
+import { fact } from "#core/monitoring/protection/contract.ts";
+import { snapshotRow } from "#core/backup/snapshots/contract.ts";
+import { tones } from "./names.ts";
+import { datacenterAction, verdict } from "./verdict-contract.ts";
+
+export type { Fact } from "#core/monitoring/protection/contract.ts";
+export * from "./fleet-contract.ts";
+export * from "./names.ts";
+export * from "./timeline-contract.ts";
+export * from "./verdict-contract.ts";
+
+export const datacenterRow = z.object({
+  clusterId: z.string(),
+  clusterName: z.string(),
+  datacenter: z.string(),
+  verdict,
+  facts: z.array(fact),
+  health: datacenterHealth,
+  lastGood: snapshotRow.pick({ id: true, takenAt: true, archiveBytes: true }).nullable(),
+});
+export type DatacenterRow = z.infer<typeof datacenterRow>;
+
+/** A server of a datacenter without a leader. */
+export const serverState = serverAnswer.extend({
+  /** Its node name, otherwise its address. */
+  name: z.string(),
+  /** `unknown`: Snapkeep has no HTTP address for it. */
+  state: z.enum(["responds", "silent", "unknown"]),
+});
+export type ServerState = z.infer<typeof serverState>;
+
+export const outageStep = z.object({
+  name: z.enum(["stale", "start", "wait", "peers", "new_servers"]),
+  title: z.string(),
+  text: z.string(),
+  /** A command or the contents of a file, to be copied. */
+  code: z.string().nullable(),
+  action: datacenterAction.nullable(),
+});
+export type OutageStep = z.infer<typeof outageStep>;
+
+/** The first row of the timeline. */
+export const liveState = z.object({
+  tone: z.enum(tones),
+  /** "No losses since 02:32", "30 keys are missing", "Not checked", "1 of 3 servers responds". */
+  title: z.string(),
+  /** Why it wasn't checked, or how many servers a leader needs. Otherwise empty. */
+  detail: z.string(),
+  checkedAt: z.string().nullable(),
+  keys: z.number().nullable(),
+  /** "Leader consul-1 · 3 of 3 servers healthy · last contact 12 ms · Consul 1.21.3" */
+  healthText: z.string(),
+  /** Only without a leader, after `datacenters.check`. */
+  servers: z.array(serverState),
+});
+export type LiveState = z.infer<typeof liveState>;
+
+export const datacenterPage = datacenterRow.extend({
+  now: liveState,
+  /** Only without a leader, or if no server responds. */
+  steps: z.array(outageStep),
+  /** The latest good snapshot. During a loss, the last one that has everything lost. */
+  pickedId: z.string().nullable(),
+});
+export type DatacenterPage = z.infer<typeof datacenterPage>;
+
+/** Whether all datacenters are backed up on schedule. */
+export const schedulesAnswer = z.object({
+  tone: z.enum(["good", "warn", "bad", "idle"]),
+  title: z.string(),
+  detail: z.string(),
+  /** The alert whose action helps. */
+  alarm: alertList.shape.alarms.element.nullable(),
+  /** The datacenter named in the title, if it has no schedule. */
+  without: z.object({ clusterId: z.string(), datacenter: z.string() }).nullable(),
+});
+export type SchedulesAnswer = z.infer<typeof schedulesAnswer>;

@@ -1,0 +1,107 @@
+import type { z } from "zod";
+import type { ChangeService, Losses } from "#core/inspect/changes/index.ts";
+import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { utcShort, utcTime } from "#core/kernel/time-words.ts";
+import { bytesText, countOf, formatCount } from "#core/kernel/words.ts";
+import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import { existsNowOf, type Presence, presenceOf } from "./key-presence.ts";
+import { named, say, sentences, textOf } from "./phrase.ts";
+import { row } from "./timeline-rows.ts";
+
+type Deps = {
+  contents: Pick<ContentsService, "history" | "openWhole">;
+  summaries: Pick<ChangeService, "findKeys">;
+  losses: Pick<Losses, "hasKey">;
+  clock: Clock;
+};
+
+const similarMax = 8;
+const searchCharsMax = 200;
+const minuteOf = (at: string): string => at.slice(0, "2026-12-18T14:02".length);
+
+/** `between 14:02 and 15:02`, with seconds where minutes would be the same. */
+function spanWords(from: string, to: string, nowMs: number): string {
+  const timeOf = minuteOf(from) === minuteOf(to) ? utcTime : undefined;
+  return `between ${utcShort(from, nowMs, timeOf)} and ${utcShort(to, nowMs, timeOf)}`;
+}
+
+function stepRow(step: HistoryStep, { kind, keyId }: KeyHistory, nowMs: number): TimelineRow {
+  const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
+  const word = { first: "Present", added: "Added", changed: "Changed", removed: "Removed" }[change];
+  // For a removed key, the last snapshot that has it.
+  const snapshotId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
+  const facts = [
+    ...(kind === "folder" && keys > 0 ? [countOf(keys, "key")] : []),
+    ...(keys > 0 ? [bytesText(valueBytes)] : []),
+    ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
+  ];
+  return row({
+    ...{
+      id: `${change}:${step.snapshotId}`,
+      kind: change === "first" ? "added" : change,
+      at: takenAt,
+      snapshotId,
+    },
+    title: say(
+      `${word} ${before === null ? "in the oldest snapshot" : spanWords(before.takenAt, takenAt, nowMs)}`,
+    ),
+    detail: facts.join(", "),
+    href: `/snapshots/${snapshotId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
+  });
+}
+
+function nowText(name: string, presence: Presence | null, existsNow: boolean | null): string {
+  if (existsNow === null) return `It isn't known whether ${name} exists now.`;
+  if (presence === null || presence.isKey) return `${name} ${existsNow ? "exists" : "doesn't exist"} now.`;
+  const { keys, present, missing } = presence;
+  if (missing === 0) return `${name} exists now.`;
+  const least = present + missing < keys ? "At least " : "";
+  return `${least}${formatCount(missing)} of ${countOf(keys, "key")} in ${name} ${missing === 1 ? "is" : "are"} missing now.`;
+}
+
+/** Which snapshot has it. */
+function heldText({ kind, last, snapshots, missing }: KeyHistory, nowMs: number): string {
+  if (last === null) return snapshots === 0 ? "There is no good snapshot to search." : "No snapshot has it.";
+  if (missing !== null)
+    return `The snapshot of ${utcShort(missing.last.takenAt, nowMs)} has ${countOf(missing.keys, "key")} of it that the latest one lacks.`;
+  const keys = kind === "key" ? "" : ` with ${countOf(last.keys, "key")}`;
+  return last.isNewest
+    ? `It is in the latest snapshot${keys}.`
+    : `It was last in the snapshot of ${utcShort(last.takenAt, nowMs)}${keys}.`;
+}
+
+/** The timeline of one key or folder: when it was added, changed and removed. */
+export function createKeyTimeline({ contents, summaries, losses, clock }: Deps) {
+  return async function keyTimeline(
+    { clusterId, datacenter }: z.output<typeof timelineInput>,
+    name: string,
+  ): Promise<Timeline> {
+    const dc = { clusterId, datacenter };
+    const history = await contents.history({ ...dc, name });
+    const isUnknown = history.last === null;
+    const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
+    const similar = isUnknown && search.q !== "" ? (await summaries.findKeys(search, [dc])).rows : [];
+    const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
+    const index = snapshotId === null ? null : await contents.openWhole(snapshotId, null).catch(() => null);
+    const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
+    const presence = index === null ? null : await presenceOf(index, name, hasKey);
+    // The live check can only be asked for whole keys, so a folder that no snapshot has is unknown.
+    const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
+    const existsNow = presence === null ? byName : existsNowOf(presence);
+    const skipped =
+      history.unread === 0 ? "" : `${countOf(history.unread, "snapshot")} could not be searched.`;
+    const nowMs = clock.nowMs();
+    return {
+      rows: history.steps.map((step) => stepRow(step, history, nowMs)),
+      ...{ nextCursor: null, earlierCursor: null, snapshots: history.snapshots },
+      key: {
+        existsNow,
+        text: sentences(nowText(textOf(named(name)), presence, existsNow), heldText(history, nowMs), skipped),
+        snapshotId,
+        similar: similar.map(({ text }) => text),
+      },
+    };
+  };
+}

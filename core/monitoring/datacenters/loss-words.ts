@@ -1,0 +1,63 @@
+import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
+import { lostWords } from "#core/inspect/changes/index.ts";
+import { allOf } from "#core/kernel/words.ts";
+import { plannedKeysMax } from "#core/restore/partial/names.ts";
+import type { DatacenterAction, Phrase } from "./contract.ts";
+import { named, say } from "./phrase.ts";
+
+/** `payments/routes/ and 1 ACL policy` if the whole folder is gone, otherwise `12 keys in payments/`. */
+export function lossPhrase({ parts, folder }: Loss): Phrase {
+  const keys = parts.filter(({ kind }) => kind === "kv");
+  const others = parts.filter(({ kind }) => kind !== "kv").map((part) => lossWords([part]));
+  const [largest] = keys;
+  if (largest === undefined) return say(lossWords(parts));
+  const name = largest.place?.text ?? "";
+  const otherKeys = keys.slice(1).reduce((sum, { count }) => sum + count, 0);
+  if (name === "" || otherKeys >= largest.count)
+    return say(lossWords(keys), folder ? say(" in ", named(folder)) : "", restWords(others));
+  if (otherKeys > 0) return say(`${lossWords(parts)}, mostly in `, named(name));
+  return say(
+    largest.count === largest.of ? "" : `${lossWords([largest])} in `,
+    named(name),
+    restWords(others),
+  );
+}
+
+const restWords = (rest: readonly string[]): string =>
+  rest.length === 0 ? "" : `${rest.length === 1 ? " and" : ","} ${allOf(rest)}`;
+
+export const removalText = ({ lost }: Removal): string =>
+  lostWords(lost.map(({ what, usual, left }) => ({ name: what, usual, left })));
+
+export const restoreAll = (snapshotId: string): DatacenterAction => ({
+  kind: "restoreAll",
+  label: "Restore everything…",
+  snapshotId,
+});
+
+/** A full restore comes first if nodes, services or tokens are lost, because they are signs of more than a deletion. */
+export function restoreActions({
+  parts,
+  selections,
+  count,
+  snapshot: { snapshotId },
+}: Loss): DatacenterAction[] {
+  const planned = parts.filter((part) => part.selections.length > 0);
+  if (selections.length === 0 || count > plannedKeysMax) return [restoreAll(snapshotId)];
+  const part = {
+    kind: "restorePart",
+    label: `Restore ${lossWords(planned)}…`,
+    snapshotId,
+    selections,
+  } as const;
+  const isMore = parts.some(({ kind }) => kind === "node" || kind === "service" || kind === "acl-token");
+  return isMore ? [restoreAll(snapshotId), part] : [part];
+}
+
+export function intendedAction(one: Loss | Removal): DatacenterAction {
+  const facts =
+    "parts" in one
+      ? { count: one.count, what: lossWords(one.parts), isRemoval: one.removalId !== null }
+      : { count: null, what: removalText(one), isRemoval: true };
+  return { kind: "intended", label: "Mark as intended…", id: one.id, ...facts };
+}

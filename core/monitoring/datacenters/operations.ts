@@ -1,0 +1,154 @@
+import { z } from "zod";
+import { touches } from "#core/platform/access/contract.ts";
+import { datacenterHealth, datacenterList, datacenterRef } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { alertList } from "#core/monitoring/alerts/contract.ts";
+import type { AlertService } from "#core/monitoring/alerts/index.ts";
+import type { ScheduleService } from "#core/backup/schedules/index.ts";
+import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import {
+  datacenterPage,
+  pickedSnapshot,
+  pickInput,
+  schedulesAnswer,
+  timeline,
+  timelineInput,
+  verdictKinds,
+  verdictList,
+  verdictListInput,
+} from "./contract.ts";
+import { answerOf } from "./schedules-answer.ts";
+import type { DatacenterService } from "./service.ts";
+
+type Deps = {
+  datacenters: DatacenterService;
+  clusters: Pick<ClusterService, "get">;
+  health: Pick<HealthMonitor, "datacenters">;
+  alerts: Pick<AlertService, "list" | "open">;
+  schedules: Pick<ScheduleService, "list">;
+  clock: Clock;
+};
+
+/** The results contain names of keys, so they need the same permission as the contents of a snapshot. */
+const reading = { permission: "snapshot.read", audit: "none" } as const;
+const path = "/clusters/{clusterId}/datacenters/{datacenter}";
+const verdict = z.enum(verdictKinds);
+const viewerOf = (caller: Caller) => (caller.kind === "system" ? null : caller);
+
+export const createDatacenterOperations = (deps: Deps) => ({
+  ...pageOperations(deps),
+  ...listOperations(deps),
+});
+
+function pageOperations({ datacenters, clusters }: Deps) {
+  const one = {
+    ...reading,
+    seenWith: "snapshot.read",
+    auditAction: "datacenter.read",
+    target: (_: unknown, dc: Datacenter) => datacenterTarget(clusters, dc),
+  } as const;
+  return {
+    "datacenters.get": operation({
+      api: [`GET ${path}`, "Get the verdict of a datacenter, its protection and its live state"],
+      input: datacenterRef,
+      output: datacenterPage,
+      ...one,
+      run: ({ caller }, dc) => datacenters.get(viewerOf(caller), dc),
+    }),
+    "datacenters.check": operation({
+      api: [
+        `POST ${path}/check`,
+        "Check a datacenter more often for a while, and query its servers if it has no leader",
+      ],
+      uses: "answer",
+      startsWork: true,
+      input: datacenterRef,
+      output: datacenterPage,
+      ...one,
+      run: ({ caller }, dc) => datacenters.check(viewerOf(caller), dc),
+    }),
+    "datacenters.timeline": operation({
+      api: [`GET ${path}/timeline`, "List what happened in a datacenter or to one of its keys, newest first"],
+      uses: "contents",
+      input: timelineInput,
+      output: timeline,
+      ...one,
+      run: (_, input) => datacenters.timeline(input),
+    }),
+    "datacenters.pick": operation({
+      api: [
+        `GET ${path}/snapshots/{snapshotId}`,
+        "Get what a restore of a snapshot would bring back and revert",
+      ],
+      uses: "contents",
+      input: pickInput,
+      output: pickedSnapshot,
+      ...one,
+      run: (_, input) => datacenters.pick(input),
+    }),
+  };
+}
+
+/** Every list of datacenters is here, because each has their verdicts. */
+function listOperations({ datacenters, health, alerts, schedules, clock }: Deps) {
+  const target = () => ({ kind: "cluster", id: null, label: "clusters" });
+  async function withVerdicts<One extends Datacenter>(caller: Caller, all: readonly One[]) {
+    const kindOf = await datacenters.kinds(viewerOf(caller));
+    return all.map((one) => ({ ...one, verdict: kindOf(one) }));
+  }
+  return {
+    "datacenters.list": operation({
+      api: [
+        "GET /verdicts",
+        "List the verdict and the protection of each datacenter, and the alerts by cause",
+      ],
+      input: verdictListInput,
+      sharesRun: true,
+      output: verdictList,
+      ...{ ...reading, target, auditAction: "datacenter.read" },
+      run: ({ caller }, { limit }) => datacenters.list(viewerOf(caller), limit),
+    }),
+    "clusters.datacenters": operation({
+      api: ["GET /datacenters", "List datacenters and their health"],
+      output: datacenterList.extend({ datacenters: z.array(datacenterHealth.extend({ verdict })) }),
+      ...{ ...reading, target, auditAction: "cluster.datacenters" },
+      permission: "cluster.read",
+      run: async ({ caller, reach }) => {
+        const { datacenters: all, unreached, checkedAt } = await health.datacenters();
+        return {
+          datacenters: await withVerdicts(
+            caller,
+            all.filter((one) => touches(reach, one)),
+          ),
+          unreached: unreached.filter((one) => touches(reach, { ...one, datacenter: null })),
+          checkedAt,
+        };
+      },
+    }),
+    "alerts.list": operation({
+      api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
+      output: alertList.extend({
+        datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict })),
+      }),
+      sharesRun: true,
+      ...{ ...reading, auditAction: "alert.list" },
+      target: () => ({ kind: "alert", id: null, label: "alerts" }),
+      run: async ({ caller }) => {
+        const list = await alerts.list(viewerOf(caller));
+        return { ...list, datacenters: await withVerdicts(caller, list.datacenters) };
+      },
+    }),
+    "schedules.verdict": operation({
+      api: ["GET /schedules/verdict", "Get whether all datacenters are backed up on schedule"],
+      sharesRun: true,
+      output: schedulesAnswer,
+      ...{ ...reading, target, auditAction: "schedule.list" },
+      run: async ({ caller, reach }) =>
+        answerOf(await schedules.list(reach), await alerts.open(viewerOf(caller)), clock.nowMs()),
+    }),
+  };
+}

@@ -1,0 +1,94 @@
+import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
+import { type ComingBack, lossWords, type MissingPart } from "#core/inspect/changes/contract.ts";
+import { createRoutine } from "#core/inspect/changes/index.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { selectionsMax } from "#core/restore/partial/names.ts";
+import type { PickGroup } from "./contract.ts";
+import { named, say } from "./phrase.ts";
+
+const inside = (folder: string, names: readonly string[]): string[] =>
+  names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
+
+function noteOf({ kind, selections }: MissingPart): string {
+  if (selections.length === 0) return "Only a full restore brings them back.";
+  return kind === "acl-policy" || kind === "acl-role" ? "The plan also restores the links to it." : "";
+}
+
+function missingGroup(part: ComingBack["parts"][number]): PickGroup {
+  const { kind, place: keyPath, count, names, selections, lossId } = part;
+  const [name] = names;
+  const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
+  const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
+  const countText = lossWords([part]);
+  return {
+    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? ""}`,
+    title: text !== "" ? named(text) : say(keyPath === null ? someOf(names, 2) : "Keys in all folders"),
+    ...{ count, countText, selections, note: noteOf(part) },
+    names: isSingle ? [] : inside(keyPath?.text ?? "", names),
+    isPreselected: lossId !== null && selections.length > 0,
+  };
+}
+
+const separateMax = 8;
+
+/**
+ * Whether a folder or record type loses as many records all the time. A part has the removals of all summaries since
+ * the picked snapshot, so its average is judged.
+ */
+export function routineAmong(history: Parameters<typeof createRoutine>[0], pickedAt: string, nowMs: number) {
+  const { lostIn } = createRoutine(history);
+  const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
+  return ({ kind, place: keyPath, count }: MissingPart): boolean => {
+    if (kind === "kv" && keyPath === null) return false;
+    const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
+    const removedFrom = keyPath === null ? [] : [{ ...keyPath, ...counts }];
+    const takenAt = new Date(nowMs).toISOString();
+    return lostIn({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0;
+  };
+}
+
+/** Losses come first and are preselected. The largest other parts can be selected separately, and routine comes last. */
+export function missingGroups(
+  { parts }: Pick<ComingBack, "parts">,
+  isRoutine: (part: MissingPart) => boolean,
+): PickGroup[] {
+  const others = parts.filter(({ lossId }) => lossId === null).sort((a, b) => b.count - a.count);
+  const routine = others.filter((part) => part.selections.length > 0 && isRoutine(part));
+  const rest = others.filter((part) => !routine.includes(part));
+  const apart = rest.filter((part, at) => at < separateMax || part.selections.length === 0);
+  return [
+    ...[...parts.filter(({ lossId }) => lossId !== null), ...apart].map(missingGroup),
+    ...joined(
+      "others",
+      "Other removals",
+      rest.filter((part) => !apart.includes(part)),
+    ),
+    ...joined("routine", "Routine removals", routine),
+  ];
+}
+
+/** One group for all of these parts, or none. */
+function joined(id: string, title: string, parts: readonly MissingPart[]): PickGroup[] {
+  if (parts.length === 0) return [];
+  const selections = parts.flatMap((part) => part.selections);
+  const isTooMany = selections.length > selectionsMax / 2;
+  const names = parts.flatMap(({ place: keyPath, names }) => (keyPath === null ? names : [keyPath.text]));
+  const group = {
+    ...{ id: `missing:${id}`, title: say(title), names, isPreselected: false },
+    ...{ count: parts.reduce((sum, { count }) => sum + count, 0), countText: lossWords(parts) },
+    selections: isTooMany ? [] : selections,
+    note: isTooMany ? "They are in too many folders for one plan. Find a key or folder to restore it." : "",
+  };
+  return [group];
+}
+
+/** A folder's plan also has its missing keys, and those that were written after the latest snapshot. */
+export function changedGroup({ keyId, text, isUtf8, isFolder, count, names }: ChangedPath): PickGroup {
+  const byPrefix = isUtf8 ? [{ prefix: text }] : [];
+  return {
+    ...{ id: `changed:${keyId}`, title: named(text), count, countText: countOf(count, "key"), note: "" },
+    names: isFolder ? inside(text, names) : [],
+    isPreselected: false,
+    selections: isFolder ? byPrefix : [{ keyId }],
+  };
+}

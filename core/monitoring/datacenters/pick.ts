@@ -1,0 +1,136 @@
+import type { z } from "zod";
+import { type ChangedKeys, findChangedKeys } from "#core/engine/archive/changes/index.ts";
+import type { ComingBack } from "#core/inspect/changes/contract.ts";
+import { type Losses, routineMs } from "#core/inspect/changes/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { noSuch } from "#core/kernel/errors.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { ageWords } from "#core/kernel/time-words.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
+import { presenceOf } from "./key-presence.ts";
+import { named, say, sentences } from "./phrase.ts";
+import { changedGroup, missingGroups, routineAmong } from "./pick-groups.ts";
+
+type Deps = {
+  snapshots: Pick<SnapshotService, "get">;
+  contents: Pick<ContentsService, "openWhole">;
+  losses: Pick<Losses, "comingBack" | "hasKey" | "history">;
+  clock: Clock;
+};
+type Lists = Pick<PickedSnapshot, "comesBack" | "reverted" | "note">;
+
+const revertedMax = 20;
+const pairsKept = 16;
+const unreadable: Lists = {
+  comesBack: [],
+  reverted: [],
+  note: "The names in this snapshot can't be read right now. Open its details to see its contents.",
+};
+
+/** What a restore of one snapshot would change. Reads only indexes and the stored live check. */
+export function createPick({ snapshots, contents, losses, clock }: Deps) {
+  const pairs = new Map<string, ChangedKeys>();
+  const open = (id: string) => contents.openWhole(id, null).catch(() => null);
+
+  /** Pages ask again after every change, and a million keys take a second. null: an index can't be read. */
+  async function changedBetween(id: string, latestId: string): Promise<ChangedKeys | null> {
+    const known = pairs.get(`${id} ${latestId}`);
+    if (known !== undefined) return known;
+    const [before, after] = [await open(id), await open(latestId)];
+    if (before === null || after === null) return null;
+    const { places: keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
+    const found = { ...counts, places: keyPaths.slice(0, revertedMax) };
+    if (pairs.size >= pairsKept) pairs.clear();
+    pairs.set(`${id} ${latestId}`, found);
+    return found;
+  }
+
+  async function listsOf(
+    dc: Datacenter,
+    takenAt: string,
+    back: ComingBack | null,
+    changed: ChangedKeys | null,
+  ): Promise<Lists> {
+    if (back === null) return unreadable;
+    const nowMs = clock.nowMs();
+    const hasOthers = back.parts.some(({ lossId }) => lossId === null);
+    const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
+    const reverted = changed?.places.map(changedGroup) ?? [];
+    const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
+    const isLive = back.comparedWith === "live";
+    const note = sentences(
+      isLive ? "" : "It is compared with the latest snapshot, because no complete live check is newer.",
+      isLive && back.count === 0 ? "The live check found nothing of it missing." : "",
+      unlisted > 0 ? `${countOf(unlisted, "more key")} changed in other folders.` : "",
+      "Compare values to see what was overwritten since the latest snapshot.",
+    );
+    return { comesBack: missingGroups(back, routineAmong(history, takenAt, nowMs)), reverted, note };
+  }
+
+  /** One key or folder. Its old values can be restored although nothing is missing. */
+  async function listsOfKey(dc: Datacenter, id: string, name: string): Promise<Lists> {
+    const index = await open(id);
+    if (index === null) return unreadable;
+    const {
+      isKey,
+      keys: count,
+      present,
+      missing,
+    } = await presenceOf(index, name, (key) => losses.hasKey(dc, key));
+    if (count === 0) return { comesBack: [], reverted: [], note: "This snapshot doesn't have it." };
+    const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
+    const whole: PickGroup = {
+      ...{
+        id: "key",
+        title: named(name),
+        count,
+        countText: countOf(count, "key"),
+        names: [],
+        isPreselected: true,
+      },
+      ...{ note: "", selections: [selection] },
+    };
+    if (missing === count) return { comesBack: [whole], reverted: [], note: "" };
+    const note = "The plan shows which values differ.";
+    if (missing === 0) return { comesBack: [], reverted: [whole], note };
+    const onlyMissing: PickGroup = {
+      ...{ ...whole, id: "key:missing", title: say("Missing keys in ", named(name)), count: missing },
+      countText: `${present + missing < count ? "at least " : ""}${countOf(missing, "key")}`,
+      selections: [{ ...selection, onlyMissing: true }],
+    };
+    return { comesBack: [onlyMissing], reverted: [{ ...whole, isPreselected: false }], note };
+  }
+
+  /** @param latest the latest good snapshot */
+  return async function pick(
+    input: z.output<typeof pickInput>,
+    latest: { id: string; takenAt: string } | null,
+  ): Promise<PickedSnapshot> {
+    const { clusterId, datacenter, snapshotId: id, key = "" } = input;
+    const snapshot = await snapshots.get(id);
+    if (keyOf(snapshot) !== keyOf(input)) throw noSuch("snapshot");
+    const isOlder = latest !== null && latest.takenAt > snapshot.takenAt;
+    const changed = isOlder ? await changedBetween(id, latest.id) : null;
+    const dc = { clusterId, datacenter };
+    const back = key === "" ? await losses.comingBack(dc, id) : null;
+    const lists =
+      key === "" ? await listsOf(dc, snapshot.takenAt, back, changed) : await listsOfKey(dc, id, key);
+    const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
+    const everythingText = `Reverts ${ageMs < minuteMs ? "less than a minute" : ageWords(ageMs)} of writes${removesWords(back, changed)}`;
+    return { snapshot, ...lists, everythingText };
+  };
+}
+
+/** Only the live check knows how many newer keys there are now. */
+function removesWords(back: ComingBack | null, changed: ChangedKeys | null): string {
+  const newerKeys = back?.newerKeys ?? null;
+  if (newerKeys === 0) return ". The live check found no newer keys.";
+  if (newerKeys !== null) return ` and removes ${countOf(newerKeys, "newer key")}.`;
+  const added = changed?.added ?? 0;
+  const latest = added === 0 ? "" : ` The latest snapshot has ${countOf(added, "key")} that this one lacks.`;
+  return ` and removes newer keys.${latest}`;
+}

@@ -1,0 +1,101 @@
+import { type NameOf, namesAmong } from "#core/platform/clusters/names.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import { allOf, someOf } from "#core/kernel/words.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
+import type { RunState } from "#core/backup/schedules/names.ts";
+import type { SchedulesAnswer } from "./contract.ts";
+import { sentences, withoutStop } from "./phrase.ts";
+
+const namesMax = 3;
+
+/** Says whether all datacenters are backed up, based on the worst known problem. */
+export function answerOf(
+  { places: datacenters, schedules }: ScheduleList,
+  alerts: readonly AlertView[],
+  now: number,
+): SchedulesAnswer {
+  const nameOf = namesAmong(datacenters);
+  const { names, onTime, next } = wordsOf(datacenters, nameOf, now);
+  const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
+  const about = (dc: ScheduledDatacenter): AlertView | null =>
+    open.find((one) => one.clusterId === dc.clusterId && one.datacenter === dc.datacenter) ?? null;
+  const nothing = { alarm: null, without: null };
+  const is = (...states: RunState[]) =>
+    datacenters.filter(({ lastRun }) => states.some((state) => state === lastRun?.state));
+
+  const failed = is("failed", "retrying");
+  const [first] = failed;
+  if (first !== undefined) {
+    const why = first.lastRun?.text ?? "";
+    const title =
+      failed.length === 1
+        ? `The last run of ${nameOf(first)} failed`
+        : `The last runs of ${failed.length} datacenters failed`;
+    const at = utcShort(first.lastRun?.dueAt, now);
+    const detail = [`${why === "" ? "It failed" : withoutStop(why)} at ${at}.`, onTime, next];
+    return { ...nothing, tone: "bad", title, detail: joined(detail), alarm: about(first) };
+  }
+  const [worst] = open.filter(({ severity, clusterId }) => severity === "critical" || clusterId !== null);
+  if (worst !== undefined) {
+    const tone = worst.severity === "critical" ? "bad" : "warn";
+    return {
+      ...nothing,
+      tone,
+      title: withoutStop(worst.title),
+      detail: joined([worst.detail, next]),
+      alarm: worst,
+    };
+  }
+  const [unplanned, ...others] = datacenters.filter(({ scheduleId }) => scheduleId === null);
+  if (unplanned !== undefined) {
+    const title =
+      others.length === 0
+        ? `${nameOf(unplanned)} has no schedule`
+        : `${others.length + 1} datacenters have no schedule`;
+    const detail = joined(["Snapshots are only taken manually there.", next]);
+    return { ...nothing, tone: "warn", title, detail, without: unplanned };
+  }
+  const off = datacenters.filter((dc) => schedules.some((one) => one.id === dc.scheduleId && !one.enabled));
+  if (off.length > 0) {
+    const title = `Snapshots of ${names(off)} are paused`;
+    const detail = joined(["The schedule is disabled.", next]);
+    return { ...nothing, tone: "warn", title, detail };
+  }
+  const poor = is("stale", "missed", "skipped");
+  if (poor.length > 0) {
+    const title = `The last run of ${names(poor)} left no good snapshot`;
+    return { ...nothing, tone: "warn", title, detail: joined([onTime, next]) };
+  }
+  const waiting = datacenters.filter(({ lastRun }) => lastRun === null);
+  if (datacenters.length === 0 || waiting.length > 0) {
+    const title =
+      datacenters.length === 0
+        ? "No datacenters yet"
+        : `${names(waiting)} ${waiting.length === 1 ? "waits" : "wait"} for the first run`;
+    return { ...nothing, tone: "idle", title, detail: next };
+  }
+  const title =
+    datacenters.length === 1
+      ? `${names(datacenters)} is backed up on schedule`
+      : `${datacenters.length === 2 ? "Both" : `All ${datacenters.length}`} datacenters are backed up on schedule`;
+  return { ...nothing, tone: "good", title, detail: next };
+}
+
+const joined = (all: readonly string[]): string => sentences(...all);
+
+function wordsOf(datacenters: readonly ScheduledDatacenter[], nameOf: NameOf, now: number) {
+  const names = (some: readonly ScheduledDatacenter[]): string =>
+    (some.length > namesMax ? someOf : allOf)(some.map(nameOf));
+  const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");
+  const coming = datacenters
+    .filter(({ nextAt }) => nextAt !== null)
+    .sort((a, b) => Date.parse(a.nextAt ?? "") - Date.parse(b.nextAt ?? ""))
+    .slice(0, 2)
+    .map((dc) => `${nameOf(dc)} at ${utcShort(dc.nextAt, now)}`);
+  return {
+    names,
+    onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,
+    next: coming.length === 0 ? "" : `Next: ${coming.join(", ")}.`,
+  };
+}

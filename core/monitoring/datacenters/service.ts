@@ -1,0 +1,62 @@
+import type { z } from "zod";
+import type { Losses } from "#core/inspect/changes/index.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { DatacenterPage, DatacenterRow, pickInput, timelineInput, VerdictKind } from "./contract.ts";
+import { fleetOf } from "./fleet.ts";
+import { createKeyTimeline } from "./key-timeline.ts";
+import { nowOf } from "./now.ts";
+import { createPick } from "./pick.ts";
+import { leadingLoss } from "./situation.ts";
+import { createSituations, type Known, type SituationDeps } from "./situations.ts";
+import { stepsOf } from "./steps.ts";
+import { createTimeline } from "./timeline.ts";
+import { verdictOf } from "./verdict.ts";
+
+export type DatacenterService = ReturnType<typeof createDatacenterService>;
+type Deps = SituationDeps &
+  Parameters<typeof createTimeline>[0] &
+  Parameters<typeof createKeyTimeline>[0] &
+  Parameters<typeof createPick>[0] & { losses: Pick<Losses, "watch"> };
+
+function rowOf(known: Known): DatacenterRow {
+  const { health, facts, lastGood } = known;
+  const { clusterId, clusterName, datacenter } = health;
+  return { clusterId, clusterName, datacenter, verdict: verdictOf(known), facts, health, lastGood };
+}
+
+function pageOf(known: Known): DatacenterPage {
+  const { live, lastGood, health, quorum } = known;
+  const whole = leadingLoss(live)?.snapshot ?? live.removal?.lastFull;
+  const pickedId = whole?.snapshotId ?? lastGood?.id ?? null;
+  return { ...rowOf(known), now: nowOf(known), steps: stepsOf(health, quorum), pickedId };
+}
+
+/** The verdicts of all datacenters, and the page of one. In each function, `viewer` null is Snapkeep itself. */
+export function createDatacenterService(deps: Deps) {
+  const situations = createSituations(deps);
+  const [timeline, keyTimeline, pick] = [createTimeline(deps), createKeyTimeline(deps), createPick(deps)];
+
+  return {
+    list: async (viewer: Rights | null, limit?: number) => fleetOf(await situations.all(viewer), limit),
+    /** For other lists of datacenters. One that the health check doesn't know any more is `unknown`. */
+    async kinds(viewer: Rights | null): Promise<(dc: Datacenter) => VerdictKind> {
+      const { situations: all } = await situations.all(viewer);
+      const kinds = new Map(all.map((known) => [keyOf(known.health), verdictOf(known).kind]));
+      return (dc) => kinds.get(keyOf(dc)) ?? "unknown";
+    },
+    get: async (viewer: Rights | null, dc: Datacenter) => pageOf(await situations.of(viewer, dc)),
+    /** Speeds up the live check, and asks the servers if there is no leader. */
+    async check(viewer: Rights | null, dc: Datacenter): Promise<DatacenterPage> {
+      await situations.askServers(dc);
+      const page = pageOf(await situations.of(viewer, dc));
+      deps.losses.watch(dc);
+      return page;
+    },
+    async timeline(input: z.output<typeof timelineInput>) {
+      const { key = "" } = input;
+      return key === "" ? timeline(input, await situations.lastGood(input)) : keyTimeline(input, key);
+    },
+    pick: async (input: z.output<typeof pickInput>) => pick(input, await situations.lastGood(input)),
+  };
+}

@@ -1,0 +1,26 @@
+import type { LiveState, Loss } from "#core/inspect/changes/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { Fact } from "#core/monitoring/protection/contract.ts";
+import type { Quorum } from "./quorum.ts";
+
+/** Everything that a verdict depends on. */
+export type Situation = {
+  /** `dc1`, or `staging/dc1`. */
+  name: string;
+  health: DatacenterHealth;
+  lastGood: { id: string; takenAt: string } | null;
+  /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
+  denial: string | null;
+  live: Pick<LiveState, "check" | "losses" | "removal">;
+  /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
+  alerts: readonly AlertView[];
+  facts: readonly Pick<Fact, "name" | "state" | "title">[];
+  quorum: Quorum | null;
+  nowMs: number;
+};
+
+/** The loss that the verdict is about. */
+export function leadingLoss({ losses, removal }: Situation["live"]): Loss | undefined {
+  return losses.find((one) => (removal === null ? one.leads : one.removalId === removal.id));
+}

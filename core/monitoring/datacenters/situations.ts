@@ -1,0 +1,122 @@
+import { reachOf, touches } from "#core/platform/access/contract.ts";
+import type { Losses } from "#core/inspect/changes/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { namesAmong } from "#core/platform/clusters/names.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { noSuch } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { Rights } from "#core/kernel/operation.ts";
+import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
+import type { AlertService } from "#core/monitoring/alerts/index.ts";
+import type { Fact } from "#core/monitoring/protection/contract.ts";
+import type { ProtectionService } from "#core/monitoring/protection/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { DatacenterRow } from "./contract.ts";
+import { type Quorum, readQuorum } from "./quorum.ts";
+import type { Situation } from "./situation.ts";
+
+export type Known = Omit<Situation, "facts" | "lastGood"> &
+  Pick<DatacenterRow, "lastGood"> & { facts: Fact[] };
+
+export type SituationDeps = {
+  snapshots: Pick<SnapshotService, "lastAttempts" | "lastGood" | "lastProven">;
+  clusters: Pick<ClusterService, "client">;
+  health: Pick<HealthMonitor, "datacenters">;
+  losses: Pick<Losses, "all" | "of">;
+  alerts: Pick<AlertService, "open">;
+  protection: Pick<ProtectionService, "factsOf">;
+  clock: Clock;
+};
+
+/** An older list of servers isn't shown, because `peers.json` must not be filled from it. */
+const quorumKeptMs = minuteMs;
+const notChecked: Situation["live"] = {
+  check: { state: "waiting", checkedAt: null, keys: null, problem: null, notChecked: [] },
+  losses: [],
+  removal: null,
+};
+
+/** Collects what is stored about datacenters. The number of queries doesn't depend on theirs. */
+export function createSituations(deps: SituationDeps) {
+  const { losses, clock } = deps;
+  const quorums = new Map<string, { quorum: Quorum; atMs: number; since: string | null }>();
+  const asking = new Map<string, Promise<void>>();
+
+  async function lastGoodOf(datacenters: readonly Datacenter[]) {
+    const found = [...(await deps.snapshots.lastGood(datacenters))];
+    return new Map(found.map(([key, { id, takenAt, archiveBytes }]) => [key, { id, takenAt, archiveBytes }]));
+  }
+
+  /** @param viewer null: Snapkeep itself, which can see everything */
+  async function read(viewer: Rights | null, only?: Datacenter) {
+    const reach = viewer === null ? null : reachOf(viewer, "snapshot.read");
+    const list = await deps.health.datacenters();
+    const seen = list.datacenters.filter((one) => touches(reach, one));
+    const wanted = only === undefined ? seen : seen.filter((one) => keyOf(one) === keyOf(only));
+    if (only !== undefined && wanted.length === 0) throw noSuch("datacenter");
+    const nowMs = clock.nowMs();
+    const [good, attempts, proven, lives, alerts] = await Promise.all([
+      lastGoodOf(wanted),
+      deps.snapshots.lastAttempts(wanted),
+      deps.snapshots.lastProven(),
+      only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
+      deps.alerts.open(viewer),
+    ]);
+    const statuses = wanted.map(({ clusterId, datacenter }) => {
+      const key = keyOf({ clusterId, datacenter });
+      return { clusterId, datacenter, lastGood: good.get(key) ?? null, lastProven: proven.get(key) ?? null };
+    });
+    const facts = await deps.protection.factsOf(statuses);
+    const liveOf = new Map(lives.map((one) => [keyOf(one), one]));
+    const alertsOf = groupBy(alerts, (alert) => keyOf(alert));
+    const nameOf = namesAmong(seen);
+    const situations = wanted.map((health, at): Known => {
+      const asked = quorums.get(keyOf(health));
+      const isCurrent = asked?.since === health.since && clock.monotonicMs() - asked.atMs < quorumKeptMs;
+      const attempt = attempts.get(keyOf(health));
+      const denial = attempt?.failureCode === "consul_denied" ? (attempt.failureText ?? "") : null;
+      const scopes = [health, { clusterId: health.clusterId, datacenter: null }, everywhere];
+      return {
+        ...{ name: nameOf(health), health, nowMs },
+        lastGood: good.get(keyOf(health)) ?? null,
+        denial: denial ?? health.tokenProblem ?? null,
+        live: liveOf.get(keyOf(health)) ?? notChecked,
+        alerts: scopes.flatMap((scope) => alertsOf.get(keyOf(scope)) ?? []),
+        facts: facts[at] ?? [],
+        quorum: isCurrent ? asked.quorum : null,
+      };
+    });
+    const unreached = list.unreached.filter((one) => touches(reach, { ...one, datacenter: null }));
+    const sizes = new Map(
+      [...groupBy(list.datacenters, (one) => one.clusterId)].map(([id, its]) => [id, its.length]),
+    );
+    return { situations, unreached, alerts, sizes };
+  }
+
+  async function ask(dc: Datacenter, since: string | null): Promise<void> {
+    const quorum = await readQuorum(
+      await deps.clusters.client(dc.clusterId),
+      dc.datacenter,
+      clock.nowMs(),
+    );
+    quorums.set(keyOf(dc), { quorum, since, atMs: clock.monotonicMs() });
+  }
+
+  return {
+    all: (viewer: Rights | null) => read(viewer),
+    /** @throws AppError `not_found` */
+    of: async (viewer: Rights | null, dc: Datacenter) =>
+      (await read(viewer, dc)).situations[0] as Known,
+    lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
+    /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
+    async askServers(dc: Datacenter): Promise<void> {
+      const key = keyOf(dc);
+      const health = (await deps.health.datacenters()).datacenters.find((one) => keyOf(one) === key);
+      if (health?.state !== "no_leader") return;
+      const running = asking.get(key) ?? ask(dc, health.since).finally(() => asking.delete(key));
+      asking.set(key, running);
+      await running;
+    },
+  };
+}

@@ -1,0 +1,65 @@
+import { expect, it } from "vitest";
+import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
+import { peersOf, type RaftServer } from "./quorum.ts";
+import { stepsOf } from "./steps.ts";
+
+const health = { clusterId: "c-1", consulVersion: "1.21.3", isListed: true, state: "no_leader" } as const;
+const raft = (count: number): RaftServer[] =>
+  Array.from({ length: count }, (_, at) => ({
+    ID: `id-${at + 1}`,
+    Node: `consul-${at + 1}`,
+    Address: `10.0.0.${at + 1}:8300`,
+    Voter: true,
+  }));
+const asked = (number: number, answers: boolean): ServerAnswer => ({
+  ...{ httpAddress: `https://10.0.0.${number}:8501`, answers, answerText: answers ? "yes" : "refused" },
+  ...{
+    serverAddress: answers ? `10.0.0.${number}:8300` : null,
+    index: null,
+    knownLeader: null,
+    lastContactMs: null,
+  },
+});
+const gossip = (...states: boolean[]) => states.map((isAlive, at) => ({ id: `id-${at + 1}`, isAlive }));
+const steps = (...[servers, answers, members]: Parameters<typeof peersOf>) =>
+  stepsOf(health, { peers: peersOf(servers, answers, members), answers, askedAt: "" });
+const fileOf = (all: ReturnType<typeof steps>) => all.find(({ name }) => name === "peers")?.code ?? null;
+const oneOfThree = [asked(1, true), asked(2, false), asked(3, false)];
+
+it.each<[string, Parameters<typeof peersOf>]>([
+  ["a server without an HTTP response is alive in gossip", [raft(3), oneOfThree, gossip(true, true, false)]],
+  ["gossip doesn't know a server", [raft(3), oneOfThree, gossip(true, false)]],
+  ["the token can't read the members", [raft(3), oneOfThree, []]],
+  ["the raft configuration is unknown", [[], oneOfThree, gossip(true, false, false)]],
+  ["enough servers respond", [raft(3), [asked(1, true), asked(2, true)], gossip(true, true, false)]],
+  ["no server responds", [raft(3), [], gossip(false, false, false)]],
+  [
+    "the servers use raft protocol 2",
+    [
+      raft(3).map((one) => ({ ...one, ID: one.Address })),
+      oneOfThree,
+      raft(3).map(({ Address }) => ({ id: Address, isAlive: false })),
+    ],
+  ],
+])("fills no peers.json if %s", (_, given) => {
+  expect(fileOf(steps(...given))).toBeNull();
+});
+
+it("lists every running server in peers.json, also one whose HTTP address Snapkeep doesn't have", () => {
+  const all = steps(raft(5), [asked(1, true)], gossip(true, true, false, false, false));
+  expect(JSON.parse(fileOf(all) ?? "")).toEqual([
+    { id: "id-1", address: "10.0.0.1:8300", non_voter: false },
+    { id: "id-2", address: "10.0.0.2:8300", non_voter: false },
+  ]);
+  expect(all[1]?.title).toBe("Start consul-3, consul-4 or consul-5");
+  expect(all[2]?.text).toContain(
+    "Stop consul-1 and consul-2, save this as raft/peers.json in the data folder of each",
+  );
+});
+
+it("doesn't offer the form for the cluster of CONSUL_HTTP_ADDR, because it has no address there", () => {
+  expect(stepsOf({ ...health, clusterId: "c-environment" }, null).at(-1)).toMatchObject({
+    text: expect.stringContaining("Restart Snapkeep with their address in CONSUL_HTTP_ADDR"),
+    action: null,
+  });
+});

@@ -1,0 +1,117 @@
+import type { Database } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+
+export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
+/** A period. Its end isn't included, and null means that it has none. */
+export type Period = { from: Date; until: Date | null };
+type RowOf<Name extends keyof DatacenterStore> =
+  Awaited<ReturnType<DatacenterStore[Name]>> extends (infer Row)[] ? Row : never;
+export type SnapshotEntry = RowOf<"snapshots">;
+export type AlertEntry = RowOf<"alerts">;
+export type DrillEntry = RowOf<"drills">;
+export type RestoreEntry = RowOf<"restores">;
+export type PartialRestoreEntry = RowOf<"partialRestores">;
+
+const listed = {
+  state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
+};
+const within = ({ from, until }: Period) => ({ gte: from, ...(until === null ? {} : { lt: until }) });
+const only = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+
+/** Reads what other features have stored about datacenters. Lists are newest first. */
+export function createDatacenterStore({ prisma }: Database) {
+  return {
+    snapshots: (dc: Datacenter, period: Period, take: number) =>
+      prisma.snapshot.findMany({
+        where: { ...only(dc), ...listed, takenAt: within(period) },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+        take,
+        select: {
+          ...{
+            id: true,
+            state: true,
+            takenAt: true,
+            source: true,
+            mode: true,
+            note: true,
+            pinned: true,
+            byName: true,
+          },
+          ...{ leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true, failureText: true },
+        },
+      }),
+    countSnapshots: (dc: Datacenter, period: Period) =>
+      prisma.snapshot.count({
+        where: { ...only(dc), state: { in: ["verified", "stale"] }, takenAt: within(period) },
+      }),
+    changes: (dc: Datacenter, period: Period, take: number) =>
+      prisma.snapshotChange.findMany({
+        where: { ...only(dc), takenAt: within(period) },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+        take,
+      }),
+    /** The first summary from a time on. */
+    nextChange: (dc: Datacenter, from: Date) =>
+      prisma.snapshotChange.findFirst({
+        where: { ...only(dc), takenAt: { gte: from } },
+        orderBy: [{ takenAt: "asc" }, { id: "asc" }],
+      }),
+    /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
+    alerts: ({ clusterId, datacenter }: Datacenter, period: Period, take: number) =>
+      prisma.alarm.findMany({
+        where: {
+          ...{ clusterId, since: within(period) },
+          condition: { notIn: ["failing", "drill", "loss"] },
+          AND: [
+            { OR: [{ datacenter }, { datacenter: null }] },
+            { OR: [{ severity: { not: "notice" } }, { condition: "servers" }] },
+          ],
+        },
+        orderBy: { since: "desc" },
+        take,
+      }),
+    drills: (dc: Datacenter, period: Period, take: number) =>
+      prisma.drill.findMany({
+        where: { ...only(dc), state: { not: "cancelled" }, startedAt: within(period) },
+        orderBy: { startedAt: "desc" },
+        take,
+        select: { id: true, state: true, startedAt: true, snapshotId: true, byName: true, trigger: true },
+      }),
+    /** By the time when they began to write, which is after their approval and their safety snapshot. */
+    restores: (dc: Datacenter, period: Period, take: number) =>
+      prisma.restore.findMany({
+        where: {
+          ...only(dc),
+          OR: [{ firstByteSentAt: within(period) }, { firstByteSentAt: null, startedAt: within(period) }],
+        },
+        orderBy: { startedAt: "desc" },
+        take,
+        select: {
+          id: true,
+          state: true,
+          startedAt: true,
+          firstByteSentAt: true,
+          snapshotTakenAt: true,
+          returnOf: true,
+          byName: true,
+          reason: true,
+        },
+      }),
+    /** Without plans that were never applied. */
+    partialRestores: (dc: Datacenter, period: Period, take: number) =>
+      prisma.recovery.findMany({
+        where: { ...only(dc), appliedAt: within(period) },
+        orderBy: { appliedAt: "desc" },
+        take,
+        select: {
+          id: true,
+          state: true,
+          appliedAt: true,
+          selectionJson: true,
+          countsJson: true,
+          byName: true,
+          reason: true,
+        },
+      }),
+  };
+}

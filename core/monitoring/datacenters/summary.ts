@@ -1,0 +1,55 @@
+import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
+import { formatCount, someOf } from "#core/kernel/words.ts";
+import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
+import { sentences } from "./phrase.ts";
+
+type Counts = VerdictList["counts"];
+type Ranked = Pick<DatacenterVerdict, "tone" | "kind">;
+
+export const worstFirst = (a: Ranked, b: Ranked): number =>
+  tones.indexOf(b.tone) - tones.indexOf(a.tone) ||
+  verdictKinds.indexOf(a.kind) - verdictKinds.indexOf(b.kind);
+
+export function countTones(verdicts: readonly Ranked[]): Counts {
+  const counts = { good: 0, neutral: 0, warning: 0, bad: 0 };
+  for (const { tone } of verdicts) counts[tone] += 1;
+  return counts;
+}
+
+const predicates: Record<Tone, readonly [one: string, more: string]> = {
+  bad: ["is in trouble", "are in trouble"],
+  warning: ["has warnings", "have warnings"],
+  neutral: ["isn't checked yet", "aren't checked yet"],
+  good: ["is protected", "are protected"],
+};
+
+/** One headline for several datacenters: how many have the worst tone. The sentence counts the others. */
+export function summaryOf(counts: Counts, unreached: readonly UnreachedCluster[]): VerdictList["summary"] {
+  const [worst, ...others] = tones.toReversed().filter((tone) => counts[tone] > 0);
+  const total = tones.reduce((sum, tone) => sum + counts[tone], 0);
+  const predicate = (tone: Tone) => predicates[tone][counts[tone] === 1 ? 0 : 1];
+  const rest = others.map((tone, at) => {
+    const lead = tone === "good" ? "The remaining" : "Another";
+    return `${at === 0 || tone === "good" ? `${lead} ` : ""}${formatCount(counts[tone])} ${predicate(tone)}.`;
+  });
+  const never =
+    unreached.length === 0
+      ? null
+      : `Snapkeep has never connected to ${someOf(unreached.map(({ clusterName }) => clusterName))}`;
+  if (worst === undefined)
+    return {
+      tone: never === null ? "neutral" : "bad",
+      headline: never ?? "No datacenters yet",
+      sentence: "",
+    };
+  const headline = `${shareWords(counts[worst], total)} ${predicate(worst)}`;
+  if (never === null) return { tone: worst, headline, sentence: sentences(...rest) };
+  const [first, second] = worst === "bad" ? [headline, never] : [never, headline];
+  return { tone: "bad", headline: first, sentence: sentences(`${second}.`, ...rest) };
+}
+
+function shareWords(count: number, total: number): string {
+  if (count < total) return `${formatCount(count)} of ${formatCount(total)} datacenters`;
+  if (total === 1) return "1 datacenter";
+  return total === 2 ? "Both datacenters" : `All ${formatCount(total)} datacenters`;
+}

@@ -1,0 +1,113 @@
+import { z } from "zod";
+import { changesInput } from "#core/inspect/changes/contract.ts";
+import { datacenterRef } from "#core/platform/clusters/contract.ts";
+import { selection } from "#core/restore/partial/contract.ts";
+import { snapshotRow } from "#core/backup/snapshots/contract.ts";
+import { timelineRowsMax, tones } from "./names.ts";
+import { datacenterAction, phrase } from "./verdict-contract.ts";
+
+export const timelineInput = datacenterRef.extend({
+  since: changesInput.shape.since,
+  /** Only the history of this key or folder, in all snapshots. `since` is ignored. */
+  key: z.string().max(2_000).optional(),
+  /** The `nextCursor` or `earlierCursor` of another page, or the `cursor` of a folded row. */
+  cursor: z.string().max(300).optional(),
+  limit: z.coerce.number().int().min(1).max(timelineRowsMax).default(50),
+});
+export type TimelineInput = z.input<typeof timelineInput>;
+
+export const timelineRow = z.object({
+  /** Unique within the timeline. */
+  id: z.string(),
+  /** `folded`: routine snapshots. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots. */
+  kind: z.enum([
+    "snapshot",
+    "folded",
+    "failed",
+    "loss",
+    "removed",
+    "added",
+    "changed",
+    "alert",
+    "drill",
+    "restore",
+    "partialRestore",
+  ]),
+  at: z.string(),
+  /** False: it happened at an unknown time before `at`, or the row stands for several times. */
+  hasTime: z.boolean(),
+  tone: z.enum(tones),
+  title: phrase,
+  detail: z.string(),
+  /** The page with the details. */
+  href: z.string().nullable(),
+  /** The snapshot that a click picks. For a change, the one before it. */
+  snapshotId: z.string().nullable(),
+  /** Only for a snapshot. `keys` is null until it has been compared. */
+  snapshot: snapshotRow
+    .pick({ state: true, mode: true, leader: true, knownLeader: true, lastContactMs: true, maxStaleMs: true })
+    .extend({ keys: z.number().nullable(), isLatest: z.boolean() })
+    .nullable(),
+  /** Only for a folded row: requests its snapshots. */
+  cursor: z.string().nullable(),
+  action: datacenterAction.nullable(),
+});
+export type TimelineRow = z.infer<typeof timelineRow>;
+
+export const timeline = z.object({
+  /** Newest first. */
+  rows: z.array(timelineRow),
+  /** More rows of the same period. */
+  nextCursor: z.string().nullable(),
+  /** On the last page of the period: the rows before it, if there are any. */
+  earlierCursor: z.string().nullable(),
+  /** How many snapshots the period has, or how many were searched for the key. */
+  snapshots: z.number(),
+  /** Only with `key`: whether it exists now, and similar names if no snapshot has it. */
+  key: z
+    .object({
+      /** null: the live state is unknown. */
+      existsNow: z.boolean().nullable(),
+      text: z.string(),
+      /** The latest snapshot with all of it. */
+      snapshotId: z.string().nullable(),
+      similar: z.array(z.string()),
+    })
+    .nullable(),
+});
+export type Timeline = z.infer<typeof timeline>;
+
+export const pickInput = datacenterRef.extend({
+  snapshotId: z.string().min(1).max(60),
+  /** Only this key or folder, which is then preselected. */
+  key: z.string().max(2_000).optional(),
+});
+
+/** A folder, a key, or records of one type. */
+export const pickGroup = z.object({
+  /** Unique within the picked snapshot. */
+  id: z.string(),
+  title: phrase,
+  count: z.number(),
+  /** "30 keys", "ACL policy". */
+  countText: z.string(),
+  note: z.string(),
+  /** The first names, without the folder. Empty if they are unknown. */
+  names: z.array(z.string()),
+  isPreselected: z.boolean(),
+  /** For the plan of a partial restore. Empty: only a full restore brings it back. */
+  selections: z.array(selection),
+});
+export type PickGroup = z.infer<typeof pickGroup>;
+
+export const pickedSnapshot = z.object({
+  snapshot: snapshotRow,
+  /** Losses first. Routine removals are one group at the end. */
+  comesBack: z.array(pickGroup),
+  reverted: z.array(pickGroup),
+  /** What the lists don't cover, or that they are empty. */
+  note: z.string(),
+  /** "Reverts 42 min of writes and removes 3 newer keys." */
+  everythingText: z.string(),
+});
+export type PickedSnapshot = z.infer<typeof pickedSnapshot>;

@@ -1,0 +1,199 @@
+import { type Loss, lossWords } from "#core/inspect/changes/contract.ts";
+import type { Unusual } from "#core/inspect/changes/index.ts";
+import { utcShort } from "#core/kernel/time-words.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { parseFacts, parseSelections, selectionNames } from "#core/restore/partial/index.ts";
+import type { Phrase, TimelineRow } from "./contract.ts";
+import { intendedAction, lossPhrase } from "./loss-words.ts";
+import { named, say, withoutStop } from "./phrase.ts";
+import type { AlertEntry, DrillEntry, PartialRestoreEntry, RestoreEntry, SnapshotEntry } from "./store.ts";
+
+type Given = Pick<TimelineRow, "id" | "kind" | "title"> &
+  Partial<Omit<TimelineRow, "at">> & { at: Date | string };
+
+export const row = (given: Given): TimelineRow => ({
+  ...{
+    hasTime: true,
+    tone: "neutral",
+    detail: "",
+    href: null,
+    snapshotId: null,
+    snapshot: null,
+    cursor: null,
+    action: null,
+  },
+  ...given,
+  at: new Date(given.at).toISOString(),
+});
+
+const listed = (...parts: readonly (string | false)[]): string =>
+  parts.filter((one) => one !== false && one !== "").join(", ");
+
+export function snapshotRow(one: SnapshotEntry, keys: number | null, isLatest: boolean): TimelineRow {
+  const { id, state, mode, leader, knownLeader, maxStaleMs, source } = one;
+  const common = { id, at: one.takenAt, href: `/snapshots/${id}` };
+  if (state === "failed" || state === "corrupt") {
+    const title = say(state === "failed" ? "Snapshot failed" : "Snapshot is damaged or missing");
+    return row({ ...common, kind: "failed", title, detail: one.failureText ?? "" });
+  }
+  const by = source === "manual" && `by ${one.byName}`;
+  const lastContactMs = one.lastContactMs === null ? null : Number(one.lastContactMs);
+  return row({
+    ...{ ...common, kind: "snapshot", snapshotId: state === "taking" ? null : id },
+    title: say(source === "safety" ? "Safety snapshot" : mode === "file" ? "Uploaded snapshot" : "Snapshot"),
+    detail: listed(
+      state === "taking" && "in progress",
+      isLatest && "latest",
+      one.note !== "" && `“${one.note}”`,
+      by,
+      one.pinned && "pinned",
+    ),
+    snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, keys, isLatest },
+  });
+}
+
+export function lossRow(loss: Loss): TimelineRow {
+  const phrase = lossPhrase(loss);
+  const title = say("Removed ", phrase);
+  return row({
+    ...{
+      id: loss.id,
+      kind: "loss",
+      title,
+      snapshotId: loss.snapshot.snapshotId,
+      action: intendedAction(loss),
+    },
+    // A loss lies between the snapshot with it and the first one without it, whenever it was noticed.
+    at: new Date(
+      Math.min(Date.parse(loss.firstSeenAt), Date.parse(loss.missingIn?.takenAt ?? loss.firstSeenAt)),
+    ),
+    tone: loss.isCritical ? "bad" : loss.leads ? "warning" : "neutral",
+    detail: loss.count > 1 && phrase[0]?.isName ? lossWords(loss.parts) : "",
+  });
+}
+
+type Between = { id: string; takenAt: string; beforeId: string | null; href: string | null };
+const namedMax = 2;
+
+/** The innermost folder that contains all these names, or an empty text. */
+function commonFolder(names: readonly string[]): string {
+  const levels = names[0]?.match(/[^/]*\//g) ?? [];
+  const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
+  return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
+}
+
+function pathsPhrase(word: string, { places: keyPaths }: Unusual): Phrase {
+  // A summary lists the keys of a small folder one by one.
+  const folder = keyPaths.length > namedMax ? commonFolder(keyPaths.map(({ text }) => text)) : "";
+  if (folder !== "") return say(` ${word} `, named(folder));
+  const names = keyPaths.filter(({ text }) => text !== "").map(({ text }) => named(text));
+  if (names.length === 0 || names.length < keyPaths.length) return [];
+  const shown = names.slice(0, namedMax).flatMap((name, at) => (at === 0 ? name : say(", ", name)));
+  const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : "";
+  return say(keyPaths.every(({ isFolder }) => isFolder) ? ` ${word} ` : ": ", shown, more);
+}
+
+/** What happened between two snapshots and isn't routine. */
+export function changeRow(
+  kind: "removed" | "added" | "changed",
+  what: Unusual,
+  between: Between,
+  verb: string = kind,
+): TimelineRow {
+  const keys = what.kinds.filter((one) => one.kind === "kv");
+  const others = lossWords(what.kinds.filter((one) => one.kind !== "kv"));
+  const where = pathsPhrase(kind === "removed" ? "from" : "in", what);
+  return row({
+    ...{
+      id: `${kind}:${between.id}`,
+      kind,
+      at: between.takenAt,
+      hasTime: false,
+      snapshotId: between.beforeId,
+      href: between.href,
+    },
+    title: keys.length === 0 ? say(`${others} ${verb}`) : say(`${lossWords(keys)} ${verb}`, where),
+    detail: keys.length === 0 || others === "" ? "" : `and ${others}`,
+  });
+}
+
+export function alertRow(one: AlertEntry, nowMs: number): TimelineRow {
+  const open = { notice: "neutral", warning: "warning", critical: "bad" } as const;
+  return row({
+    ...{ id: one.id, kind: "alert", at: one.since, href: "/alerts" },
+    title: say(
+      withoutStop(one.title).replace(`${one.datacenter} in ${one.clusterName}`, () => one.datacenter ?? ""),
+    ),
+    tone: one.endedAt === null ? open[one.severity] : "neutral",
+    detail: one.endedAt === null ? "" : `Alert resolved at ${utcShort(one.endedAt.getTime(), nowMs)}`,
+  });
+}
+
+export function drillRow({ id, state, startedAt, byName, trigger }: DrillEntry): TimelineRow {
+  const words = {
+    running: "in progress",
+    passed: "passed",
+    differs: "found differences",
+    failed: "failed",
+    cancelled: "cancelled",
+  };
+  const detail = trigger === "manual" ? `by ${byName}` : "";
+  return row({
+    id,
+    kind: "drill",
+    at: startedAt,
+    title: say(`Restore drill ${words[state]}`),
+    detail,
+    href: `/drills/${id}`,
+  });
+}
+
+const restoreWords: Record<RestoreEntry["state"], string> = {
+  waiting: "is waiting for approval",
+  running: "is in progress",
+  interrupted: "was interrupted",
+  succeeded: "succeeded",
+  refused: "was rejected",
+  failed: "failed",
+  unknown: "has an unknown outcome",
+  cancelled: "was cancelled",
+  declined: "was declined",
+  expired: "wasn't approved in time",
+};
+
+export function restoreRow(one: RestoreEntry, nowMs: number): TimelineRow {
+  const to = one.snapshotTakenAt === null ? "" : ` to ${utcShort(one.snapshotTakenAt.getTime(), nowMs)}`;
+  return row({
+    ...{ id: one.id, kind: "restore", at: one.firstByteSentAt ?? one.startedAt, href: `/restores/${one.id}` },
+    title: say(`${one.returnOf === null ? "Restore" : "Rollback"}${to} ${restoreWords[one.state]}`),
+    detail: listed(`by ${one.byName}`, one.reason),
+  });
+}
+
+const partialWords: Partial<Record<PartialRestoreEntry["state"], string>> = {
+  applying: "in progress",
+  partial: "some were skipped",
+  failed: "failed",
+  interrupted: "interrupted",
+  undoing: "being undone",
+  undone: "undone",
+  "undone-partial": "partly undone",
+};
+
+export function partialRestoreRow(one: PartialRestoreEntry): TimelineRow {
+  const what = named(someOf(selectionNames(parseSelections(one)), namedMax));
+  const { applied } = parseFacts(one).counts;
+  return row({
+    ...{
+      id: one.id,
+      kind: "partialRestore",
+      at: one.appliedAt ?? new Date(0),
+      href: `/recoveries/${one.id}`,
+    },
+    title:
+      one.state === "applied"
+        ? say(`${one.byName} restored ${countOf(applied, "record")}: `, what)
+        : say(`Partial restore by ${one.byName}: `, what),
+    detail: listed(partialWords[one.state] ?? "", one.reason),
+  });
+}

@@ -1,0 +1,183 @@
+import type { z } from "zod";
+import type { Loss, SnapshotChange } from "#core/inspect/changes/contract.ts";
+import {
+  createRoutine,
+  type Losses,
+  routineMs,
+  sinceOf,
+  toChange,
+  type Unusual,
+} from "#core/inspect/changes/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Timeline, TimelineRow, timelineInput } from "./contract.ts";
+import { firstRows, fold, type Position, readCursor, toCursor } from "./fold.ts";
+import type { DatacenterStore, Period, SnapshotEntry } from "./store.ts";
+import {
+  alertRow,
+  changeRow,
+  drillRow,
+  lossRow,
+  partialRestoreRow,
+  restoreRow,
+  snapshotRow,
+} from "./timeline-rows.ts";
+
+/** How many snapshots one request reads: six weeks of hourly ones. */
+const scannedMax = 1_000;
+const noSnapshots: ReadonlySet<string> = new Set();
+
+type Deps = {
+  store: DatacenterStore;
+  losses: Pick<Losses, "history" | "of">;
+  goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
+  clock: Clock;
+};
+type Routine = ReturnType<typeof createRoutine>;
+/** Between rows with the same time, a snapshot comes before the changes that it shows. */
+const newestFirst = (a: TimelineRow, b: TimelineRow): number =>
+  b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
+
+/** Snapshots that no user took, named or pinned, and that aren't stale. */
+const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
+  state === "failed" ||
+  (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
+
+function writtenWords({ places: keyPaths, kinds }: Unusual, change: SnapshotChange) {
+  const counts = [
+    ...keyPaths,
+    ...change.kinds.filter(({ kind }) => kind !== "kv" && kinds.some((one) => one.kind === kind)),
+  ];
+  const [isAdded, isChanged] = [
+    counts.some(({ added }) => added > 0),
+    counts.some(({ changed }) => changed > 0),
+  ];
+  return {
+    kind: isChanged ? "changed" : "added",
+    verb: isAdded && isChanged ? "added or changed" : undefined,
+  } as const;
+}
+
+/** A removal that is still missing has the row of its loss instead, so that one event has one count. */
+function rowsOfChange(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
+  const { snapshotId: id, takenAt, before, isComparable } = change;
+  if (before === null) return [];
+  const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
+  const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
+  const [lost, written] = [routine.lostIn(change), routine.writtenIn(change)];
+  const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
+  const { kind, verb } = writtenWords(written, change);
+  return [
+    ...(lost.count > 0 && !isOpen ? [changeRow("removed", lost, between)] : []),
+    ...(written.leads ? [changeRow(kind, written, between, verb)] : []),
+  ];
+}
+
+/** The history of a datacenter, newest first. A request reads a bounded part of it. */
+export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
+  /** The snapshots and summaries of a period, which is shortened if it has too many. */
+  async function scan(dc: Datacenter, wanted: Period) {
+    const snapshots = await store.snapshots(dc, wanted, scannedMax);
+    const records = await store.changes(dc, wanted, scannedMax);
+    const ends = [snapshots, records].map((all) => all[scannedMax - 1]?.takenAt.getTime() ?? 0);
+    const from = new Date(Math.max(wanted.from.getTime(), ...ends));
+    // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
+    const next = wanted.until === null ? null : await store.nextChange(dc, wanted.until);
+    const earlier = records.flatMap(({ beforeId, beforeAt }) =>
+      beforeId !== null && beforeAt !== null && beforeAt < from ? [beforeId] : [],
+    );
+    const good = snapshots.filter(({ state }) => state === "verified" || state === "stale");
+    const kept = new Set([...good.map(({ id }) => id), ...(await goodAmong(earlier))]);
+    return {
+      period: { from, until: wanted.until },
+      snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
+      changes: records.filter(({ takenAt }) => takenAt >= from).map((one) => toChange(one, kept)),
+      next: next === null ? [] : [toChange(next, noSnapshots)],
+    };
+  }
+
+  async function eventRows(dc: Datacenter, period: Period, take: number): Promise<TimelineRow[]> {
+    const nowMs = clock.nowMs();
+    return [
+      ...(await store.alerts(dc, period, take)).map((one) => alertRow(one, nowMs)),
+      ...(await store.drills(dc, period, take)).map(drillRow),
+      ...(await store.restores(dc, period, take)).map((one) => restoreRow(one, nowMs)),
+      ...(await store.partialRestores(dc, period, take)).map(partialRestoreRow),
+    ];
+  }
+
+  async function rowsAt(
+    dc: Datacenter,
+    at: Position,
+    limit: number,
+    now: { latestId?: string | undefined; losses: Loss[] },
+  ) {
+    const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
+    const { period, snapshots, changes, next } = await scan(dc, wanted);
+    const keys = new Map(
+      changes.map((one) => [one.snapshotId, one.kinds.find(({ kind }) => kind === "kv")?.after ?? 0]),
+    );
+    const own = snapshots.map((one) => snapshotRow(one, keys.get(one.id) ?? null, one.id === now.latestId));
+    if (at.isUnfolded) return { period, all: fold(own, () => false, clock.nowMs()) };
+
+    const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
+    const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
+    const routine = createRoutine(
+      Number.isNaN(oldestMs) ? [] : await losses.history(dc, new Date(oldestMs - routineMs), newest),
+    );
+    const shown = new Set([
+      now.latestId,
+      ...now.losses.flatMap((one) => [one.snapshot.snapshotId, one.missingIn?.snapshotId]),
+    ]);
+    const unusual = [...next, ...changes].flatMap((change) => {
+      const rows = rowsOfChange(change, routine, now.losses);
+      if (rows.length > 0) shown.add(change.snapshotId).add(change.before?.snapshotId);
+      return rows;
+    });
+    const isIn = ({ at: time }: TimelineRow) =>
+      Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
+    const others = [...now.losses.map(lossRow), ...unusual].filter(isIn);
+    const rows = [...own, ...others, ...(await eventRows(dc, period, limit + 1))].sort(newestFirst);
+    // Changes that weren't compared yet can't be called routine.
+    const isCompared = (one: SnapshotEntry) => one.state === "failed" || keys.has(one.id);
+    const folded = new Set(
+      snapshots
+        .filter((one) => isAutomatic(one) && isCompared(one) && !shown.has(one.id))
+        .map(({ id }) => id),
+    );
+    return { period, all: fold(rows, ({ id }) => folded.has(id), clock.nowMs()) };
+  }
+
+  /** @param latest the latest good snapshot */
+  return async function timeline(
+    input: z.output<typeof timelineInput>,
+    latest: { id: string; takenAt: string } | null,
+  ): Promise<Timeline> {
+    const { cursor, limit } = input;
+    const since = sinceOf(input.since, clock.nowMs());
+    const open = (await losses.of(input)).losses;
+    // The period always reaches back to the snapshots that the page offers.
+    const offered = [...(latest === null ? [] : [latest]), ...open.map(({ snapshot }) => snapshot)];
+    const fromMs = Math.max(
+      0,
+      Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),
+    );
+    const at = readCursor(cursor) ?? { fromMs, untilMs: null, isUnfolded: false };
+    const { period, all } = await rowsAt(input, at, limit, { latestId: latest?.id, losses: open });
+    const page = firstRows(all, limit);
+    const untilMs = (page.length < all.length ? page.at(-1)?.oldestMs : undefined) ?? period.from.getTime();
+    const hasMore = untilMs > at.fromMs;
+    const before = { from: new Date(0), until: new Date(at.fromMs) };
+    const hasEarlier =
+      !hasMore &&
+      !at.isUnfolded &&
+      (await store.snapshots(input, before, 1)).length + (await store.changes(input, before, 1)).length > 0;
+    return {
+      rows: page.map(({ row }) => row),
+      nextCursor: hasMore ? toCursor({ ...at, untilMs }) : null,
+      earlierCursor: hasEarlier ? toCursor({ fromMs: 0, untilMs: at.fromMs, isUnfolded: false }) : null,
+      snapshots: await store.countSnapshots(input, { from: since, until: null }),
+      key: null,
+    };
+  };
+}

@@ -1,0 +1,43 @@
+import { z } from "zod";
+import { selection } from "#core/restore/partial/contract.ts";
+import { tones, verdictKinds } from "./names.ts";
+
+/** A text in parts. `isName`: a key, folder or record, which pages show as code. Times in texts are UTC. */
+export const phrase = z.array(z.object({ text: z.string(), isName: z.boolean() }));
+export type Phrase = z.infer<typeof phrase>;
+
+const label = z.string();
+/** What a button does. Pages disable it for users without the permission. */
+export const datacenterAction = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("take"), label, mode: z.enum(["consistent", "stale"]) }),
+  z.object({ kind: z.literal("link"), label, href: z.string() }),
+  /** The input for the plan of a partial restore. */
+  z.object({ kind: z.literal("restorePart"), label, snapshotId: z.string(), selections: z.array(selection) }),
+  z.object({ kind: z.literal("restoreAll"), label, snapshotId: z.string() }),
+  /** `id`, of a loss or a removal, and `count` are the input for marking it. `what`: "30 keys". */
+  z.object({
+    kind: z.literal("intended"),
+    label,
+    id: z.string(),
+    count: z.number().nullable(),
+    what: z.string(),
+    isRemoval: z.boolean(),
+  }),
+]);
+export type DatacenterAction = z.infer<typeof datacenterAction>;
+
+export const verdict = z.object({
+  kind: z.enum(verdictKinds),
+  tone: z.enum(tones),
+  /** True for the first five kinds, and for a critical loss or alert. */
+  isInTrouble: z.boolean(),
+  /** For lists: "No leader", "Lost 30 keys and 1 ACL policy". */
+  label: z.string(),
+  headline: z.string(),
+  /** The same text as `headline`. */
+  headlineParts: phrase,
+  sentence: z.string(),
+  /** The main one first. */
+  actions: z.array(datacenterAction),
+});
+export type DatacenterVerdict = z.infer<typeof verdict>;

@@ -1,0 +1,194 @@
+import { expect, it } from "vitest";
+import type { Loss, MissingPart, Removal } from "#core/inspect/changes/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import { verdictKinds } from "./names.ts";
+import { nowOf } from "./now.ts";
+import type { Situation } from "./situation.ts";
+import { countTones, summaryOf } from "./summary.ts";
+import { verdictOf } from "./verdict.ts";
+
+const at = (time: string) => `2026-07-23T${time}:00.000Z`;
+const snapshot = { snapshotId: "s-1", takenAt: at("02:32") };
+const fine: Situation = {
+  name: "dc1",
+  health: {
+    ...{
+      clusterId: "c-1",
+      clusterName: "prod",
+      datacenter: "dc1",
+      state: "ok",
+      leader: "10.0.0.1:8300",
+      problem: null,
+    },
+    ...{
+      serversTotal: 3,
+      serversHealthy: 3,
+      consulVersion: "1.21.3",
+      raftIndex: 9,
+      checkedAt: at("03:14"),
+      since: at("02:19"),
+    },
+    ...{ objectiveMinutes: 120, isListed: true, removal: null },
+  },
+  lastGood: { id: "s-1", takenAt: at("02:32") },
+  denial: null,
+  live: {
+    check: { state: "checked", checkedAt: at("03:14"), keys: 4_812, problem: null, notChecked: [] },
+    losses: [],
+    removal: null,
+  },
+  alerts: [],
+  facts: [{ name: "drill", state: "not_needed", title: "No restore proven yet" }],
+  quorum: null,
+  nowMs: Date.parse(at("03:14")),
+};
+
+const folder = { keyId: "", text: "payments/routes/", isUtf8: true, isFolder: true };
+const keys: MissingPart = {
+  kind: "kv",
+  place: folder,
+  count: 30,
+  of: 30,
+  names: [],
+  selections: [{ prefix: folder.text, onlyMissing: true }],
+};
+const policy: MissingPart = {
+  ...keys,
+  kind: "acl-policy",
+  place: null,
+  count: 1,
+  selections: [{ kind: "acl-policy", onlyMissing: true }],
+};
+const lossOf = (...parts: MissingPart[]): Loss => ({
+  ...{
+    id: "l-1",
+    clusterId: "c-1",
+    datacenter: "dc1",
+    parts,
+    folder: folder.text,
+    snapshot,
+    firstSeenAt: at("03:11"),
+  },
+  ...{
+    count: parts.reduce((sum, { count }) => sum + count, 0),
+    selections: parts.flatMap((part) => part.selections),
+  },
+  ...{ missingIn: null, leads: true, isCritical: false, removalId: null },
+});
+const removal = {
+  id: "m-1",
+  state: "suspected",
+  lost: [{ what: "keys", folder: null, usual: 180, left: 0 }],
+  lastFull: snapshot,
+} as Removal;
+const alert = (condition: string, severity: string, title: string) =>
+  ({ condition, severity, title, detail: "", action: null }) as AlertView;
+const live = (change: Partial<Situation["live"]>, all = fine): Situation => ({
+  ...all,
+  live: { ...all.live, ...change },
+});
+const checked = (state: Situation["live"]["check"]["state"]) =>
+  live({ check: { ...fine.live.check, state } });
+
+it("is the first one that applies, and only the last is green", () => {
+  const worse: ((all: Situation) => Situation)[] = [
+    (all) => all,
+    () => checked("failed"),
+    (all) => ({ ...all, facts: [{ name: "copy", state: "gap", title: "No copy off this host" }] }),
+    (all) => ({
+      ...all,
+      alerts: [alert("drill", "warning", "The latest restore drill of dc1 in prod failed.")],
+    }),
+    (all) => live({ losses: [lossOf(keys, policy)] }, all),
+    (all) => ({ ...all, nowMs: Date.parse(at("05:00")) }),
+    (all) => ({ ...all, lastGood: null }),
+    (all) => live({ removal }, all),
+    (all) => ({ ...all, health: { ...all.health, state: "no_leader" } }),
+    (all) => ({ ...all, health: { ...all.health, state: "unreachable" } }),
+  ];
+  let all = fine;
+  const verdicts = worse.map((change) => {
+    all = change(all);
+    return verdictOf(all);
+  });
+  expect(verdicts.map(({ kind }) => kind)).toEqual(verdictKinds.toReversed());
+  expect(verdicts.map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
+    "good: dc1 is protected",
+    "warning: dc1 can be restored to 02:32 UTC, but isn't checked for losses",
+    "warning: dc1 can be restored to 02:32 UTC, but only from this host",
+    "warning: The latest restore drill of dc1 failed",
+    "warning: dc1 lost payments/routes/ and 1 ACL policy",
+    "bad: dc1 has had no good snapshot since 02:32 UTC",
+    "bad: Snapkeep has taken no good snapshot of dc1",
+    "bad: dc1 lost 180 of 180 keys",
+    "bad: dc1 has no leader",
+    "bad: dc1 is unreachable",
+  ]);
+});
+
+it("is green only with a complete live check, or with one that is turned off", () => {
+  const states = ["checked", "off", "waiting", "partial", "failed"] as const;
+  expect(states.filter((state) => verdictOf(checked(state)).tone === "good")).toEqual(["checked", "off"]);
+  expect(states.filter((state) => nowOf(checked(state)).tone === "good")).toEqual(["checked"]);
+  expect(verdictOf({ ...fine, health: { ...fine.health, state: "unknown" } }).tone).toBe("neutral");
+});
+
+it("ignores small losses, notices, and a saved alert whose cause has ended", () => {
+  const alerts = [
+    alert("servers", "notice", "A server is down."),
+    alert("no-leader", "critical", "dc1 has no leader."),
+  ];
+  expect(verdictOf(live({ losses: [{ ...lossOf(keys), leads: false }] }, { ...fine, alerts })).kind).toBe(
+    "protected",
+  );
+});
+
+it("offers the plan of a loss, and a full restore first if nodes are lost", () => {
+  const of = (...parts: MissingPart[]) => verdictOf(live({ losses: [lossOf(...parts)] }));
+  expect(of(keys, policy).actions).toEqual([
+    {
+      kind: "restorePart",
+      label: "Restore 30 keys and 1 ACL policy…",
+      snapshotId: "s-1",
+      selections: [...keys.selections, ...policy.selections],
+    },
+  ]);
+  const nodes: MissingPart = { ...policy, kind: "node", count: 12, selections: [] };
+  expect(of(keys, nodes).actions.map(({ label }) => label)).toEqual([
+    "Restore everything…",
+    "Restore 30 keys…",
+  ]);
+  expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys, mostly in payments/routes/");
+  expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
+});
+
+it("names a rejected ACL token, and is never green with one", () => {
+  const denied = { ...fine, denial: "ACL not found" };
+  const all = [denied, { ...denied, lastGood: null }, { ...denied, nowMs: Date.parse(at("05:00")) }];
+  expect(all.map(verdictOf).map(({ tone, headline }) => `${tone}: ${headline}`)).toEqual([
+    "warning: dc1 can be restored to 02:32 UTC, but Consul rejected the ACL token of cluster prod",
+    "bad: Snapkeep has taken no good snapshot of dc1: Consul rejected the ACL token of cluster prod",
+    "bad: dc1 has had no good snapshot since 02:32 UTC: Consul rejected the ACL token of cluster prod",
+  ]);
+});
+
+it("writes the objective as its form does", () => {
+  const { sentence } = verdictOf({ ...fine, health: { ...fine.health, objectiveMinutes: 24 * 60 } });
+  expect(sentence).toContain("The objective is 24 h.");
+});
+
+it("sums up several datacenters by the worst of them", () => {
+  const [good, lost] = [verdictOf(fine), verdictOf(live({ losses: [lossOf(keys)] }))];
+  const none = verdictOf({ ...fine, lastGood: null });
+  const typo = { clusterId: "c-2", clusterName: "typo", problem: "Refused", since: at("03:00") };
+  const sum = (all: (typeof good)[], ...unreached: (typeof typo)[]) =>
+    Object.values(summaryOf(countTones(all), unreached)).join(" | ");
+  expect(sum([good, good])).toBe("good | Both datacenters are protected | ");
+  expect(sum([good, lost, good])).toBe(
+    "warning | 1 of 3 datacenters has warnings | The remaining 2 are protected.",
+  );
+  expect(sum([good, lost, none, none])).toBe(
+    "bad | 2 of 4 datacenters are in trouble | Another 1 has warnings. The remaining 1 is protected.",
+  );
+  expect(sum([good], typo)).toBe("bad | Snapkeep has never connected to typo | 1 datacenter is protected.");
+});

@@ -1,0 +1,260 @@
+import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { ageWords, objectiveWords, utcShort } from "#core/kernel/time-words.ts";
+import { allOf, countOf } from "#core/kernel/words.ts";
+import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
+import { kindOf } from "#core/monitoring/alerts/index.ts";
+import type { FactName } from "#core/monitoring/protection/names.ts";
+import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } from "./contract.ts";
+import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
+import { say, sentences, textOf, withoutStop } from "./phrase.ts";
+import { votersOf } from "./quorum.ts";
+import { leadingLoss, type Situation } from "./situation.ts";
+import { takeStale } from "./steps.ts";
+
+type Found = { tone: Tone; label: string; headline: Phrase; sentence: string; actions: DatacenterAction[] };
+type Rule = (situation: Situation) => Found | null;
+
+const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
+export const replaceToken = { kind: "link", label: "Replace token…", href: "/clusters" } as const;
+const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
+
+function unsavedText(all: Situation): string {
+  if (all.lastGood === null) return "Snapkeep has taken no good snapshot of it.";
+  return `The latest good snapshot is from ${time(all.lastGood.takenAt, all)}.`;
+}
+
+function ageText({ lastGood, health, nowMs }: Situation): string {
+  const ageMs = nowMs - Date.parse(lastGood?.takenAt ?? "");
+  const age = ageMs < minuteMs ? "less than a minute" : ageWords(ageMs);
+  return `The latest good snapshot is ${age} old. The objective is ${objectiveWords(health.objectiveMinutes)}.`;
+}
+
+const unreachable: Rule = (all) => {
+  const { name, health } = all;
+  if (health.state !== "unreachable") return null;
+  return {
+    ...{ tone: "bad", label: "Unreachable", headline: say(`${name} is unreachable`) },
+    sentence: sentences(sentence(health.problem ?? ""), unsavedText(all)),
+    actions: [{ kind: "link", label: "Check cluster…", href: "/clusters" }],
+  };
+};
+
+const noLeader: Rule = (all) => {
+  const { name, health, quorum } = all;
+  if (health.state !== "no_leader") return null;
+  const silent = quorum === null ? [] : votersOf(quorum).silent.map((one) => one.name);
+  const why =
+    silent.length === 0 ? "" : `: ${allOf(silent)} ${silent.length === 1 ? "doesn't" : "don't"} respond`;
+  const since = health.since === null ? "" : `Snapkeep has seen none since ${time(health.since, all)}.`;
+  return {
+    ...{ tone: "bad", label: "No leader", headline: say(`${name} has no leader${why}`) },
+    sentence: sentences(since, unsavedText(all)),
+    actions: [takeStale],
+  };
+};
+
+function lossFound(loss: Loss, all: Situation): Omit<Found, "tone"> {
+  const what = lossWords(loss.parts);
+  const seenMs = all.nowMs - Date.parse(loss.firstSeenAt);
+  const others = all.live.losses.filter((one) => one !== loss && one.leads).length;
+  return {
+    label: `Lost ${what}`,
+    headline: say(`${all.name} lost `, lossPhrase(loss)),
+    sentence: sentences(
+      `Snapkeep noticed it ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
+      `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`,
+      others === 0 ? "" : `The timeline has ${countOf(others, "more loss", "more losses")}.`,
+    ),
+    actions: restoreActions(loss),
+  };
+}
+
+function removalFound(removal: Removal, all: Situation): Omit<Found, "tone"> {
+  const { lastFull } = removal;
+  return {
+    label: `Lost ${removalText(removal)}`,
+    headline: say(`${all.name} lost ${removalText(removal)}`),
+    sentence:
+      lastFull === null
+        ? "No snapshot that has them is left."
+        : `The snapshot of ${time(lastFull.takenAt, all)} is the last one that has them.`,
+    actions: [...(lastFull === null ? [] : [restoreAll(lastFull.snapshotId)]), intendedAction(removal)],
+  };
+}
+
+/** A suspected removal counts, too: only its alert waits for a second snapshot. */
+const removal: Rule = (all) => {
+  if (all.live.removal === null) return null;
+  const loss = leadingLoss(all.live);
+  return {
+    tone: "bad",
+    ...(loss === undefined ? removalFound(all.live.removal, all) : lossFound(loss, all)),
+  };
+};
+
+export const deniedText = ({ clusterName }: { clusterName: string }): string =>
+  `Consul rejected the ACL token of cluster ${clusterName}`;
+
+/** Names the ACL token as the reason for missing snapshots, because another attempt fails the same way. */
+function withDenial(found: Found, { denial, health }: Situation): Found {
+  if (denial === null) return found;
+  return {
+    ...found,
+    label: "ACL token rejected",
+    headline: say(found.headline, found.tone === "bad" ? ": " : ", but ", deniedText(health)),
+    sentence: sentences(sentence(denial), found.sentence),
+    actions: [replaceToken, ...found.actions],
+  };
+}
+
+const none: Rule = (all) => {
+  if (all.lastGood !== null) return null;
+  const found: Found = {
+    ...{ tone: "bad", label: "No good snapshot", actions: [take] },
+    headline: say(`Snapkeep has taken no good snapshot of ${all.name}`),
+    sentence: "Until there is a good snapshot, a restore needs an uploaded or imported one.",
+  };
+  return withDenial(found, all);
+};
+
+const overdue: Rule = (all) => {
+  const { name, health, lastGood, live, nowMs } = all;
+  if (lastGood === null || conditionOf(health, lastGood.takenAt, nowMs).overdueMs === null) return null;
+  const loss = leadingLoss(live);
+  const found: Found = {
+    ...{ tone: "bad", label: "Overdue" },
+    actions: [take, ...(loss === undefined ? [] : restoreActions(loss))],
+    headline: say(`${name} has had no good snapshot since ${time(lastGood.takenAt, all)}`),
+    sentence: sentences(ageText(all), loss === undefined ? "" : `It also lost ${lossWords(loss.parts)}.`),
+  };
+  return withDenial(found, all);
+};
+
+const loss: Rule = (all) => {
+  const found = leadingLoss(all.live);
+  return found === undefined
+    ? null
+    : { tone: found.isCritical ? "bad" : "warning", ...lossFound(found, all) };
+};
+
+/** Earlier rules judge these from the current state, which their saved alerts follow with a delay. */
+const judgedAbove: readonly ConditionName[] = [
+  "unreachable",
+  "no-leader",
+  "removal",
+  "no-snapshot",
+  "overdue",
+  "loss",
+];
+
+const warning: Rule = (all) => {
+  const { name, health, alerts } = all;
+  const open = alerts.filter((one) => one.severity !== "notice" && !judgedAbove.includes(one.condition));
+  const worst = open.find(({ severity }) => severity === "critical") ?? open[0];
+  if (all.denial !== null && worst?.severity !== "critical") {
+    const headline = say(restorable(all));
+    return withDenial({ tone: "warning", label: "", headline, sentence: ageText(all), actions: [take] }, all);
+  }
+  if (worst === undefined) return null;
+  const title = withoutStop(worst.title).replace(`${health.datacenter} in ${health.clusterName}`, () => name);
+  const more =
+    open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
+  return {
+    ...{ tone: worst.severity === "critical" ? "bad" : "warning", headline: say(title) },
+    label: kindOf(worst.condition).label,
+    sentence: sentences(sentence(worst.detail), more),
+    actions: worst.action === null ? [take] : [worst.action, ...(worst.action.kind === "take" ? [] : [take])],
+  };
+};
+
+/** The worst gap first. */
+const gapWords: Record<FactName, string> = {
+  copy: "only from this host",
+  schedule: "its schedule needs attention",
+  notified: "alerts may not reach anyone",
+  drill: "no recent drill proves it",
+  retention: "retention is off",
+};
+const restorable = (all: Situation): string =>
+  `${all.name} can be restored to ${time(all.lastGood?.takenAt ?? "", all)}`;
+
+const gap: Rule = (all) => {
+  const gaps = Object.keys(gapWords).flatMap((name) =>
+    all.facts.filter((fact) => fact.name === name && fact.state === "gap"),
+  );
+  const [worst] = gaps;
+  if (worst === undefined) return null;
+  const headline = say(`${restorable(all)}, but ${gapWords[worst.name]}`);
+  return {
+    tone: "warning",
+    label: countOf(gaps.length, "gap"),
+    headline,
+    sentence: ageText(all),
+    actions: [take],
+  };
+};
+
+const unknown: Rule = (all) => {
+  const { name, health, live } = all;
+  const common = { sentence: ageText(all), actions: [take] };
+  if (health.state === "unknown")
+    return {
+      ...common,
+      tone: "neutral",
+      label: "Waiting for Consul",
+      headline: say(`The state of ${name} is unknown`),
+    };
+  const { state, problem } = live.check;
+  if (state === "checked" || state === "off") return null;
+  const how = {
+    waiting: "checked for losses yet",
+    partial: "fully checked for losses",
+    failed: "checked for losses",
+  }[state];
+  return {
+    ...{ ...common, tone: state === "waiting" ? "neutral" : "warning", label: `Not ${how}` },
+    headline: say(`${restorable(all)}, but isn't ${how}`),
+    sentence: sentences(problem ?? "", common.sentence),
+  };
+};
+
+const rules = {
+  unreachable,
+  no_leader: noLeader,
+  removal,
+  none,
+  overdue,
+  loss,
+  warning,
+  gap,
+  unknown,
+} satisfies Record<Exclude<VerdictKind, "protected">, Rule>;
+
+function toVerdict(kind: VerdictKind, { headline, ...rest }: Found): DatacenterVerdict {
+  return {
+    kind,
+    ...rest,
+    isInTrouble: rest.tone === "bad",
+    headline: textOf(headline),
+    headlineParts: headline,
+  };
+}
+
+/** Decides the verdict of a datacenter for pages, the API and metrics: the first rule that applies. */
+export function verdictOf(all: Situation): DatacenterVerdict {
+  for (const [kind, rule] of Object.entries(rules)) {
+    const found = rule(all);
+    if (found !== null) return toVerdict(kind as VerdictKind, found);
+  }
+  const headline = say(`${all.name} is protected`);
+  return toVerdict("protected", {
+    tone: "good",
+    label: "Protected",
+    headline,
+    sentence: ageText(all),
+    actions: [take],
+  });
+}

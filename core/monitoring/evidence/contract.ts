@@ -1,0 +1,180 @@
+import { z } from "zod";
+import { edit } from "#core/platform/audit/contract.ts";
+import { exceptionKinds } from "./names.ts";
+
+const day = z.iso.date("Enter a date such as 2026-10-01");
+
+export const evidenceInput = z
+  .object({
+    /** The first and the last day, both included, in UTC. Default: the previous quarter, or since the installation. */
+    from: day.optional(),
+    to: day.optional(),
+    clusterId: z.string().min(1).max(60).optional(),
+    datacenter: z.string().trim().min(1).max(200).optional(),
+    format: z.enum(["html", "json"]).default("html"),
+    /** The reviewer of the report, and a comment. */
+    reviewer: z.string().trim().max(200).default(""),
+    note: z.string().trim().max(10_000).default(""),
+  })
+  .refine(({ from, to }) => from === undefined || to === undefined || from <= to, {
+    path: ["to"],
+    error: "Enter a day that isn't before the first one",
+  });
+
+/** A file to keep. The audit log has its SHA-256. */
+export const evidenceFile = z.object({ fileName: z.string(), sha256: z.string(), content: z.string() });
+
+const at = z.string();
+const counted = z.object({ text: z.string(), count: z.number() });
+const span = z.object({ from: z.string(), to: z.string() });
+const deleted = z.array(z.object({ byName: z.string(), count: z.number(), newest: z.array(z.string()) }));
+const proof = z.object({
+  id: z.string(),
+  at,
+  state: z.string(),
+  byName: z.string(),
+  durationMs: z.number().nullable(),
+  /** The archive's records, and how many unexplained differences the comparison found. null: not compared. */
+  records: z.object({ wanted: z.number(), different: z.number() }).nullable(),
+  text: z.string().nullable(),
+});
+
+const kind = z.enum(["person", "token"]);
+/** `from` null: since before the period; `until` null: at its end, too. */
+const rolesHeld = z.array(
+  z.object({ name: z.string(), kind, role: z.string(), from: at.nullable(), until: at.nullable() }),
+);
+const holders = z.array(z.object({ name: z.string(), kind, roles: z.array(z.string()) }));
+/** An alert that was active in the period. `datacenter` null: it was about a cluster, or about Snapkeep itself. */
+const alert = z.object({
+  clusterName: z.string(),
+  datacenter: z.string().nullable(),
+  title: z.string(),
+  since: at,
+  /** null: it is still active. */
+  endedAt: at.nullable(),
+});
+
+export const evidence = z.object({
+  format: z.literal(1),
+  version: z.string(),
+  madeAt: at,
+  madeBy: z.string(),
+  from: at,
+  to: at,
+  reviewer: z.string(),
+  note: z.string(),
+  /** `passed`: there is no exception. `empty`: the period has no datacenter, so the report proves nothing. */
+  verdict: z.enum(["passed", "exceptions", "empty"]),
+  /** Each kind once, the most severe first. `where` has the datacenters, clusters or "Snapkeep", worst first. */
+  exceptions: z.array(
+    z.object({
+      kind: z.enum(exceptionKinds),
+      text: z.string(),
+      where: z.array(z.object({ name: z.string(), count: z.number() })),
+    }),
+  ),
+  /** Parts of the period without data. */
+  gaps: z.array(z.string()),
+  datacenters: z.array(
+    z.object({
+      clusterName: z.string(),
+      datacenter: z.string(),
+      /** When the cluster was added, if that was in this period. Earlier days don't count. */
+      addedAt: at.nullable(),
+      /** When the cluster or datacenter was removed, if that was before the end. Later days don't count. */
+      removedAt: at.nullable(),
+      objectiveMinutes: z.number().nullable(),
+      schedule: z.string().nullable(),
+      retention: z.string().nullable(),
+      runs: z.object({
+        due: z.number(),
+        done: z.number(),
+        /** Completed runs that needed more than one attempt or were over 15 minutes late. */
+        late: z.number(),
+        failed: z.number(),
+        stale: z.number(),
+        missed: z.number(),
+        skipped: z.number(),
+        causes: z.array(counted),
+      }),
+      snapshots: z.object({
+        good: z.number(),
+        /** The longest time without a good snapshot. */
+        longestGapMinutes: z.number(),
+        /** Days (UTC) on which no good snapshot was taken. */
+        daysWithout: z.array(span),
+        /** Stored snapshots that were verified again in this period, and those that are damaged now. */
+        checked: z.number(),
+        corrupt: z.number(),
+      }),
+      /** Snapshots deleted in this period, by user, API token or part of Snapkeep. */
+      deleted,
+      copies: z.array(
+        z.object({ destination: z.string(), good: z.number(), bad: z.number(), checked: z.number() }),
+      ),
+      drills: z.array(proof),
+      restores: z.array(
+        proof.extend({
+          reason: z.string(),
+          approvedBy: z.string().nullable(),
+          /** For a rollback, the ID of the restore that it rolled back. */
+          rollbackOf: z.string().nullable(),
+        }),
+      ),
+      /** Each time a partial restore was applied or undone. */
+      partialRestores: z.array(
+        z.object({
+          id: z.string(),
+          at,
+          action: z.enum(["apply", "undo"]),
+          snapshotId: z.string().nullable(),
+          selected: z.array(z.string()),
+          /** As in the audit log. null: it is still running. */
+          outcome: z.string().nullable(),
+          text: z.string().nullable(),
+          byName: z.string(),
+          approvedBy: z.string().nullable(),
+          reason: z.string(),
+        }),
+      ),
+    }),
+  ),
+  /** Losses of records that raised an alert, and who marked one as intended while that alert was active. */
+  losses: z.array(alert.extend({ intended: z.array(z.object({ byName: z.string(), reason: z.string() })) })),
+  /** Critical alerts other than losses. Repeats share a row, from the first start to the last end, with the last title. */
+  criticalAlerts: z.array(alert.extend({ condition: z.string(), count: z.number() })),
+  /** Deleted uploads and imports that belonged to no datacenter. */
+  deletedOthers: deleted,
+  /** Changes of rules, rights and settings. */
+  changes: z.array(
+    z.object({
+      entry: z.number(),
+      at,
+      byName: z.string(),
+      action: z.string(),
+      target: z.string(),
+      sentence: z.string(),
+      edits: z.array(edit),
+      /** As the user entered it; empty if none. */
+      reason: z.string(),
+      /** The period that a silence was set for, also in the entry that ended it early. */
+      silenced: z.object({ from: at, until: at }).nullable(),
+    }),
+  ),
+  /** Who could restore or delete in this period. */
+  rolesHeld,
+  /** Who can currently restore or delete. */
+  people: holders,
+  /** Who could download secrets in this period, and who can now. An archive contains all secrets of its datacenter. */
+  secrets: z.object({ rolesHeld, people: holders }),
+  chain: z.object({
+    /** Archive files that only other hosts have. Their entries weren't checked. */
+    archivesElsewhere: z.number(),
+    state: z.string(),
+    lastEntry: z.number().nullable(),
+    head: z.string().nullable(),
+    checkedAt: at,
+  }),
+});
+export type Evidence = z.infer<typeof evidence>;

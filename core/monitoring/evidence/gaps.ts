@@ -1,0 +1,41 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Span } from "./slices.ts";
+
+type Known = {
+  installedAt: string | null;
+  /** Since when entries and runs are in the database. `entry` null: none are archived. */
+  entry: Date | null;
+  run: Date | null;
+  /** Datacenters that may not have existed at first, and users whose roles are assumed. */
+  perhapsNew: readonly string[];
+  assumed: readonly string[];
+};
+
+/** As in `core/monitoring/alerts/watch.ts`. */
+const alertsKeptDays = 400;
+const day = (date: Date): string => date.toISOString().slice(0, 10);
+
+/** What a report can't know about its period. */
+export function gapsOf(known: Known, { from, until }: Span, now: Date): string[] {
+  const { entry, run, perhapsNew, assumed } = known;
+  const installed = new Date(known.installedAt ?? from);
+  const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);
+  return [
+    day(installed) > day(from) && `Snapkeep was first used on ${day(installed)}.`,
+    entry !== null &&
+      entry > from &&
+      `Audit entries from before ${day(entry)} are archived. Changes, deletions and partial restores until then are not listed, and the roles are those of that day.`,
+    run === null && "No scheduled runs are recorded.",
+    run !== null &&
+      run > from &&
+      `Scheduled runs are recorded since ${day(run)}. Earlier snapshots may not be counted if they were deleted.`,
+    alertsSince > from &&
+      alertsSince > installed &&
+      `Losses and alerts that ended before ${day(alertsSince)} are no longer recorded.`,
+    until > now && "The period isn't over yet.",
+    perhapsNew.length > 0 &&
+      `Snapkeep doesn't record when a datacenter joined its cluster. These have no earlier good snapshot, so they may not have existed on their first days without one: ${perhapsNew.join(", ")}.`,
+    assumed.length > 0 &&
+      `Older versions of Snapkeep didn't record roles from groups of the identity provider. The report assumes that these users had their next known roles in the meantime, too: ${assumed.join(", ")}.`,
+  ].filter((gap) => gap !== false);
+}

@@ -1,0 +1,94 @@
+import type { z } from "zod";
+import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
+import { editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { rolesActions, rulesActions } from "./actions.ts";
+import { gatherAlerts } from "./alerts.ts";
+import type { Evidence, evidenceInput } from "./contract.ts";
+import { gatherDatacenters } from "./datacenters.ts";
+import { gapsOf } from "./gaps.ts";
+import { assumedNames, heldRoles } from "./held-roles.ts";
+import { type HolderSources, holdersOf } from "./holders.ts";
+import { always, type Span } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
+import { nameOf, verdictOf } from "./verdict.ts";
+
+export type EvidenceSources = HolderSources & {
+  store: EvidenceStore;
+  /** The known datacenters, also those without any snapshot. */
+  datacenters: () => Promise<readonly Datacenter[]>;
+  verify: () => Promise<ChainReport>;
+  installedAt: () => Promise<string | null>;
+  version: string;
+};
+
+/** Collects the data of a period from the database. */
+export async function gatherEvidence(
+  sources: EvidenceSources,
+  input: z.output<typeof evidenceInput> & { from: string; to: string },
+  { madeBy, now }: { madeBy: string; now: Date },
+): Promise<Evidence> {
+  const { store } = sources;
+  const from = new Date(`${input.from}T00:00:00Z`);
+  const until = new Date(Date.parse(`${input.to}T00:00:00Z`) + dayMs);
+  const span = { from, until: until < always.until ? until : always.until };
+  const end = until < now ? until : now;
+  const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
+  const asked = { span, scope, clusters: await sources.clusters.list(), known: await sources.datacenters() };
+  const { perhapsNew, ...counted } = await gatherDatacenters(store, asked, end);
+  const { assumed, ...access } = await gatherAccess(sources, { from, until: end });
+  const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
+  const figures = {
+    ...counted,
+    ...(await gatherAlerts(store, span, scope)),
+    changes: (await store.entries(rulesActions, span)).map(toChange),
+    ...access,
+    chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
+  };
+  const known = { ...(await store.beginnings()), installedAt: await sources.installedAt(), assumed };
+  return {
+    ...{ format: 1, version: sources.version, madeAt: now.toISOString(), madeBy },
+    ...{ from: from.toISOString(), to: until.toISOString(), reviewer: input.reviewer, note: input.note },
+    ...verdictOf(figures),
+    gaps: gapsOf({ ...known, perhapsNew: perhapsNew.map(nameOf) }, span, now),
+    ...figures,
+  };
+}
+
+async function gatherAccess(sources: EvidenceSources, span: Span) {
+  const changes = await sources.store.entries(rolesActions, always);
+  const removals = await sources.store.entries(["cluster.remove"], always);
+  const restorers = await holdersOf(sources, changes, ["restore.run", "snapshot.delete"], removals);
+  // A backup token receives the archive of each snapshot that it takes.
+  const reading = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
+  const readers = await holdersOf(sources, changes, reading, removals);
+  return {
+    rolesHeld: heldRoles(restorers.histories, span),
+    people: restorers.now,
+    secrets: { rolesHeld: heldRoles(readers.histories, span), people: readers.now },
+    assumed: [...new Set([restorers, readers].flatMap(({ histories }) => assumedNames(histories, span)))],
+  };
+}
+
+function toChange(row: Awaited<ReturnType<EvidenceStore["entries"]>>[number]): Evidence["changes"][number] {
+  const { entry, at, actorName: byName, action, target } = row;
+  const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
+  const told: Told = { ...row, actorKind, outcome: "ok", changes: parseChanges(row.changesJson) };
+  return {
+    entry,
+    at: at.toISOString(),
+    byName,
+    action,
+    target,
+    sentence: sentenceText(told),
+    edits: editsOf(told),
+    reason: row.reason ?? "",
+    silenced: action.startsWith("silence.") ? periodOf(told) : null,
+  };
+}
+
+function periodOf({ changes }: Told): Evidence["changes"][number]["silenced"] {
+  const { startsAt: from, endsAt: until } = changes?.after ?? changes?.before ?? {};
+  return typeof from === "string" && typeof until === "string" ? { from, until } : null;
+}

@@ -1,0 +1,143 @@
+import { z } from "zod";
+import { grantView, type UserView, permissionsOfRole, roles } from "#core/platform/access/contract.ts";
+import type { AccessService } from "#core/platform/access/index.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { Grant, Permission } from "#core/kernel/permission.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
+import type { TokenService } from "#core/platform/tokens/index.ts";
+import type { Evidence } from "./contract.ts";
+import { type History, withUnrecorded } from "./held-roles.ts";
+
+export type RoleChange = { at: Date; targetId: string | null; changesJson: string | null };
+
+type Removal = { targetId: string | null; target: string };
+
+export type HolderSources = {
+  access: Pick<AccessService, "users">;
+  tokens: Pick<TokenService, "list">;
+  clusters: { list(): Promise<readonly ClusterView[]> };
+};
+
+type Holders = {
+  /** Who has one of the permissions now. */
+  now: Evidence["people"];
+  /** And at any other time. */
+  histories: History[];
+};
+
+/** Finds users and tokens that have, or had, one of these permissions. */
+export async function holdersOf(
+  deps: HolderSources,
+  changes: readonly RoleChange[],
+  permissions: readonly Permission[],
+  removals: readonly Removal[],
+): Promise<Holders> {
+  const wanted = roles.filter((role) => permissionsOfRole[role].some((one) => permissions.includes(one)));
+  const clusters = new Map<string | null, string>([
+    ...removals.map(({ targetId, target }) => [targetId, `${target} (removed)`] as const),
+    ...(await deps.clusters.list()).map(({ id, name }) => [id, name] as const),
+  ]);
+  const scopeText = ({ clusterId, datacenter }: Grant): string => {
+    if (clusterId === null) return "all clusters";
+    const name = clusters.get(clusterId) ?? clusterId;
+    return datacenter === null ? name : `${datacenter} in ${name}`;
+  };
+  const rolesOf = (grants: readonly Grant[]): string[] =>
+    grants
+      .filter(({ role }) => wanted.some((one) => one === role))
+      .map((grant) => `${grant.role}: ${scopeText(grant)}`);
+  const users = await deps.access.users.list(null);
+  const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
+  const recorded = recordedOf(changes, users, rolesOf);
+  return {
+    now: [
+      ...users
+        .filter(({ disabledAt }) => disabledAt === null)
+        .map(({ name, grants }) => ({ name, kind: "person" as const, roles: rolesOf(grants) })),
+      ...tokens
+        .filter(({ state }) => state === "active")
+        .map(({ name, grants }) => ({ name, kind: "token" as const, roles: rolesOf(grants) })),
+    ].filter(({ roles }) => roles.length > 0),
+    histories: [
+      ...users.filter(({ id }) => !recorded.has(id)).map((user) => unchanged(user, rolesOf)),
+      ...recorded.values(),
+      ...tokens.map((token) => historyOf(token, rolesOf)),
+    ],
+  };
+}
+
+type RolesOf = (grants: readonly Grant[]) => string[];
+/** Only names from the identity provider have an @. */
+const isFromProvider = (name: string): boolean => name.includes("@");
+
+const record = z
+  .object({ name: z.string(), grants: z.array(grantView), disabled: z.boolean().default(false) })
+  .nullable();
+const recordedChange = z.object({ before: record, after: record });
+
+/** The history of each user by ID, from the audit log. */
+function recordedOf(
+  changes: readonly RoleChange[],
+  users: readonly UserView[],
+  rolesOf: RolesOf,
+): Map<string, History> {
+  const parsed = changes.flatMap(({ at, targetId, changesJson }) => {
+    const { data } = recordedChange.safeParse(JSON.parse(changesJson ?? "null"));
+    return data === undefined ? [] : [{ ...data, id: targetId, sinceMs: at.getTime() }];
+  });
+  // Old versions recorded a new user without the ID.
+  const ids = new Map([
+    ...users.map(({ name, id }) => [name, id] as const),
+    ...parsed.flatMap(({ id, before }) =>
+      id === null || before === null ? [] : [[before.name, id] as const],
+    ),
+  ]);
+  const toHolder = (found: z.output<typeof record>) =>
+    found === null ? null : { name: found.name, roles: found.disabled ? [] : rolesOf(found.grants) };
+  const withKnown = (history: History, found: z.output<typeof record>, atMs: number): History =>
+    found !== null && isFromProvider(found.name)
+      ? withUnrecorded(history, toHolder(found)?.roles ?? [], atMs)
+      : history;
+  const created = new Map(users.map(({ id, createdAt }) => [id, Date.parse(createdAt)]));
+  const byId = new Map<string, History>();
+  for (const { id, before, after, sinceMs } of parsed) {
+    const key = id ?? ids.get(after?.name ?? "") ?? after?.name ?? "";
+    const isFirst = before === null || !isFromProvider(before.name) || before.grants.length === 0;
+    const earlier = byId.get(key) ?? {
+      kind: "person",
+      states: [{ sinceMs: created.get(key) ?? Number.NEGATIVE_INFINITY, holder: toHolder(before) }],
+      assumedUntilMs: isFirst ? Number.NEGATIVE_INFINITY : sinceMs,
+    };
+    const history = withKnown(earlier, before, sinceMs);
+    byId.set(key, { ...history, states: [...history.states, { sinceMs, holder: toHolder(after) }] });
+  }
+  for (const { id, name, grants, disabledAt } of users) {
+    const history = byId.get(id);
+    const now = { name, grants, disabled: disabledAt !== null };
+    if (history !== undefined) byId.set(id, withKnown(history, now, Number.POSITIVE_INFINITY));
+  }
+  return byId;
+}
+
+/** A user without a recorded change. */
+const unchanged = ({ name, grants, disabledAt, createdAt }: UserView, rolesOf: RolesOf): History => ({
+  kind: "person",
+  states: [
+    { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },
+    ...(disabledAt === null ? [] : [{ sinceMs: Date.parse(disabledAt), holder: null }]),
+  ],
+  assumedUntilMs: isFromProvider(name) ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY,
+});
+
+/** The roles of an API token never change. */
+function historyOf({ name, grants, createdAt, expiresAt, revokedAt }: TokenView, rolesOf: RolesOf): History {
+  const ends = [expiresAt, revokedAt].flatMap((at) => (at === null ? [] : [Date.parse(at)]));
+  return {
+    kind: "token",
+    states: [
+      { sinceMs: Date.parse(createdAt), holder: { name, roles: rolesOf(grants) } },
+      ...(ends.length === 0 ? [] : [{ sinceMs: Math.min(...ends), holder: null }]),
+    ],
+    assumedUntilMs: Number.NEGATIVE_INFINITY,
+  };
+}

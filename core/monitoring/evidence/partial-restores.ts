@@ -1,0 +1,44 @@
+import { groupBy } from "#core/kernel/group-by.ts";
+import { parseSelections, selectionNames } from "#core/restore/partial/index.ts";
+import type { Evidence } from "./contract.ts";
+import type { Span } from "./slices.ts";
+import type { EvidenceStore } from "./store.ts";
+
+type Stored = Awaited<ReturnType<EvidenceStore["partialRestores"]>>;
+type Listed = Evidence["datacenters"][number]["partialRestores"][number];
+
+/** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
+export function listPartialRestores({ entries, plans }: Stored, { from, until }: Span) {
+  const plansById = new Map(plans.map((plan) => [plan.id, plan]));
+  const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);
+  // An approved change runs within the request that approves it.
+  const approvals = new Set(
+    entries.filter(({ action }) => action === "approval.agree").map(({ requestId }) => requestId),
+  );
+  const requests = entries.filter(
+    ({ action, outcome }) => action === "recovery.apply.request" && outcome === "ok",
+  );
+  return entries
+    .filter(({ action, outcome }) => action.startsWith("recovery.") && outcome === "intent")
+    .filter(({ at }) => at >= from && at < until)
+    .map((intent) => {
+      const { clusterId, datacenter, targetId, actorName, reason } = intent;
+      const plan = plansById.get(targetId ?? "");
+      const end = byCorrelation.get(intent.correlationId)?.find(({ outcome }) => outcome !== "intent");
+      const isApproved = intent.action === "recovery.apply" && approvals.has(intent.requestId);
+      const request = requests.findLast((one) => one.targetId === targetId && one.reason === reason);
+      const listed: Listed = {
+        id: targetId ?? "",
+        at: intent.at.toISOString(),
+        action: intent.action === "recovery.undo" ? "undo" : "apply",
+        snapshotId: intent.snapshotId,
+        selected: plan === undefined ? [] : selectionNames(parseSelections(plan)),
+        outcome: end?.outcome ?? null,
+        text: end?.detail ?? null,
+        byName: isApproved ? (request?.actorName ?? "unknown") : actorName,
+        approvedBy: isApproved ? actorName : null,
+        reason: reason ?? "",
+      };
+      return { clusterId, datacenter, listed };
+    });
+}

@@ -1,0 +1,194 @@
+import type { AuditOutcome } from "#core/platform/audit/contract.ts";
+import { toStoredTime } from "#core/platform/audit/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
+
+export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
+
+type Where = [clusterId: string | null, datacenter: string | null];
+/** `isOnlyRecord`: it took a good snapshot, of which nothing else is left. */
+export type RunRow = [
+  ...Where,
+  clusterName: string,
+  state: string,
+  attempts: number,
+  times: number,
+  text: string | null,
+  dueAt: string,
+  finishedAt: string | null,
+  isOnlyRecord: boolean,
+];
+/** `isOnlyRecord`: it is a good snapshot that wasn't compared with the previous one. */
+type SnapshotRow = [
+  ...Where,
+  clusterName: string,
+  state: string,
+  takenAt: string,
+  checkedAt: string | null,
+  isOnlyRecord: boolean,
+];
+type ComparedRow = [...Where, takenAt: string];
+type CopyRow = [...Where, destinationId: string, state: string, checkedAt: string | null];
+type DeletionRow = [...Where, actorName: string, targetId: string | null, entry: number];
+
+const aroundMs = 8 * dayMs;
+/** The rows of a slice. Reading them takes some milliseconds. Drills and restores have large reports. */
+const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
+
+/** Stale snapshots and uploads aren't good snapshots. */
+const isGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
+const isComparedSql = (id: string): string =>
+  `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
+
+/** The audit log has its times as text on both databases, because they are hashed. */
+const hasTextTimes = (table: string): boolean => table === "AuditEntry";
+const boundsIn = (table: string, { from, until }: Span) =>
+  [from, until].map((at) => (hasTextTimes(table) ? toStoredTime(at) : at));
+
+/** Reads the data of a period, in slices of time. Writes nothing. */
+export function createEvidenceStore({ prisma, words }: Database) {
+  const { jsonFlag, unindexed } = words;
+  const time = (column: string): string => words.jsonTime(`"row"."${column}"`);
+  const within = ({ from, until }: Span) => ({ gte: from, lt: until });
+
+  /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
+  const reader =
+    <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
+    async (slice: Span, scope: ScopeFilter): Promise<Row[]> => {
+      const given = Object.entries(scope).filter(([, value]) => value !== undefined);
+      const list = words.jsonList(words.jsonArray('"clusterId"', '"datacenter"', ...values));
+      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        `SELECT ${words.jsonText(list)} AS "json" FROM "${table}" AS "row"
+        WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
+        ${given.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
+        ...boundsIn(table, slice),
+        ...given.map(([, value]) => value),
+      );
+      return JSON.parse(found?.json ?? "[]") as Row[];
+    };
+
+  const sliceEnd =
+    (table: string, column: string, rows = sliceRows.small): SliceEnd =>
+    async (span) => {
+      const end = hasTextTimes(table) ? `"${column}"` : time(column);
+      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        `SELECT ${words.jsonText(words.jsonArray(end))} AS "json" FROM (SELECT "${column}" FROM "${table}"
+        WHERE "${column}" >= ? AND "${column}" < ? ORDER BY "${column}" LIMIT 1 OFFSET ${rows}) AS "row"`,
+        ...boundsIn(table, span),
+      );
+      return found === undefined ? undefined : new Date(JSON.parse(found.json)[0]);
+    };
+  const ends = {
+    runs: sliceEnd("ScheduleRun", "dueAt"),
+    compared: sliceEnd("SnapshotChange", "takenAt"),
+    snapshots: sliceEnd("Snapshot", "takenAt"),
+    copies: sliceEnd("Copy", "takenAt"),
+    entries: sliceEnd("AuditEntry", "at", sliceRows.entries),
+    async alerts(span: Span) {
+      const next = { orderBy: { since: "asc" }, skip: sliceRows.large, select: { since: true } } as const;
+      return (await prisma.alarm.findFirst({ where: { since: within(span) }, ...next }))?.since;
+    },
+    drills: sliceEnd("Drill", "startedAt", sliceRows.large),
+    restores: sliceEnd("Restore", "startedAt", sliceRows.large),
+  };
+
+  /**
+   * The entries of some rare actions, in the order of the log. On PostgreSQL, Prisma's times compare with the stored
+   * texts by day, so the span must begin and end at midnight.
+   */
+  async function entries(
+    actions: readonly string[],
+    span: Span,
+    outcomes: AuditOutcome[] = ["ok"],
+    scope: ScopeFilter = {},
+  ) {
+    const found = await collect(slicesOf(span, ends.entries), (slice) =>
+      prisma.auditEntry.findMany({
+        where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: within(slice) },
+        omit: { hash: true, seal: true, userAgent: true },
+      }),
+    );
+    return found.sort((a, b) => a.entry - b.entry);
+  }
+
+  return {
+    ends,
+    entries,
+    runs: reader<RunRow>("ScheduleRun", "dueAt", [
+      ...['"clusterName"', '"state"', '"attempts"', '"times"', '"text"', time("dueAt"), time("finishedAt")],
+      jsonFlag(`"state" = 'verified' AND NOT ${isComparedSql('"row"."snapshotId"')} AND NOT coalesce(
+        (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
+    ]),
+    /** Good snapshots, also deleted ones, that were compared with the previous one. */
+    compared: reader<ComparedRow>("SnapshotChange", "takenAt", [time("takenAt")], '"isTaken"'),
+    snapshots: reader<SnapshotRow>(
+      "Snapshot",
+      "takenAt",
+      [
+        ...['"clusterName"', '"state"', time("takenAt"), time("checkedAt")],
+        jsonFlag(`${isGoodSql("row")} AND NOT ${isComparedSql('"row"."id"')}`),
+      ],
+      `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
+    ),
+    copies: reader<CopyRow>(
+      "Copy",
+      "takenAt",
+      ['"destinationId"', '"state"', time("checkedAt")],
+      `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
+    ),
+    deletions: reader<DeletionRow>(
+      "AuditEntry",
+      "at",
+      ['"actorName"', '"targetId"', '"entry"'],
+      `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
+    ),
+    /** The time of the last compared good snapshot of a datacenter before a time. */
+    async lastCompared(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
+      const found = await prisma.snapshotChange.findFirst({
+        where: { clusterId, datacenter, isTaken: true, takenAt: { lt: before } },
+        orderBy: { takenAt: "desc" },
+        select: { takenAt: true },
+      });
+      return found?.takenAt ?? null;
+    },
+    schedules: () => prisma.schedule.findMany(),
+    retentions: () => prisma.retention.findMany(),
+    destinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
+    drills: (slice: Span, scope: ScopeFilter) =>
+      prisma.drill.findMany({ where: { ...scope, startedAt: within(slice) }, orderBy: { startedAt: "asc" } }),
+    restores: (slice: Span, scope: ScopeFilter) =>
+      prisma.restore.findMany({
+        where: { ...scope, startedAt: within(slice) },
+        orderBy: { startedAt: "asc" },
+      }),
+    /** The alerts that began in a slice, oldest first. */
+    alerts: (slice: Span) =>
+      prisma.alarm.findMany({
+        where: { since: within(slice) },
+        orderBy: { since: "asc" },
+        omit: { detail: true, actionJson: true, toldJson: true },
+      }),
+    /** With the entries around the period, because a request can wait for days, and an outcome follows its intent. */
+    async partialRestores({ from, until }: Span, scope: ScopeFilter) {
+      const found = await entries(
+        ["recovery.apply", "recovery.undo", "recovery.apply.request", "approval.agree"],
+        { from: new Date(from.getTime() - aroundMs), until: new Date(until.getTime() + aroundMs) },
+        ["intent", "ok", "failed", "unknown"],
+        scope,
+      );
+      const plans: ({ id: string; selectionJson: string } | null)[] = [];
+      for (const id of new Set(found.flatMap(({ targetId }) => targetId ?? [])))
+        plans.push(
+          await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
+        );
+      return { entries: found, plans: plans.filter((plan) => plan !== null) };
+    },
+    /** Since when entries and runs are here. */
+    async beginnings() {
+      const entry = await prisma.auditEntry.findFirst({ orderBy: { entry: "asc" } });
+      const run = await prisma.scheduleRun.findFirst({ orderBy: { dueAt: "asc" } });
+      return { entry: entry === null || entry.entry === 1 ? null : entry.at, run: run?.dueAt ?? null };
+    },
+  };
+}

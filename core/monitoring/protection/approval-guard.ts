@@ -1,0 +1,113 @@
+import type { z } from "zod";
+import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ActContext, withSavepoint } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Operation } from "#core/kernel/operation.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { Settings } from "./protection.ts";
+import { earlierStates, stateOf } from "./request-state.ts";
+import { type Weakening, weakenings } from "./weakenings.ts";
+
+type AnyOperation = Operation<z.ZodType, z.ZodType, ActContext>;
+type Declared = Pick<AnyOperation, "audit" | "name" | "permission">;
+
+/** Settings need a permission to manage them. Other operations, above all restores, never wait for the comparison. */
+const canChangeSettings = ({ audit, permission }: Declared): boolean =>
+  audit === "change" && permission?.endsWith(".manage") === true;
+
+/**
+ * Makes a change, compares the protection before and after it, and rolls it back if it must wait for approval. So no
+ * operation has rules of its own, and an invalid change is refused instead of waiting.
+ */
+export function createApprovalGuard(deps: {
+  readSettings: () => Promise<Settings>;
+  clusters: Pick<ClusterService, "list">;
+  approvals: Pick<ApprovalService, "request" | "mustWait">;
+  clock: Clock;
+}) {
+  const { readSettings, approvals, clock } = deps;
+  const requiringApproval = async (): Promise<string[]> =>
+    (await deps.clusters.list()).filter((one) => one.restoreApproval === "second-person").map(({ id }) => id);
+
+  async function effectOf(run: () => Promise<unknown>) {
+    const before = await readSettings();
+    const output = await run();
+    const after = await readSettings();
+    const found = weakenings(before, after, new Date(clock.nowMs()));
+    const texts = found.map(({ text }) => text);
+    return { output, before, after, found, state: stateOf(before, after, texts) };
+  }
+
+  /** @throws AppError `conflict`, which ends the transaction, unless the change does what was approved. */
+  async function runApproved(operation: AnyOperation, context: ActContext, input: object, approved: string) {
+    const { output, before, state } = await effectOf(() => operation.run(context, input));
+    if (![state, ...earlierStates(operation.name, input, before)].includes(approved))
+      throw changedSinceRequest();
+    return output;
+  }
+
+  async function runOrHold(operation: AnyOperation, context: ActContext, input: object) {
+    const guarded = await requiringApproval();
+    if (guarded.length === 0) return operation.run(context, input);
+    const later: (() => unknown)[] = [];
+    const trying = { ...context, afterCommit: (work: () => unknown) => void later.push(work) };
+    return withSavepoint(context.tx, async (rollBack) => {
+      const { output, after, found, state } = await effectOf(() => operation.run(trying, input));
+      const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
+      const asked = weaker.length === 0 ? null : { ...requestFor(weaker, after), operation: operation.name };
+      if (asked === null || !(await approvals.mustWait(asked, context.caller))) {
+        for (const work of later) context.afterCommit(work);
+        return output;
+      }
+      await rollBack();
+      context.subject.changes = null;
+      if (operation.whileWaiting === undefined)
+        throw conflict(`This would ${asked.text}, which needs approval. Change that setting first.`);
+      const id = await approvals.request(context, { ...asked, input, state });
+      return operation.whileWaiting(id, input);
+    });
+  }
+
+  function guard(operation: AnyOperation): AnyOperation["run"] {
+    return (context, parsed) => {
+      const input = parsed as object;
+      const { cause } = context.request;
+      // An operation without `whileWaiting` has requests of its own, which approve no change of settings.
+      if (cause?.kind === "approval" && operation.whileWaiting !== undefined)
+        return runApproved(operation, context, input, cause.state);
+      // The settings file and commands belong to the owner of the host, who could also edit the database.
+      if (context.caller.kind === "system") return operation.run(context, input);
+      return runOrHold(operation, context, input);
+    };
+  }
+
+  return {
+    /** The same operations, but their changes wait for approval if they weaken the protection of a datacenter. */
+    around<All extends Record<string, Declared>>(operations: All): All {
+      const entries = Object.entries(operations).map(([name, one]) => [
+        name,
+        canChangeSettings(one) ? { ...one, run: guard(one as AnyOperation) } : one,
+      ]);
+      return Object.fromEntries(entries) as All;
+    },
+  };
+}
+
+/** A request belongs to one cluster, and its text has everything that is weakened. */
+function requestFor(weaker: readonly Weakening[], after: Settings) {
+  const [clusterId = "", ...others] = new Set(weaker.map((one) => one.clusterId));
+  const [datacenter = "", ...more] = new Set(weaker.map((one) => one.datacenter));
+  const endsApprovals = !after.clusters.some(
+    ({ id, requiresApproval }) => id === clusterId && requiresApproval,
+  );
+  return {
+    clusterId,
+    datacenter: datacenter === "" || more.length > 0 ? null : datacenter,
+    // Users of one cluster see no names of others.
+    alsoIn: others.length === 0 ? null : countOf(others.length, "more cluster"),
+    text: [...new Set(weaker.map(({ text }) => text))].join(" and "),
+    skipWithoutApprover: endsApprovals && others.length === 0,
+  };
+}

@@ -1,0 +1,181 @@
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { cronWords } from "#core/kernel/cron.ts";
+import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import type { Permission } from "#core/kernel/permission.ts";
+import { someOf } from "#core/kernel/words.ts";
+import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
+import type { Fact, NotNeeded } from "./contract.ts";
+import { type FactName, factNames } from "./names.ts";
+import type { ChannelSettings, Protection } from "./protection.ts";
+import type { LatestRun } from "./store.ts";
+
+/** What has really happened in a datacenter. */
+export type State = {
+  nowMs: number;
+  lastGood: { id: string; takenAt: string } | null;
+  lastProven: { at: string } | null;
+  latestRun: LatestRun | null;
+  /** The latest snapshot with a good copy that would outlive the Snapkeep host. */
+  latestOffHost: { takenAt: Date; destinationName: string } | null;
+  /** The destinations that would outlive the Snapkeep host. */
+  offHostIds: ReadonlySet<string>;
+  /** By channel ID. */
+  lastDeliveries: ReadonlyMap<string, { hasFailed: boolean; at: Date }>;
+};
+
+/** With an action, it is a gap. */
+type Found = {
+  title: string;
+  short: string;
+  detail?: string;
+  at?: Date | undefined;
+  action?: NonNullable<Fact["action"]>;
+};
+
+const linkTo = (href: string, permission: Permission) => (label: string) =>
+  ({ kind: "link", label, href, permission }) as const;
+const toSchedules = linkTo("/schedules", "schedule.manage");
+const toDestinations = linkTo("/destinations", "destination.manage");
+const toChannels = linkTo("/alerts", "alert.manage");
+
+/** Reading a cron expression takes longer than all five facts, and a fleet has few different ones. */
+const knownWords = new Map<string, string>();
+function timetableWords({ cron, timeZone }: { cron: string; timeZone: string }): string {
+  const words = knownWords.get(cron) ?? cronWords(cron);
+  knownWords.set(cron, words);
+  return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
+}
+
+const frequencies: readonly (readonly [RegExp, string])[] = [
+  [/^\* \* \* \* \*$/, "Every minute"],
+  [/^(?:\*|\d+-59)\/(\d+) \* \* \* \*$/, "Every $1 min"],
+  [/^\d+ \* \* \* \*$/, "Hourly"],
+  [/^\d+ (?:\*|\d+-23)\/(\d+) \* \* \*$/, "Every $1 h"],
+  [/^\d+ \d+ \* \* \*$/, "Daily"],
+  [/^\d+ \d+ \* \* \w+$/, "Weekly"],
+];
+function frequencyOf(cron: string): string {
+  const plain = cron.trim().replace(/\s+/g, " ");
+  const found = frequencies.find(([pattern]) => pattern.test(plain));
+  return found === undefined ? "Custom" : plain.replace(...found);
+}
+
+function scheduleFact({ schedule }: Protection, { latestRun }: State): Found {
+  if (schedule === null) return { title: "No schedule", short: "None", action: toSchedules("Add schedule…") };
+  if (!schedule.enabled)
+    return { title: "The schedule is disabled", short: "Disabled", action: toSchedules("Enable schedule…") };
+  const common = { detail: timetableWords(schedule), at: latestRun?.dueAt };
+  const action = linkTo("/schedules", "snapshot.read")("View runs");
+  if (latestRun?.state === "failed" || latestRun?.state === "retrying")
+    return { title: "The latest scheduled run failed", short: "Failing", ...common, action };
+  if (latestRun?.state === "missed")
+    return { title: "The latest scheduled run was missed", short: "Missed", ...common, action };
+  return { title: "Snapshots are scheduled", short: frequencyOf(schedule.cron), ...common };
+}
+
+function copyFact({ cluster, destinations }: Protection, state: State): Found {
+  const { latestOffHost, lastGood, offHostIds, nowMs } = state;
+  if (latestOffHost !== null) {
+    const { takenAt, destinationName } = latestOffHost;
+    const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
+    const common = { detail: destinationName, at: takenAt };
+    return isLatest || nowMs - takenAt.getTime() <= cluster.objectiveMinutes * minuteMs
+      ? { title: "Copied off this host", short: destinationName, ...common }
+      : {
+          title: "The latest copy off this host is too old",
+          short: "Too old",
+          ...common,
+          action: toDestinations("View destinations"),
+        };
+  }
+  const used = destinations.filter(({ enabled }) => enabled);
+  const offHost = used.filter(({ id }) => offHostIds.has(id));
+  const title = "No copy off this host";
+  if (offHost.length > 0) {
+    const detail = `No good copy in ${someOf(offHost.map(({ name }) => name))}`;
+    return { title, short: "No good copy", detail, action: toDestinations("View destinations") };
+  }
+  const detail = used.length === 0 ? "" : "Its destinations would be lost with the Snapkeep host";
+  return { title, short: "None", detail, action: toDestinations("Add destination…") };
+}
+
+function retentionFact({ retention }: Protection): Found {
+  if (!retention?.enabled)
+    return { title: "Retention is off", short: "Off", action: toSchedules("Turn on retention…") };
+  const rules = ruleNames.filter((name) => retention[name] > 0);
+  const kept = rules.map((name) =>
+    name === "last" ? `last ${retention.last}` : `${retention[name]} ${name}`,
+  );
+  return { title: "Retention is on", short: kept.at(-1) ?? "On", detail: kept.join(", ") };
+}
+
+function drillFact(_: Protection, { lastProven, lastGood, nowMs }: State): Found {
+  const action =
+    lastGood === null
+      ? linkTo("/drills", "snapshot.read")("Restore drills")
+      : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
+  if (lastProven === null) return { title: "No restore proven yet", short: "Never", action };
+  const at = new Date(lastProven.at);
+  return nowMs - at.getTime() <= proofDaysMost * dayMs
+    ? { title: "Restore proven", short: "", at }
+    : { title: `No restore proven for over ${proofDaysMost} days`, short: "", at, action };
+}
+
+/** The alerts of a datacenter in trouble. Different channels can get them. */
+const criticalAlerts = ["no-snapshot", "overdue", "no-leader", "unreachable", "removal"].map(
+  (condition) => `${condition} critical`,
+);
+/** Only users who manage channels may see their names. */
+const kindWords: Partial<Record<ChannelKind, string>> = {
+  email: "Email",
+  slack: "Slack",
+  teams: "Microsoft Teams",
+  pagerduty: "PagerDuty",
+  webhook: "Webhook",
+};
+const kindsOf = (channels: readonly ChannelSettings[]): string =>
+  [...new Set(channels.map(({ kind }) => kindWords[kind] ?? kind))].join(", ");
+const getAll = (channels: readonly ChannelSettings[]): boolean =>
+  criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
+
+function notifiedFact({ channels }: Protection, { lastDeliveries }: State): Found {
+  const told = channels.filter(
+    ({ enabled, alerts }) => enabled && criticalAlerts.some((one) => alerts.has(one)),
+  );
+  if (told.length === 0)
+    return { title: "No channel gets critical alerts", short: "None", action: toChannels("Add channel…") };
+  const action = toChannels("View channels");
+  if (!getAll(told))
+    return { title: "Some critical alerts reach no channel", short: "Partly", detail: kindsOf(told), action };
+  const broken = told.filter(({ id, recipient }) => recipient === null || lastDeliveries.get(id)?.hasFailed);
+  const working = told.filter((one) => !broken.includes(one));
+  if (getAll(working))
+    return { title: "Someone is notified", short: kindsOf(working), detail: kindsOf(working) };
+  const at = broken.map(({ id }) => lastDeliveries.get(id)).find((last) => last?.hasFailed)?.at;
+  const title = at === undefined ? "A channel can't send notifications" : "The last notification failed";
+  return { title, short: "Failing", detail: kindsOf(broken), at, action };
+}
+
+const finders: Record<FactName, (protection: Protection, state: State) => Found> = {
+  schedule: scheduleFact,
+  copy: copyFact,
+  retention: retentionFact,
+  drill: drillFact,
+  notified: notifiedFact,
+};
+
+/** The five facts. A mark only changes the state of a gap, never its words. */
+export function factsOf(
+  protection: Protection,
+  state: State,
+  marks: Partial<Record<FactName, NotNeeded>>,
+): Fact[] {
+  return factNames.map((name) => {
+    const { title, short, detail = "", at, action = null } = finders[name](protection, state);
+    const notNeeded = action === null ? null : (marks[name] ?? null);
+    const gap = notNeeded === null ? "gap" : "not_needed";
+    const words = { title, short, detail, at: at?.toISOString() ?? null };
+    return { name, state: action === null ? "ok" : gap, ...words, action, notNeeded };
+  });
+}

@@ -1,0 +1,55 @@
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { gapRef, markNotNeededInput } from "./contract.ts";
+import { type FactName, factLabels } from "./names.ts";
+import type { ProtectionService } from "./service.ts";
+
+export function createProtectionOperations(deps: {
+  protection: Pick<ProtectionService, "mark">;
+  clusters: Pick<ClusterService, "get">;
+  /** Updates open pages. */
+  onMarked: () => void;
+}) {
+  const { protection, clusters, onMarked } = deps;
+  const common = {
+    output: gapRef,
+    permission: "cluster.manage",
+    audit: "change",
+    auditFields: ["notNeeded"],
+    seenWith: "cluster.read",
+    detail: ({ fact }: { fact: FactName }) => factLabels[fact],
+    target: async (_: ActContext, { clusterId }: { clusterId: string }) => {
+      const { name } = await clusters.get(clusterId);
+      return { kind: "cluster", id: clusterId, label: name, scopes: [{ clusterId, datacenter: null }] };
+    },
+  } as const;
+  return {
+    "protection.markNotNeeded": operation({
+      api: [
+        "PUT /clusters/{clusterId}/not-needed/{fact}",
+        "Mark a gap in protection as not needed for a cluster",
+      ],
+      ...common,
+      input: markNotNeededInput,
+      auditAction: "cluster.not_needed",
+      reason: ({ reason }) => reason || null,
+      run: async (context, { reason, ...gap }) => {
+        const notNeeded = await protection.mark(gap, { byName: context.caller.name, reason }, context.tx);
+        context.changed({ notNeeded }, { notNeeded: true });
+        context.afterCommit(onMarked);
+        return gap;
+      },
+    }),
+    "protection.markNeeded": operation({
+      api: ["DELETE /clusters/{clusterId}/not-needed/{fact}", "Count a gap in protection again"],
+      ...common,
+      input: gapRef,
+      auditAction: "cluster.needed",
+      run: async (context, gap) => {
+        context.changed({ notNeeded: await protection.mark(gap, null, context.tx) }, { notNeeded: false });
+        context.afterCommit(onMarked);
+        return gap;
+      },
+    }),
+  };
+}

@@ -1,0 +1,89 @@
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { Timetable } from "#core/kernel/cron.ts";
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
+import type { Rules } from "#core/backup/retention/index.ts";
+
+/** `updatedAt`: an ISO time. */
+export type Stored = { id: string; updatedAt: string };
+type InCluster = Stored & { clusterId: string; datacenter: string | null };
+
+export type ClusterSettings = Stored & {
+  name: string;
+  /** The Consul that snapshots come from, and that restores go to. */
+  addresses: readonly string[];
+  tlsServerName: string;
+  tlsVerify: boolean;
+  objectiveMinutes: number;
+  requiresApproval: boolean;
+  removalPercent: number;
+  watchedFolders: readonly string[];
+  liveCheck: boolean;
+};
+export type ScheduleSettings = InCluster & Timetable & { enabled: boolean };
+export type RetentionSettings = InCluster & Rules & { enabled: boolean };
+
+/** `days`: a number of days, or as long as the retention rules keep a copy. `isFinal`: no permission removes it. */
+export type Lock = { days: number | "rules"; isFinal: boolean };
+export type DestinationSettings = Stored &
+  Scope & {
+    name: string;
+    enabled: boolean;
+    /** Without secrets. null: its settings were encrypted with a lost key. */
+    location: string | null;
+    lock: Lock | null;
+    /** Whether it gets backups of Snapkeep's database. */
+    getsDatabase: boolean;
+    /** null: copies stay as long as their snapshots, plus `outliveDays`. */
+    rules: Rules | null;
+    outliveDays: number;
+    /** After how many days a local archive with a copy there is removed. null: never. */
+    giveUpDays: number | null;
+  };
+
+export type ChannelSettings = Stored &
+  Scope & {
+    name: string;
+    kind: ChannelKind;
+    enabled: boolean;
+    /** Identifies who gets its messages. It can be a secret. null: its settings were encrypted with a lost key. */
+    recipient: string | null;
+    /** The part of the recipient that is no secret. */
+    host: string;
+    /** What it gets: `overdue critical`. Empty for a heartbeat. */
+    alerts: ReadonlySet<string>;
+  };
+
+/** All settings that protect datacenters. */
+export type Settings = {
+  clusters: readonly ClusterSettings[];
+  schedules: readonly ScheduleSettings[];
+  retentions: readonly RetentionSettings[];
+  destinations: readonly DestinationSettings[];
+  channels: readonly ChannelSettings[];
+};
+
+/** How a datacenter is protected: how often, how long, where, how locked, and who is notified. Entries can be disabled. */
+export type Protection = {
+  cluster: ClusterSettings;
+  schedule: ScheduleSettings | null;
+  retention: RetentionSettings | null;
+  destinations: readonly DestinationSettings[];
+  channels: readonly ChannelSettings[];
+};
+
+/** The settings that apply to a datacenter, whichever row they come from. null: its cluster doesn't exist. */
+export function protectionOf(settings: Settings, dc: Datacenter): Protection | null {
+  const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
+  if (cluster === undefined) return null;
+  const covers = ({ clusterId, datacenter }: Scope): boolean =>
+    (clusterId ?? dc.clusterId) === dc.clusterId &&
+    (datacenter ?? dc.datacenter) === dc.datacenter;
+  return {
+    cluster,
+    schedule: holdsFor(settings.schedules, dc),
+    retention: holdsFor(settings.retentions, dc),
+    destinations: settings.destinations.filter(covers),
+    channels: settings.channels.filter(covers),
+  };
+}

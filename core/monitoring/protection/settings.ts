@@ -1,0 +1,107 @@
+import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { createCopyStore, type DestinationRecord, keepingOf, type Drivers } from "#core/backup/destinations/index.ts";
+import { getsDatabase } from "#core/backup/destinations/names.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import {
+  alertsOf,
+  type ChannelRecord,
+  channelHost,
+  createAlertStore,
+  knownChannelConfig,
+} from "#core/monitoring/alerts/index.ts";
+import { createRetentionStore } from "#core/backup/retention/index.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
+import { createScheduleStore } from "#core/backup/schedules/index.ts";
+import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import type {
+  ChannelSettings,
+  ClusterSettings,
+  DestinationSettings,
+  Lock,
+  Settings,
+  Stored,
+} from "./protection.ts";
+
+/** Reads all settings with five queries. Inside a transaction, it sees the changes made there. */
+export function createSettingsReader(deps: {
+  db: Database;
+  box: SecretBox;
+  clusters: Pick<ClusterService, "list">;
+  drivers: Pick<Drivers, "knownConfigOf">;
+}): () => Promise<Settings> {
+  const { db, box, clusters, drivers } = deps;
+  const [schedules, retention] = [createScheduleStore(db), createRetentionStore(db)];
+  const [copies, alerts] = [createCopyStore(db), createAlertStore(db)];
+  return async () => ({
+    clusters: (await clusters.list()).map(toCluster),
+    schedules: (await schedules.list()).map((row) => ({
+      ...pick(row, "clusterId", "datacenter", "cron", "timeZone", "enabled"),
+      ...stored(row),
+    })),
+    retentions: (await retention.list()).map((row) => ({
+      ...pick(row, "clusterId", "datacenter", ...ruleNames, "leastDays", "timeZone", "enabled"),
+      ...stored(row),
+    })),
+    destinations: (await copies.destinations()).map((row) => ({
+      ...toDestination(row, drivers.knownConfigOf(row)),
+      // Snapkeep doesn't back up PostgreSQL.
+      getsDatabase: db.words.database === "sqlite" && getsDatabase(row),
+    })),
+    channels: (await alerts.channels()).map((row) => toChannel(row, knownChannelConfig(box, row))),
+  });
+}
+
+/** Other columns, such as the last editor, must not make two settings differ. */
+const pick = <Row, Name extends keyof Row>(row: Row, ...names: Name[]): Pick<Row, Name> =>
+  Object.fromEntries(names.map((name) => [name, row[name]])) as Pick<Row, Name>;
+
+const stored = ({ id, updatedAt }: { id: string; updatedAt: Date }): Stored => ({
+  id,
+  updatedAt: updatedAt.toISOString(),
+});
+
+const toCluster = (cluster: ClusterView): ClusterSettings => ({
+  ...pick(cluster, "id", "updatedAt", "name", "addresses", "tlsServerName", "tlsVerify"),
+  ...pick(cluster, "objectiveMinutes", "removalPercent", "watchedFolders", "liveCheck"),
+  requiresApproval: cluster.restoreApproval === "second-person",
+});
+
+const toDestination = (
+  row: DestinationRecord,
+  config: DriverConfig | null,
+): Omit<DestinationSettings, "getsDatabase"> => ({
+  ...pick(row, "name", "clusterId", "datacenter", "enabled", "giveUpDays"),
+  ...stored(row),
+  ...keepingOf(row),
+  location: config && locationWords(config),
+  lock: lockOf(config),
+});
+
+function toChannel(row: ChannelRecord, config: ChannelConfig | null): ChannelSettings {
+  const alerts = alertsOf(row);
+  return {
+    ...pick(row, "name", "kind", "clusterId", "enabled"),
+    ...stored(row),
+    // A channel for all clusters gets the alerts of all datacenters. Only a heartbeat can be limited to a name.
+    datacenter: row.clusterId === null && alerts.size > 0 ? null : row.datacenter,
+    recipient: config && recipientOf(config),
+    host: config === null ? "" : channelHost(config),
+    alerts,
+  };
+}
+
+function lockOf(config: DriverConfig | null): Lock | null {
+  if (config?.kind !== "s3") return null;
+  const days = config.lockBy === "rules" ? "rules" : config.lockDays;
+  return days === 0 ? null : { days, isFinal: config.lockMode === "COMPLIANCE" };
+}
+
+/** Without passwords, tokens and certificates, so that they can be renewed at once. */
+function recipientOf(config: ChannelConfig): string {
+  if (config.kind === "email") return `email ${config.host} ${config.to}`;
+  if (config.kind === "consul") return `consul ${config.address ?? ""} ${config.service}`;
+  return `${config.kind} ${config.url} ${config.kind === "pagerduty" ? config.routingKey : ""}`;
+}

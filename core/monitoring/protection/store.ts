@@ -1,0 +1,81 @@
+import { z } from "zod";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { RunState } from "#core/backup/schedules/names.ts";
+import { notNeeded } from "./contract.ts";
+import { factNames } from "./names.ts";
+
+const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
+const marksKey = "gaps-not-needed";
+const marks = z.record(z.string(), z.partialRecord(z.enum(factNames), notNeeded));
+/** The gaps that are not needed, by cluster ID. */
+export type Marks = z.infer<typeof marks>;
+
+export type LatestRun = { state: RunState; dueAt: Date };
+export type ProtectionStore = ReturnType<typeof createProtectionStore>;
+
+/** Each function is one query, however many datacenters there are. */
+export function createProtectionStore({ prisma, words }: Database) {
+  return {
+    marks: async (tx: Tx = prisma): Promise<Marks> =>
+      marks.parse(JSON.parse((await readSetting(tx, marksKey)) ?? "{}")),
+    putMarks: (all: Marks, tx: Tx) => writeSetting(tx, marksKey, JSON.stringify(all)),
+
+    /** The latest runs that have a result, up to a time. A wrong clock may have left later ones. */
+    latestRuns: async (
+      datacenters: readonly { scheduleId: string; datacenter: string }[],
+      upTo: Date,
+    ): Promise<(LatestRun & Datacenter)[]> => {
+      const rows = await prisma.$queryRawUnsafe<(Datacenter & { state: RunState; dueAt: string | Date })[]>(
+        `SELECT "r"."clusterId", "r"."datacenter", "r"."state", "r"."dueAt" FROM ${words.elements("?", "p")}
+        JOIN "ScheduleRun" AS "r" ON "r"."id" = (
+          SELECT "id" FROM "ScheduleRun" ${words.indexedBy("ScheduleRun_scheduleId_datacenter_dueAt_idx")}
+          WHERE "scheduleId" = "p"."value" ->> 'scheduleId' AND "datacenter" = "p"."value" ->> 'datacenter'
+            AND "dueAt" <= ? AND "state" NOT IN ('running', 'skipped')
+          ORDER BY "dueAt" DESC LIMIT 1)`,
+        JSON.stringify(datacenters),
+        upTo,
+      );
+      return rows.map((row) => ({ ...row, dueAt: new Date(row.dueAt) }));
+    },
+
+    /**
+     * The latest good copy of each datacenter in these destinations. It goes back from the latest snapshot, because
+     * grouping all copies takes too long for every page.
+     */
+    async latestCopies(datacenters: readonly Datacenter[], destinationIds: readonly string[], upTo: Date) {
+      type Row = Datacenter & { destinationId: string; takenAt: string | Date };
+      const rows = await prisma.$queryRawUnsafe<Row[]>(
+        `SELECT "o"."clusterId", "o"."datacenter", "o"."destinationId", "o"."takenAt" FROM ${words.elements("?", "p")}
+        JOIN "Copy" AS "o" ON "o"."id" = (
+          SELECT "c"."id" FROM "Snapshot" AS "s" ${words.indexedBy(byDatacenter)}
+          CROSS JOIN "Copy" AS "c" ${words.indexedBy("Copy_snapshotId_idx")}
+          WHERE "s"."clusterId" = "p"."value" ->> 'clusterId' AND "s"."datacenter" = "p"."value" ->> 'datacenter'
+            AND "s"."takenAt" <= ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isStale"
+            AND "c"."leftAt" IS NULL AND ${words.unindexed('"c"."destinationId"')} IN (${words.texts("?")})
+          ORDER BY "s"."takenAt" DESC LIMIT 1)`,
+        JSON.stringify(datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
+        upTo,
+        JSON.stringify(destinationIds),
+      );
+      return rows.map((row) => ({ ...row, takenAt: new Date(row.takenAt) }));
+    },
+
+    /** The latest attempt of each channel. A message that waits after an attempt has failed so far. */
+    async lastDeliveries(channelIds: readonly string[]) {
+      const rows = await prisma.$queryRawUnsafe<{ channelId: string; state: string; at: string | Date }[]>(
+        `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${words.texts("?")}) AS "c"
+        JOIN "Delivery" AS "d" ON "d"."id" = (
+          SELECT "id" FROM "Delivery" WHERE "channelId" = "c"."value" AND "attempts" > 0
+          ORDER BY "at" DESC, "id" DESC LIMIT 1)`,
+        JSON.stringify(channelIds),
+      );
+      return new Map(
+        rows.map(({ channelId, state, at }) => [
+          channelId,
+          { hasFailed: state !== "sent", at: new Date(at) },
+        ]),
+      );
+    },
+  };
+}

@@ -1,0 +1,207 @@
+import { yearOf } from "#core/kernel/cron.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { countOf } from "#core/kernel/words.ts";
+import type { Rules } from "#core/backup/retention/index.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
+import {
+  type ChannelSettings,
+  type ClusterSettings,
+  type DestinationSettings,
+  type Lock,
+  type Protection,
+  protectionOf,
+  type RetentionSettings,
+  type ScheduleSettings,
+  type Settings,
+} from "./protection.ts";
+
+/** `text`: a part of a sentence, "disable the schedule". The datacenter "" stands for all without their own settings. */
+export type Weakening = Datacenter & { topic: keyof Protection; text: string };
+/** false: it isn't weaker in this way. */
+type Texts = (string | false)[];
+
+/**
+ * Every way in which a change weakens the protection of a datacenter. It compares the settings that apply, whichever
+ * row they come from. Nothing makes up for a weakening: otherwise one user could add a channel or a destination of
+ * their own, and then remove the real one.
+ */
+export function weakenings(before: Settings, after: Settings, now: Date): Weakening[] {
+  const rows = [before, after].flatMap((one) => [
+    ...one.schedules,
+    ...one.retentions,
+    ...one.destinations,
+    ...one.channels,
+  ]);
+  const remaining = new Set([...after.destinations, ...after.channels].map(({ id }) => id));
+  return before.clusters.flatMap(({ id: clusterId }) => {
+    const named = rows.filter((row) => (row.clusterId ?? clusterId) === clusterId);
+    return [...new Set(["", ...named.flatMap((row) => row.datacenter ?? [])])].flatMap((datacenter) => {
+      const dc = { clusterId, datacenter };
+      const found = compare(protectionOf(before, dc), protectionOf(after, dc), remaining, now);
+      return (Object.keys(found) as (keyof Protection)[]).flatMap((topic) =>
+        (found[topic] ?? []).flatMap((text) => (text === false ? [] : [{ ...dc, topic, text }])),
+      );
+    });
+  });
+}
+
+/** @param remaining the destinations and channels that still exist, for any datacenter. */
+function compare(
+  before: Protection | null,
+  after: Protection | null,
+  remaining: ReadonlySet<string>,
+  now: Date,
+): Partial<Record<keyof Protection, Texts>> {
+  if (before === null || after === null) return { cluster: ["remove the cluster"] };
+  return {
+    cluster: ofCluster(before.cluster, after.cluster),
+    schedule: ofSchedule(before.schedule, after.schedule, now),
+    retention: ofRetention(before.retention, after.retention),
+    destinations: [
+      ...before.destinations.flatMap((old) => {
+        const next = after.destinations.find(({ id }) => id === old.id);
+        if (next !== undefined) return [...ofDestination(old, next), ofLockByRules(next, before, after)];
+        return [
+          remaining.has(old.id)
+            ? `copy fewer snapshots to ${old.name}`
+            : `remove the destination ${old.name}`,
+        ];
+      }),
+      ...after.destinations.map((next) => ofLocalArchives(before.destinations, next)),
+    ],
+    channels: before.channels.flatMap((old) => {
+      if (!old.enabled) return [];
+      const next = after.channels.find(({ id }) => id === old.id);
+      if (next !== undefined) return ofChannel(old, next);
+      return [remaining.has(old.id) ? fewerAlerts(old) : `remove the channel ${old.name}`];
+    }),
+  };
+}
+
+function ofCluster(before: ClusterSettings, after: ClusterSettings): Texts {
+  const added = after.addresses.filter((address) => !before.addresses.includes(address));
+  const { removalPercent, objectiveMinutes, tlsServerName } = after;
+  return [
+    before.requiresApproval && !after.requiresApproval && "turn off approvals for restores",
+    // Snapkeep can't tell another server from another Consul, least of all while the old ones are gone.
+    added.length > 0 && `connect to Consul at ${added.join(", ")}`,
+    tlsServerName !== before.tlsServerName &&
+      `expect the TLS server name ${tlsServerName || "of the address"}`,
+    before.tlsVerify && !after.tlsVerify && "stop verifying Consul's certificate",
+    objectiveMinutes > before.objectiveMinutes &&
+      `raise the objective from ${durationText(before.objectiveMinutes)} to ${durationText(objectiveMinutes)}`,
+    removalPercent < before.removalPercent &&
+      (removalPercent === 0
+        ? "turn off the alert for removed records"
+        : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`),
+    before.liveCheck && !after.liveCheck && "turn off the live check",
+    // Without its name, because the text is sent to notification channels.
+    before.watchedFolders.some((folder) => !after.watchedFolders.includes(folder)) &&
+      "stop watching a folder",
+  ];
+}
+
+function durationText(minutes: number): string {
+  if (minutes % 1_440 === 0) return countOf(minutes / 1_440, "day");
+  return minutes % 60 === 0 ? countOf(minutes / 60, "hour") : countOf(minutes, "minute");
+}
+
+function ofSchedule(before: ScheduleSettings | null, after: ScheduleSettings | null, now: Date): Texts {
+  if (!before?.enabled) return [];
+  if (after === null) return ["remove the schedule"];
+  if (!after.enabled) return ["disable the schedule"];
+  if (after.cron === before.cron && after.timeZone === before.timeZone) return [];
+  const [old, next] = [yearOf(before, now), yearOf(after, now)];
+  const isRarer = next.longestGapMs > old.longestGapMs || next.runs < old.runs;
+  return [isRarer && `take snapshots less often: ${after.cron} instead of ${before.cron}`];
+}
+
+function ofRetention(before: RetentionSettings | null, after: RetentionSettings | null): Texts {
+  if (!after?.enabled) return [];
+  return [
+    before?.enabled ? fewerKept("keep fewer snapshots", before, after) : "delete old snapshots automatically",
+  ];
+}
+
+function fewerKept(start: string, before: Rules, after: Rules): string | false {
+  const fewer = [...ruleNames, "leastDays" as const].filter((name) => after[name] < before[name]);
+  const words = fewer.map((name) => `${name} ${after[name]} instead of ${before[name]}`);
+  return fewer.length > 0 && `${start}: ${words.join(", ")}`;
+}
+
+/** A disabled destination counts, too: it still has copies. */
+function ofDestination(before: DestinationSettings, after: DestinationSettings): Texts {
+  const { name, location } = before;
+  return [
+    before.enabled && !after.enabled && `disable the destination ${name}`,
+    // Settings that were lost with their key protect nothing, so they can be entered again at once.
+    location !== null && after.location !== location && `move the destination ${name} to ${after.location}`,
+    ...ofLock(name, before.lock, after.lock),
+    ofKeeping(before, after),
+    before.getsDatabase && !after.getsDatabase && `stop backing up Snapkeep's database to ${name}`,
+  ];
+}
+
+function ofKeeping({ name, ...before }: DestinationSettings, after: DestinationSettings): string | false {
+  if (before.rules !== null && after.rules !== null)
+    return fewerKept(`keep fewer copies in ${name}`, before.rules, after.rules);
+  if (after.rules !== null) return `use separate retention rules for copies in ${name}`;
+  if (before.rules !== null) return `delete copies in ${name} together with their snapshots`;
+  return (
+    after.outliveDays < before.outliveDays &&
+    `keep copies in ${name} for ${after.outliveDays} instead of ${before.outliveDays} days after their snapshots are deleted`
+  );
+}
+
+/** A lock by the rules is longer for some copies and shorter for others, so neither kind replaces the other. */
+function ofLock(name: string, before: Lock | null, after: Lock | null): Texts {
+  if (before === null) return [];
+  if (after === null) return [`turn off Object Lock in ${name}`];
+  const words = ({ days }: Lock) =>
+    days === "rules" ? "by the retention rules" : `for ${countOf(days, "day")}`;
+  const isShorter =
+    before.days === "rules" || after.days === "rules" ? before.days !== after.days : after.days < before.days;
+  return [
+    isShorter && `lock copies in ${name} ${words(after)} instead of ${words(before)}`,
+    before.isFinal && !after.isFinal && `lock copies in ${name} in governance instead of compliance mode`,
+  ];
+}
+
+/** Without retention, there is no date to lock copies until. */
+const ofLockByRules = ({ name, lock, rules }: DestinationSettings, before: Protection, after: Protection) =>
+  lock?.days === "rules" &&
+  rules === null &&
+  before.retention?.enabled === true &&
+  !after.retention?.enabled &&
+  `turn off the retention rules by which copies in ${name} are locked`;
+
+/** Also for a destination that is new, enabled again, or now includes the datacenter. */
+function ofLocalArchives(before: readonly DestinationSettings[], after: DestinationSettings): string | false {
+  const old = before.find(({ id, enabled }) => id === after.id && enabled);
+  const { enabled, giveUpDays, name, location } = after;
+  const where = before.some(({ id }) => id === after.id) ? name : `${name} at ${location}`;
+  return (
+    enabled &&
+    giveUpDays !== null &&
+    giveUpDays < (old?.giveUpDays ?? Number.POSITIVE_INFINITY) &&
+    `remove local archives older than ${giveUpDays} days that have a copy in ${where}`
+  );
+}
+
+const fewerAlerts = ({ name }: ChannelSettings): string => `send fewer alerts to the channel ${name}`;
+
+/** Alerts about Snapkeep itself need a channel for all clusters, and those about a token one for its whole cluster. */
+const breadthOf = ({ clusterId, datacenter }: ChannelSettings): number =>
+  Number(clusterId === null) + Number(datacenter === null);
+
+function ofChannel(before: ChannelSettings, after: ChannelSettings): Texts {
+  const { name, recipient, alerts } = before;
+  if (!after.enabled) return [`disable the channel ${name}`];
+  const isNarrower = alerts.size > 0 && breadthOf(after) < breadthOf(before);
+  return [
+    recipient !== null &&
+      after.recipient !== recipient &&
+      `give the channel ${name} another recipient (${after.kind}, ${after.host})`,
+    (isNarrower || [...alerts].some((alert) => !after.alerts.has(alert))) && fewerAlerts(before),
+  ];
+}

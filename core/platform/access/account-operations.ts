@@ -1,0 +1,248 @@
+import { z } from "zod";
+import type { ActContext } from "#core/engine/db/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
+import {
+  accountView,
+  changePasswordInput,
+  confirmationView,
+  confirmInput,
+  confirmTotpInput,
+  endedOthers,
+  finishPasskeyInput,
+  nothing,
+  passkeyList,
+  passkeyOptions,
+  passkeyRef,
+  passkeyView,
+  recoveryCodes,
+  renamePasskeyInput,
+  sessionList,
+  sessionRef,
+  totpBegun,
+  withPassword,
+} from "./contract.ts";
+import type { AccessService } from "./service.ts";
+
+/** What users can do with their own account, whatever their role. */
+const own = { permission: null, audit: "change" } as const;
+const look = { permission: null, audit: "none", input: z.object({}) } as const;
+
+export function createAccountOperations(deps: { access: AccessService }) {
+  const { account, secondFactor, passkeys, passwords, store, confirmation } = deps.access.own;
+  const target = ({ caller }: ActContext) => ({
+    kind: "person",
+    id: caller.kind === "person" ? caller.userId : null,
+    label: caller.name,
+  });
+  const confirmed = async ({ caller, request, tx }: ActContext, password: string, field = "password") => {
+    const self = selfOf(caller);
+    await passwords.assertCurrent({ userId: self.userId, password, address: request.address, field }, tx);
+    return self;
+  };
+
+  const sessionsPart = {
+    "account.get": operation({
+      ...look,
+      output: accountView,
+      auditAction: "account.get",
+      target,
+      run: ({ caller }) => account.get(selfOf(caller)),
+    }),
+    "account.confirmation": operation({
+      ...look,
+      output: confirmationView,
+      signIn: "any",
+      auditAction: "account.confirmation",
+      target,
+      run: ({ caller }) => confirmation.get(selfOf(caller)),
+    }),
+    "account.confirm": operation({
+      permission: null,
+      // Not a `change`: hashing the password would hold the only writer of the database.
+      audit: "act",
+      input: confirmInput,
+      output: nothing,
+      signIn: "any",
+      auditAction: "session.confirm",
+      target,
+      detail: ({ proof }) => proof.with,
+      run: async ({ caller }, { proof }) => {
+        await confirmation.confirm(selfOf(caller), proof);
+        return {};
+      },
+    }),
+    "account.sessions": operation({
+      ...look,
+      output: sessionList,
+      auditAction: "account.sessions",
+      target,
+      run: async ({ caller }) => ({ sessions: await account.sessions(selfOf(caller)) }),
+    }),
+    "account.endSession": operation({
+      ...own,
+      input: sessionRef,
+      output: sessionRef,
+      auditAction: "session.end",
+      target,
+      run: async ({ caller, tx }, { id }) => {
+        if (!(await store.endSession(selfOf(caller).userId, id, tx))) throw noSuch("session");
+        return { id };
+      },
+    }),
+    "account.endOtherSessions": operation({
+      ...own,
+      output: endedOthers,
+      auditAction: "session.end",
+      target,
+      run: async ({ caller, tx }) => {
+        const { userId, sessionId } = selfOf(caller);
+        return { ended: await store.endSessions(userId, sessionId, tx) };
+      },
+    }),
+    "account.changePassword": operation({
+      ...own,
+      input: changePasswordInput,
+      output: endedOthers,
+      signIn: "recent",
+      auditAction: "account.change_password",
+      target,
+      run: async (context, input) => {
+        const { userId, sessionId } = await confirmed(context, input.currentPassword, "currentPassword");
+        await passwords.change(userId, input.newPassword, context.tx);
+        return { ended: await store.endSessions(userId, sessionId, context.tx) };
+      },
+    }),
+  };
+
+  const codePart = {
+    "account.beginTotp": operation({
+      ...own,
+      input: withPassword,
+      output: totpBegun,
+      signIn: "enrolling",
+      auditAction: "account.begin_code",
+      target,
+      run: async (context, input) => {
+        const { userId, name } = await confirmed(context, input.password);
+        return secondFactor.begin(userId, name, context.tx);
+      },
+    }),
+    "account.confirmTotp": operation({
+      ...own,
+      input: confirmTotpInput,
+      output: recoveryCodes,
+      signIn: "enrolling",
+      auditAction: "account.set_up_code",
+      target,
+      run: async ({ caller, tx }, { code }) => {
+        const { userId, sessionId } = selfOf(caller);
+        const codes = await secondFactor.confirm(userId, code, tx);
+        await confirmation.noteEnrollment(selfOf(caller), tx);
+        // Sessions that only used the password must end.
+        await store.endSessions(userId, sessionId, tx);
+        return { recoveryCodes: codes };
+      },
+    }),
+    "account.disableTotp": operation({
+      ...own,
+      input: withPassword,
+      output: nothing,
+      signIn: "recent",
+      auditAction: "account.remove_code",
+      target,
+      run: async (context, input) => {
+        const { userId } = await confirmed(context, input.password);
+        await secondFactor.remove(userId, context.tx);
+        return {};
+      },
+    }),
+    "account.newRecoveryCodes": operation({
+      ...own,
+      input: withPassword,
+      output: recoveryCodes,
+      signIn: "recent",
+      auditAction: "account.new_recovery_codes",
+      target,
+      run: async (context, input) => {
+        const { userId } = await confirmed(context, input.password);
+        return { recoveryCodes: await secondFactor.newRecoveryCodes(userId, context.tx) };
+      },
+    }),
+  };
+
+  const passkeyPart = {
+    "account.passkeys": operation({
+      ...look,
+      output: passkeyList,
+      auditAction: "account.passkeys",
+      target,
+      run: async ({ caller }) => ({
+        passkeys: await passkeys.list(selfOf(caller).userId),
+        passkeySupport: passkeys.support,
+      }),
+    }),
+    "account.beginPasskey": operation({
+      ...own,
+      input: withPassword,
+      output: passkeyOptions,
+      signIn: "enrolling",
+      auditAction: "account.begin_passkey",
+      target,
+      run: async (context, input) => {
+        const { userId, name } = await confirmed(context, input.password);
+        return { options: { ...(await passkeys.begin(userId, name)) } };
+      },
+    }),
+    "account.finishPasskey": operation({
+      ...own,
+      input: finishPasskeyInput,
+      output: passkeyView,
+      signIn: "enrolling",
+      auditAction: "account.add_passkey",
+      target,
+      detail: (input) => input.name,
+      run: async ({ caller, tx }, { name, response }) => {
+        const passkey = await passkeys.finish(selfOf(caller).userId, name, response, tx);
+        await confirmation.noteEnrollment(selfOf(caller), tx);
+        return passkey;
+      },
+    }),
+    "account.renamePasskey": operation({
+      ...own,
+      input: renamePasskeyInput,
+      output: passkeyRef,
+      auditAction: "account.rename_passkey",
+      auditFields: ["name"],
+      target,
+      detail: (input) => input.name,
+      run: async ({ caller, tx, changed }, { id, name }) => {
+        const { userId } = selfOf(caller);
+        const before = (await passkeys.list(userId)).find((one) => one.id === id);
+        await passkeys.rename(userId, id, name, tx);
+        changed(before ?? null, { name });
+        return { id };
+      },
+    }),
+    "account.removePasskey": operation({
+      ...own,
+      input: passkeyRef,
+      output: passkeyRef,
+      signIn: "recent",
+      auditAction: "account.remove_passkey",
+      target,
+      run: async ({ caller, tx }, { id }) => {
+        await passkeys.remove(selfOf(caller).userId, id, tx);
+        return { id };
+      },
+    }),
+  };
+  return { ...sessionsPart, ...codePart, ...passkeyPart };
+}
+
+/** @throws AppError `forbidden` for a program, which has no password, code or passkey. */
+function selfOf(caller: ActContext["caller"]): UserCaller {
+  if (caller.kind === "person") return caller;
+  throw new AppError({ code: "forbidden", userMessage: "Only a signed-in user can do this." });
+}

@@ -1,0 +1,95 @@
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
+import type { ConfirmationView, Proof } from "./contract.ts";
+import type { Passkeys } from "./passkeys.ts";
+import type { Passwords } from "./passwords.ts";
+import { waysOf } from "./users.ts";
+import { needsTwoFactor, type Policy } from "./policy.ts";
+import { type SecondFactor, wrongCode } from "./second-factor.ts";
+import type { AccessStore } from "./store.ts";
+import type { Throttle } from "./throttle.ts";
+
+/** Lets a local user prove their identity again within a session. Users of the identity provider sign in there. */
+export function createConfirmation(deps: {
+  db: Database;
+  store: AccessStore;
+  clock: Clock;
+  policy: Policy;
+  throttle: Throttle;
+  passwords: Passwords;
+  secondFactor: SecondFactor;
+  passkeys: Passkeys;
+  provider: string | null;
+}) {
+  const { db, store, passwords, secondFactor, passkeys } = deps;
+
+  async function get({ userId, name, grants, lacks }: UserCaller): Promise<ConfirmationView> {
+    const user = await store.findUser(userId);
+    if (user === null) throw noSuch("person");
+    const ways = waysOf(user, deps.provider);
+    const needsPasskey = ways.passkeys > 0 && needsTwoFactor(await deps.policy.read(), grants);
+    return {
+      userId,
+      name,
+      lacks: lacks ?? null,
+      // A password only counts where it is also enough to sign in.
+      password: ways.password && !ways.code && !needsPasskey,
+      code: ways.code,
+      passkey: ways.passkeys > 0 && passkeys.support.available,
+      provider: ways.provider,
+    };
+  }
+
+  async function isRight(userId: string, proof: Proof): Promise<boolean> {
+    switch (proof.with) {
+      case "password":
+        return passwords.isRight(userId, proof.text);
+      case "code":
+        return db.transaction((tx) => secondFactor.takeCode(userId, proof.text, tx));
+      case "recovery code":
+        return db.transaction((tx) => secondFactor.takeRecoveryCode(userId, proof.text, tx));
+      case "passkey":
+        return (await passkeys.finishSignIn(proof.response).catch(() => null))?.userId === userId;
+      default:
+        return proof satisfies never;
+    }
+  }
+
+  async function note({ sessionId }: UserCaller, isTwoFactor: boolean, tx?: Tx): Promise<void> {
+    const now = new Date(deps.clock.nowMs());
+    await store.changeSession(
+      sessionId,
+      now,
+      { confirmedAt: now, ...(isTwoFactor ? { twoFactor: true } : {}) },
+      tx,
+    );
+  }
+
+  return {
+    get,
+
+    /** The user has just set up an authenticator app or a passkey, and has used it for that. */
+    noteEnrollment: (self: UserCaller, tx: Tx): Promise<void> => note(self, true, tx),
+
+    /** @throws AppError `invalid_input` for a wrong proof, `rate_limited` after five of them. */
+    async confirm(self: UserCaller, proof: Proof): Promise<void> {
+      if (proof.with === "password" && !(await get(self)).password)
+        throw conflict("A password isn't enough for this account. Use two-factor authentication.");
+      // By session instead of address: a stolen session gains nothing from many addresses, and blocks no other session.
+      const forgive = deps.throttle.begin(`confirm ${self.sessionId}`, self.sessionId, true);
+      if (!(await isRight(self.userId, proof)))
+        throw new AppError({ code: "invalid_input", field: "proof", userMessage: wrongWords[proof.with] });
+      forgive();
+      await note(self, proof.with !== "password");
+    },
+  };
+}
+
+const wrongWords: Record<Proof["with"], string> = {
+  password: "The password is wrong.",
+  code: wrongCode().userMessage,
+  "recovery code": wrongCode().userMessage,
+  passkey: "This passkey was not accepted. Use a passkey of this account.",
+};

@@ -1,0 +1,167 @@
+import { randomBytes } from "node:crypto";
+import { isIP } from "node:net";
+import {
+  type AuthenticationResponseJSON,
+  type AuthenticatorTransportFuture,
+  generateAuthenticationOptions,
+  generateRegistrationOptions,
+  type RegistrationResponseJSON,
+  verifyAuthenticationResponse,
+  verifyRegistrationResponse,
+} from "@simplewebauthn/server";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { createChallenges } from "./challenges.ts";
+import type { PasskeySupport, PasskeyView } from "./contract.ts";
+import type { AccessStore } from "./store.ts";
+
+const passkeysMax = 20;
+const askingUser = { residentKey: "required", userVerification: "required" } as const;
+
+export type Passkeys = ReturnType<typeof createPasskeys>;
+
+/**
+ * A passkey replaces both password and code, because it needs the device and a PIN or fingerprint. Passkeys are bound
+ * to the host name of the base URL.
+ */
+export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl: string }) {
+  const { store, clock } = deps;
+  const { origin, hostname } = new URL(deps.baseUrl);
+  const support = passkeySupport(deps.baseUrl);
+  const challenges = createChallenges(clock);
+  const expected = { expectedOrigin: origin, expectedRPID: hostname, requireUserVerification: true };
+
+  function assertAvailable(): void {
+    if (!support.available) throw new AppError({ code: "conflict", userMessage: support.reason ?? "" });
+  }
+
+  return {
+    support,
+
+    async list(userId: string): Promise<PasskeyView[]> {
+      return (await store.listPasskeys(userId)).map((row) => ({
+        id: row.id,
+        name: row.name ?? "passkey",
+        createdAt: row.createdAt?.toISOString() ?? null,
+        synced: row.backedUp,
+      }));
+    },
+
+    /** @returns the argument for the browser's `startRegistration`. */
+    async begin(userId: string, userName: string) {
+      assertAvailable();
+      const own = await store.listPasskeys(userId);
+      if (own.length >= passkeysMax) {
+        throw new AppError({
+          code: "conflict",
+          userMessage: `An account can have up to ${passkeysMax} passkeys.`,
+        });
+      }
+      const options = await generateRegistrationOptions({
+        rpName: "Snapkeep",
+        rpID: hostname,
+        userName,
+        userID: new TextEncoder().encode(userId),
+        attestationType: "none",
+        authenticatorSelection: askingUser,
+        excludeCredentials: own.map((row) => ({ id: row.credentialID, ...transportsOf(row.transports) })),
+      });
+      challenges.add(options.challenge, userId);
+      return options;
+    },
+
+    /** @throws AppError `invalid_input` if the browser's response doesn't match the request. */
+    async finish(userId: string, name: string, response: unknown, tx: Tx): Promise<PasskeyView> {
+      assertAvailable();
+      const answer = response as RegistrationResponseJSON;
+      const checked = await verifyRegistrationResponse({
+        ...expected,
+        response: answer,
+        expectedChallenge: (challenge) => challenges.take(challenge, userId),
+      }).catch(() => null);
+      const made = checked?.registrationInfo;
+      if (checked?.verified !== true || made === undefined) throw notAccepted();
+      if ((await store.findPasskey(made.credential.id)) !== null) {
+        throw new AppError({ code: "conflict", userMessage: "This passkey is already registered." });
+      }
+      const row = await store.addPasskey(
+        {
+          id: randomBytes(12).toString("base64url"),
+          name,
+          userId,
+          publicKey: Buffer.from(made.credential.publicKey).toString("base64"),
+          credentialID: made.credential.id,
+          counter: made.credential.counter,
+          deviceType: made.credentialDeviceType,
+          backedUp: made.credentialBackedUp,
+          transports: made.credential.transports?.join(",") ?? null,
+          createdAt: new Date(clock.nowMs()),
+          aaguid: made.aaguid,
+        },
+        tx,
+      );
+      return { id: row.id, name, createdAt: row.createdAt?.toISOString() ?? null, synced: row.backedUp };
+    },
+
+    async rename(userId: string, id: string, name: string, tx: Tx): Promise<void> {
+      if (!(await store.renamePasskey(userId, id, name, tx))) throw noSuch("passkey");
+    },
+    async remove(userId: string, id: string, tx: Tx): Promise<void> {
+      if ((await store.removePasskeys(userId, id, tx)) === 0) throw noSuch("passkey");
+    },
+
+    /** Needs no user name: the browser offers its passkeys for this host. */
+    async beginSignIn() {
+      assertAvailable();
+      const options = await generateAuthenticationOptions({ rpID: hostname, userVerification: "required" });
+      challenges.add(options.challenge, null);
+      return options;
+    },
+
+    /** @returns the owner of the passkey. @throws AppError `unauthenticated` with the same text for all reasons. */
+    async finishSignIn(response: unknown): Promise<{ userId: string; passkey: string }> {
+      assertAvailable();
+      const answer = response as AuthenticationResponseJSON;
+      const row = await store.findPasskey(String(answer.id));
+      if (row === null) throw notAccepted("unauthenticated");
+      const checked = await verifyAuthenticationResponse({
+        ...expected,
+        response: answer,
+        expectedChallenge: (challenge) => challenges.take(challenge, null),
+        credential: {
+          id: row.credentialID,
+          publicKey: new Uint8Array(Buffer.from(row.publicKey, "base64")),
+          counter: row.counter,
+          ...transportsOf(row.transports),
+        },
+      }).catch(() => null);
+      if (checked?.verified !== true) throw notAccepted("unauthenticated");
+      await store.setPasskeyCounter(row.id, checked.authenticationInfo.newCounter);
+      return { userId: row.userId, passkey: row.name ?? "passkey" };
+    },
+  };
+}
+
+/** Browsers only offer passkeys for a host name, over HTTPS or on localhost. */
+export function passkeySupport(baseUrl: string): PasskeySupport {
+  const { hostname, protocol } = new URL(baseUrl);
+  const bare = hostname.replace(/^\[|\]$/g, "");
+  const reason =
+    isIP(bare) !== 0
+      ? `Passkeys require a hostname, but Snapkeep runs at ${bare}. Set SNAPKEEP_BASE_URL to a URL with a hostname.`
+      : protocol !== "https:" && hostname !== "localhost"
+        ? "Passkeys require HTTPS. Set SNAPKEEP_BASE_URL to the https:// URL."
+        : null;
+  return { available: reason === null, reason };
+}
+
+function transportsOf(text: string | null): { transports?: AuthenticatorTransportFuture[] } {
+  return text === null || text === ""
+    ? {}
+    : { transports: text.split(",") as AuthenticatorTransportFuture[] };
+}
+
+function notAccepted(code: "invalid_input" | "unauthenticated" = "invalid_input"): AppError {
+  return new AppError({ code, userMessage: "This passkey was not accepted. Try again." });
+}

@@ -1,0 +1,222 @@
+import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { UserCaller } from "#core/kernel/operation.ts";
+import type { Grant } from "#core/kernel/permission.ts";
+import { isLocal } from "./administrators.ts";
+import { type Attempt, currentAttempt, withAttempt } from "./attempt.ts";
+import { type Auth, callbackPath, providerId } from "./auth.ts";
+import { nextPath, type ProviderProblem, providerProblemWords } from "./contract.ts";
+import { toGrantsJson } from "./grants.ts";
+import type { OidcSettings } from "./oidc-settings.ts";
+import { type UserRecord, shownName, toRecord } from "./users.ts";
+import type { Policy } from "./policy.ts";
+import { accountOf, discover, toProviderConfig } from "./provider.ts";
+import {
+  type Claims,
+  grantsOfGroups,
+  groupsIn,
+  hasTooManyGroups,
+  isAllowedDomain,
+  nameFrom,
+} from "./provider-claims.ts";
+import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
+import { forLibrary, toCookieHeader } from "./request-headers.ts";
+import type { AccessStore, UserRow } from "./store.ts";
+
+/** The roles of the user's groups, until the account is known. */
+type ProviderAttempt = Attempt & {
+  granted: { grants: Grant[]; from: string } | null;
+  problem: ProviderProblem | null;
+  /** The name that the provider gave, for the log. */
+  who: string | null;
+};
+
+/** Other roles after a sign-in. `from`: the groups that gave them. */
+export type GroupRoles = {
+  provider: string;
+  userId: string;
+  name: string;
+  from: string;
+  before: UserRecord;
+  after: UserRecord;
+};
+
+/** Timeout for the whole exchange with the provider. */
+const exchangeMs = 20_000;
+
+export type ProviderOutcome =
+  | { caller: UserCaller; setCookies: string[]; next: string }
+  | { problem: ProviderProblem; who: string | null; setCookies: string[] };
+
+/** Signs in with the identity provider: the redirect there, and the callback. */
+export function createProviderSignIn(deps: {
+  db: Database;
+  store: AccessStore;
+  clock: Clock;
+  settings: OidcSettings;
+  createAuth: (provider: GenericOAuthConfig) => Auth;
+  policy: Policy;
+  baseUrl: string;
+  findCluster: (nameOrId: string) => Promise<string | null>;
+  authenticate: (headers: Headers) => Promise<UserCaller | null>;
+  noteGroupRoles: (change: GroupRoles, tx: Tx) => Promise<unknown>;
+}) {
+  const { store, settings } = deps;
+  let auth: Auth | null = null;
+
+  /**
+   * Created at the first sign-in, because it needs a request to the provider, and local sign-ins must not wait for
+   * that.
+   * @throws ProviderError if the provider doesn't respond.
+   */
+  async function getAuth(): Promise<Auth> {
+    if (auth !== null) return auth;
+    const provider = toProviderConfig(settings, await discover(settings.issuer), judge);
+    auth ??= deps.createAuth(provider);
+    return auth;
+  }
+
+  /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
+  async function judge(claims: Claims): Promise<boolean> {
+    const attempt = currentAttempt() as ProviderAttempt | null;
+    if (attempt === null) return false;
+    attempt.who = nameFrom(claims, settings.issuer);
+    if (!isAllowedDomain(claims, settings)) {
+      attempt.problem = "domain";
+      await letGo(claims);
+      return false;
+    }
+    attempt.granted = await grantsOfGroups(
+      groupsIn(claims, settings.groupsClaim),
+      settings,
+      deps.findCluster,
+    );
+    const isCut = hasTooManyGroups(claims, settings.groupsClaim);
+    if (attempt.granted !== null) {
+      if (isCut) attempt.granted.from += `, since ${settings.name} didn't send the groups: too many`;
+      attempt.proof = {
+        provedAt: await provedAtOf(claims, settings.issuer, store, deps.clock.nowMs()),
+        twoFactor: reportsTwoFactor(claims, settings),
+      };
+      return true;
+    }
+    attempt.problem = isCut ? "many-groups" : "groups";
+    await letGo(claims);
+    return false;
+  }
+
+  /** The log has the change in the same transaction, so that it always shows who had which role. */
+  async function setRoles(user: UserRow, grants: readonly Grant[], from: string, tx: Tx): Promise<void> {
+    const grantsJson = toGrantsJson(grants);
+    const before = toRecord(user);
+    await store.setGrants(user.id, grantsJson, from, tx);
+    if (toGrantsJson(before.grants) === grantsJson) return;
+    const after = toRecord({ ...user, grantsJson });
+    const { name: provider } = settings;
+    await deps.noteGroupRoles({ provider, userId: user.id, name: shownName(user), from, before, after }, tx);
+  }
+
+  /**
+   * If the provider no longer confirms a user, removes the roles of earlier sign-ins, which API tokens depend on, and
+   * ends all sessions. The next accepted sign-in restores the roles.
+   */
+  async function letGo(claims: Claims): Promise<void> {
+    const user = await store.findUserByAccount(providerId, accountOf(settings, claims));
+    if (user === null || isLocal(user)) return;
+    await deps.db.transaction(async (tx) => {
+      await setRoles(user, [], "no group", tx);
+      await store.endSessions(user.id, null, tx);
+    });
+  }
+
+  async function admit(this: ProviderAttempt, userId: string): Promise<AppError | null> {
+    const user = await store.findUser(userId);
+    if (user === null || user.disabledAt !== null || this.granted === null) {
+      this.problem = user?.disabledAt == null ? "refused" : "disabled";
+      const userMessage = providerProblemWords(this.problem, settings.name);
+      return new AppError({ code: "forbidden", userMessage });
+    }
+    const { grants, from } = this.granted;
+    await deps.db.transaction(async (tx) => {
+      await setRoles(user, grants, from, tx);
+      await store.changeUser(userId, { lastSignInAt: new Date(deps.clock.nowMs()) }, tx);
+    });
+    return null;
+  }
+
+  return {
+    name: settings.name,
+
+    /**
+     * @param again the user must authenticate, even with a session at the provider.
+     * @returns where to send the browser. @throws AppError when the provider does not answer.
+     */
+    async begin(
+      next: string,
+      headers: Headers,
+      again = false,
+    ): Promise<{ url: string; setCookies: string[] }> {
+      const additionalParams = demandsOf(await deps.policy.read(), settings, again);
+      try {
+        await discover(settings.issuer);
+        const { response, headers: answer } = await (await getAuth()).api.signInSocial({
+          body: {
+            provider: providerId,
+            callbackURL: nextPath(next),
+            disableRedirect: true,
+            additionalParams,
+          },
+          headers: forLibrary(headers, "unknown", null),
+          returnHeaders: true,
+        });
+        if (typeof response.url !== "string") throw new Error("The library gave no address.");
+        return { url: response.url, setCookies: answer.getSetCookie() };
+      } catch (cause) {
+        const userMessage = providerProblemWords("unreachable", settings.name);
+        const message = cause instanceof Error ? cause.message : String(cause);
+        throw new AppError({ code: "conflict", userMessage, message, retryable: true, cause });
+      }
+    },
+
+    /** @param query the provider's callback parameters: the code and the state, or an error. */
+    async finish(query: string, headers: Headers, address: string): Promise<ProviderOutcome> {
+      const attempt: ProviderAttempt = {
+        method: settings.name,
+        address,
+        proof: { provedAt: new Date(0), twoFactor: false },
+        granted: null,
+        problem: null,
+        who: null,
+        refusal: null,
+        admit,
+      };
+      const url = new URL(`${callbackPath}?${query}`, deps.baseUrl);
+      const request = new Request(url, { headers: forLibrary(headers, address, "state") });
+      const answer = await withAttempt(attempt, () =>
+        inTime(getAuth().then((ready) => ready.handler(request))),
+      );
+      const setCookies = answer?.headers.getSetCookie() ?? [];
+      const target = answer?.headers.get("location") ?? "";
+      const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
+      if (caller !== null && attempt.problem === null) return { caller, setCookies, next: nextPath(target) };
+      return { problem: attempt.problem ?? problemOf(answer, target), who: attempt.who, setCookies };
+    },
+  };
+}
+
+async function inTime(work: Promise<Response>): Promise<Response | null> {
+  const late = new Promise<null>((resolve) => setTimeout(() => resolve(null), exchangeMs).unref());
+  return Promise.race([work.catch(() => null), late]);
+}
+
+/** The library reports errors as a code in its redirect URL. */
+function problemOf(answer: Response | null, target: string): ProviderProblem {
+  if (answer === null) return "unreachable";
+  const code = URL.canParse(target, "http://x.invalid")
+    ? new URL(target, "http://x.invalid").searchParams.get("error")
+    : null;
+  if (code?.startsWith("state_") || code === "please_restart_the_process") return "expired";
+  return code === "provider_not_found" || code === "oauth_provider_not_found" ? "unreachable" : "refused";
+}

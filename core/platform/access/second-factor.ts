@@ -1,0 +1,157 @@
+import { createHash, randomBytes } from "node:crypto";
+import { symmetricDecrypt, symmetricEncrypt } from "better-auth/crypto";
+import { Secret, TOTP } from "otpauth";
+import { encode } from "uqr";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Auth } from "./auth.ts";
+import type { TotpBegun } from "./contract.ts";
+import { randomText } from "./one-time-password.ts";
+import { type AccessStore, userKeys } from "./store.ts";
+
+/** The defaults of authenticator apps. */
+const form = { algorithm: "SHA1", digits: 6, period: 30 } as const;
+const secretBytes = 20;
+const recoveryCodeCount = 10;
+/** The library's prefix for secrets in base 32. */
+const secretMark = "base32:";
+
+export type SecondFactor = ReturnType<typeof createSecondFactor>;
+
+/**
+ * Sets up authenticator apps. The rows have the format of the sign-in library, which asks for codes and counts wrong
+ * ones. It only sees hashes of recovery codes.
+ */
+export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock: Clock; label: string }) {
+  const { auth, store, clock } = deps;
+  const key = async () => (await auth.$context).secretConfig;
+  const encrypt = async (data: string) => symmetricEncrypt({ key: await key(), data });
+  const open = async (data: string) => symmetricDecrypt({ key: await key(), data });
+  const totp = (secret: string, name = "") =>
+    new TOTP({ ...form, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
+
+  /** @returns the time step that this code belongs to, now or half a minute to either side; null for none. */
+  async function stepOf(encryptedSecret: string, code: string): Promise<number | null> {
+    const secret = (await open(encryptedSecret)).slice(secretMark.length);
+    const timestamp = clock.nowMs();
+    const delta = totp(secret).validate({ token: code, timestamp, window: 1 });
+    return delta === null ? null : TOTP.counter({ period: form.period, timestamp }) + delta;
+  }
+
+  /** If the same or an older code is used twice, only the first call returns true. Needs an open transaction. */
+  async function takeStep(userId: string, step: number, tx: Tx): Promise<boolean> {
+    const last = Number((await store.readSetting(userKeys.totpStep(userId), tx)) ?? -1);
+    if (step <= last) return false;
+    await store.writeSetting(userKeys.totpStep(userId), String(step), tx);
+    return true;
+  }
+
+  async function newCodes(): Promise<{ shown: string[]; sealed: string }> {
+    const shown = Array.from({ length: recoveryCodeCount }, () => `${randomText(5)}-${randomText(5)}`);
+    return { shown, sealed: await encrypt(JSON.stringify(shown.map(hashOfRecoveryCode))) };
+  }
+
+  async function enabled(userId: string, tx?: Tx) {
+    const row = await store.findTwoFactor(userId, tx);
+    return row === null || row.verified === false ? null : row;
+  }
+
+  async function recoveryCodesOf(userId: string, tx?: Tx): Promise<unknown[]> {
+    const row = await enabled(userId, tx);
+    const codes: unknown = row === null ? [] : JSON.parse(await open(row.backupCodes));
+    return Array.isArray(codes) ? codes : [];
+  }
+
+  return {
+    stepOf,
+    takeStep,
+    enabled,
+
+    /** @returns whether this is an unused code of the user's app. It is used afterwards. */
+    async takeCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+      const row = await enabled(userId, tx);
+      const step = row === null ? null : await stepOf(row.secret, code);
+      return step !== null && takeStep(userId, step, tx);
+    },
+
+    /** The same for a recovery code. */
+    async takeRecoveryCode(userId: string, code: string, tx: Tx): Promise<boolean> {
+      const codes = await recoveryCodesOf(userId, tx);
+      const left = codes.filter((hash) => hash !== hashOfRecoveryCode(code));
+      if (left.length === codes.length) return false;
+      await store.confirmTwoFactor(userId, await encrypt(JSON.stringify(left)), tx);
+      return true;
+    },
+
+    recoveryCodesLeft: async (userId: string): Promise<number> => (await recoveryCodesOf(userId)).length,
+
+    /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
+    async begin(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
+      if ((await enabled(userId, tx)) !== null) {
+        throw new AppError({ code: "conflict", userMessage: "An authenticator app is already set up." });
+      }
+      const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
+      const encrypted = await encrypt(`${secretMark}${secret}`);
+      const row = { id: randomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
+      await store.putTwoFactor(row, tx);
+      const uri = totp(secret, name).toString();
+      return { secret, uri, qr: toPath(uri) };
+    },
+
+    /** @returns the recovery codes, shown once. @throws AppError `invalid_input` for a wrong code. */
+    async confirm(userId: string, code: string, tx: Tx): Promise<string[]> {
+      const row = await store.findTwoFactor(userId, tx);
+      if (row === null || row.verified !== false) {
+        throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });
+      }
+      const step = await stepOf(row.secret, code);
+      if (step === null || !(await takeStep(userId, step, tx))) throw wrongCode();
+      const codes = await newCodes();
+      await store.confirmTwoFactor(userId, codes.sealed, tx);
+      await store.changeUser(userId, { twoFactorEnabled: true }, tx);
+      return codes.shown;
+    },
+
+    async newRecoveryCodes(userId: string, tx: Tx): Promise<string[]> {
+      if ((await enabled(userId, tx)) === null) {
+        throw new AppError({ code: "conflict", userMessage: "No authenticator app is set up." });
+      }
+      const codes = await newCodes();
+      await store.confirmTwoFactor(userId, codes.sealed, tx);
+      return codes.shown;
+    },
+
+    async remove(userId: string, tx: Tx): Promise<void> {
+      await store.removeTwoFactor(userId, tx);
+      await store.changeUser(userId, { twoFactorEnabled: false }, tx);
+    },
+  };
+}
+
+export function wrongCode(): AppError {
+  return new AppError({
+    code: "invalid_input",
+    field: "code",
+    userMessage: "This code is wrong or has already been used. Each code works once.",
+  });
+}
+
+/** Ignores capitals, spaces and dashes. */
+export function hashOfRecoveryCode(text: string): string {
+  const bare = text.toLowerCase().replace(/[^a-z0-9]/g, "");
+  return createHash("sha256").update(`recovery code ${bare}`).digest("hex");
+}
+
+/** The dark squares as a single path, with one rectangle per horizontal run. */
+function toPath(text: string): TotpBegun["qr"] {
+  const { data, size } = encode(text, { ecc: "M", border: 4 });
+  const runs = data.flatMap((row, y) =>
+    row.flatMap((dark, x) => {
+      if (!dark || row[x - 1] === true) return [];
+      const end = row.indexOf(false, x);
+      return [`M${x} ${y}h${(end < 0 ? size : end) - x}v1H${x}z`];
+    }),
+  );
+  return { size, path: runs.join("") };
+}

@@ -1,0 +1,204 @@
+import { createHash, randomBytes } from "node:crypto";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Grant } from "#core/kernel/permission.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { createAccount } from "./account.ts";
+import type { LocalSignIn } from "./administrators.ts";
+import { createAuth } from "./auth.ts";
+import { createConfirmation } from "./confirmation.ts";
+import type { SetupInput, SignInOffer } from "./contract.ts";
+import { everywhereAdministrator, parseGrants } from "./grants.ts";
+import { librarySecretOf } from "./key-change.ts";
+import type { OidcSettings } from "./oidc-settings.ts";
+import { createPasskeys } from "./passkeys.ts";
+import { createPasswordHasher, type ScryptCost } from "./password-hash.ts";
+import { createPasswords } from "./passwords.ts";
+import { createUsers } from "./users.ts";
+import { createPolicy } from "./policy.ts";
+import { createProviderSignIn, type GroupRoles } from "./provider-sign-in.ts";
+import { createSecondFactor } from "./second-factor.ts";
+import { createSessions } from "./sessions.ts";
+import { createLocalSignIn, type SignedIn } from "./sign-in.ts";
+import { createAccessStore } from "./store.ts";
+import { createThrottle } from "./throttle.ts";
+import { createTicketService } from "./tickets.ts";
+
+const setupKey = "setup.tokenHash";
+
+export type AccessDeps = {
+  db: Database;
+  clock: Clock;
+  box: SecretBox;
+  baseUrl: string;
+  /** null: only local accounts. */
+  oidc?: OidcSettings | null;
+  localSignIn?: LocalSignIn;
+  /** For tests with many sign-ins. Default: OWASP's. */
+  scryptCost?: ScryptCost;
+  /** Finds a cluster by name or ID, for groups with a role in one cluster. Called at every sign-in. */
+  findCluster?: (nameOrId: string) => Promise<string | null>;
+  /** Records that a user's groups at the identity provider gave them other roles. */
+  noteGroupRoles?: (change: GroupRoles, tx: Tx) => Promise<unknown>;
+};
+export type AccessService = ReturnType<typeof createAccessService>;
+
+export function createAccessService(deps: AccessDeps) {
+  const { db, clock, box, baseUrl, oidc = null, localSignIn: mode = "all" } = deps;
+  const store = createAccessStore(db);
+  const secret = librarySecretOf(box);
+  const policy = createPolicy({ store, clock });
+  const library = { db, secret, baseUrl, policy, hasher: createPasswordHasher(deps.scryptCost) };
+  const auth = createAuth({ ...library, provider: null });
+  const provider = oidc?.name ?? null;
+  const throttle = createThrottle(clock);
+  const label = `Snapkeep ${new URL(baseUrl).host}`.replaceAll(":", " ");
+  const secondFactor = createSecondFactor({ auth, store, clock, label });
+  const passkeys = createPasskeys({ store, clock, baseUrl });
+  // With its own queue, so that a transaction doesn't wait behind the sign-in attempts of strangers.
+  const passwords = createPasswords({
+    hasher: createPasswordHasher(deps.scryptCost),
+    store,
+    clock,
+    throttle,
+  });
+  const users = createUsers({ auth, store, clock, passwords, secondFactor, mode, provider });
+
+  const { authenticate, noteActivity, signOut } = createSessions({ auth, store, clock, policy, baseUrl });
+  const proofs = { throttle, passwords, secondFactor, passkeys };
+  const confirmation = createConfirmation({ db, store, clock, policy, provider, ...proofs });
+
+  const local = createLocalSignIn({
+    db,
+    auth,
+    store,
+    clock,
+    ...proofs,
+    mode,
+    provider,
+    authenticate,
+  });
+  const findCluster = deps.findCluster ?? (async () => null);
+  const offer: SignInOffer = {
+    provider,
+    localSignIn: provider === null ? "all" : mode,
+    passkeys: passkeys.support,
+  };
+
+  return {
+    authenticate,
+    noteActivity,
+    signOut,
+    policy,
+    /** The data of the sign-in page. */
+    offer,
+    signIn: local.withPassword,
+    secondFactor: local.withCode,
+    pendingSecondFactor: local.pending,
+    beginPasskeySignIn: passkeys.beginSignIn,
+    passkeySignIn: local.withPasskey,
+    /** null without an identity provider. */
+    provider:
+      oidc === null
+        ? null
+        : createProviderSignIn({
+            db,
+            store,
+            settings: oidc,
+            createAuth: (config) => createAuth({ ...library, provider: config }),
+            policy,
+            baseUrl,
+            clock,
+            findCluster,
+            authenticate,
+            noteGroupRoles: deps.noteGroupRoles ?? (async () => undefined),
+          }),
+    users,
+    /** Functions for users' own accounts. */
+    own: {
+      account: createAccount({ store, clock, secondFactor, passkeys, provider }),
+      secondFactor,
+      passkeys,
+      passwords,
+      store,
+      confirmation,
+    },
+    tickets: createTicketService({ store, box, clock }),
+    ...createSetup({
+      db,
+      store,
+      throttle,
+      users,
+      breakGlass: mode === "break-glass",
+      signIn: local.withPassword,
+    }),
+
+    /**
+     * The ID of an account with this user name. The log must not contain unknown names, because they can be passwords.
+     */
+    knownAccount: async (username: string) => (await store.findUserByName(username))?.id ?? null,
+
+    /** A user's current roles, or null if the user was removed or disabled. For API tokens. */
+    async grantsOfUser(userId: string): Promise<readonly Grant[] | null> {
+      const user = await store.findUser(userId);
+      return user === null || user.disabledAt !== null ? null : parseGrants(user.grantsJson);
+    },
+  };
+}
+
+/** Creates the first administrator with the one-time setup token that Snapkeep prints. */
+function createSetup(deps: {
+  db: Database;
+  store: ReturnType<typeof createAccessStore>;
+  throttle: ReturnType<typeof createThrottle>;
+  users: ReturnType<typeof createUsers>;
+  breakGlass: boolean;
+  signIn: ReturnType<typeof createLocalSignIn>["withPassword"];
+}) {
+  const { db, store, throttle, users, breakGlass } = deps;
+  const hashOf = (token: string) => createHash("sha256").update(token).digest("hex");
+
+  return {
+    setupNeeded: async () => (await store.countUsers()) === 0,
+
+    /** Creates a new setup token if there is no account yet. Only its hash is stored. */
+    async prepareSetup(): Promise<string | null> {
+      if ((await store.countUsers()) > 0) return null;
+      const token = randomBytes(18).toString("base64url");
+      await store.writeSetting(setupKey, hashOf(token));
+      return token;
+    },
+
+    /** @throws AppError `unauthenticated` if the token is wrong or was already used. */
+    async createFirstAdmin(input: SetupInput, headers: Headers, address: string): Promise<SignedIn> {
+      const forgive = throttle.begin("setup", address);
+      const { username, password } = input;
+      // In one transaction, because a crash must not leave a used token without an administrator.
+      await db.transaction(async (tx) => {
+        const open = (await store.countUsers()) === 0;
+        if (!open || !(await store.takeSetting(setupKey, hashOf(input.setupToken), tx))) {
+          throw new AppError({
+            code: "unauthenticated",
+            field: "setupToken",
+            userMessage: open
+              ? "Wrong setup token. Find it in Snapkeep's output from the last start."
+              : "Snapkeep is already set up. Sign in.",
+          });
+        }
+        const user = {
+          name: username,
+          grants: [everywhereAdministrator],
+          breakGlass,
+          from: "setup",
+          password,
+        };
+        await users.create(user, tx);
+      });
+      forgive();
+      const answer = await deps.signIn({ username, password }, headers, address);
+      if (answer.next !== "done") throw new Error("A new account owes nothing at its first sign-in.");
+      return { caller: answer.caller, setCookies: answer.setCookies };
+    },
+  };
+}

@@ -1,0 +1,236 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import type { UserView, Reach, Role } from "#core/platform/access/contract.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Caller, RequestContext } from "#core/kernel/operation.ts";
+import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import {
+  type ApprovalFixture,
+  at,
+  dc1,
+  openApprovalFixture,
+  request,
+  system,
+  tokenOf,
+  user,
+} from "#testing/approval-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import type { ApprovalService, ChangeRequest } from "./service.ts";
+
+const weekMs = 7 * dayMs;
+const [ada, bob] = [user("ada"), user("bob")];
+const dc2 = { ...dc1, datacenter: "dc2" };
+const inDc1 = user("bob", "administrator", dc1);
+const inDc2 = user("bob", "administrator", dc2);
+const asked: ChangeRequest = {
+  operation: "schedules.save",
+  input: { on: false },
+  ...dc1,
+  text: "disable it",
+  state: "1",
+};
+const copies = { operation: "copies.save" };
+type Account = Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">;
+const account = (id = "bob", role: Role = "administrator", scope: Scope = everywhere): Account => ({
+  id,
+  grants: [{ role, ...scope }],
+  disabledAt: null,
+  mustChangePassword: false,
+});
+
+let fixture: ApprovalFixture;
+let approvals: ApprovalService;
+let accounts: Account[];
+/** The version of the settings, and the changes that were made to them. */
+let state: string;
+let made: { by: string; operation: string; input: object }[];
+
+/** An operation that asks for approval before it changes anything. @returns the ID of its request. */
+function change(caller: Caller, more: Partial<ChangeRequest> = {}, cause?: RequestContext["cause"]) {
+  const wanted = { ...asked, state, ...more };
+  return fixture.act(
+    caller,
+    async (context) => {
+      const id = await approvals.hold(context, wanted);
+      expect(context.subject.action).toBe(id === null ? "change" : "change.request");
+      if (id === null) made.push({ by: caller.name, operation: wanted.operation, input: wanted.input });
+      return id ?? "";
+    },
+    cause,
+  );
+}
+const waiting = async () => (await fixture.prisma.approval.findMany()).map(({ id }) => id);
+const approve = (id: string, caller: Caller) => refusal(approvals.approve(id, { caller, request }));
+
+beforeAll(async () => {
+  fixture = await openApprovalFixture();
+  approvals = fixture.createApprovals({
+    users: async () => accounts,
+    permissionOf: (operation) => (operation === "snapshots.get" ? "snapshot.read" : "cluster.manage"),
+    perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
+  });
+});
+beforeEach(() => {
+  [accounts, state, made] = [[account("ada")], "1", []];
+  return fixture.reset();
+});
+afterAll(() => fixture.close());
+
+describe("a change", () => {
+  const slot = { kind: "slot", scheduleId: "1", due: at(0) } as const;
+  it.each<[string, () => Promise<unknown>, boolean]>([
+    ["by a user waits, even for the only one", () => change(ada), true],
+    ["by an API token waits", () => change(tokenOf(null)), true],
+    ["with another cause than an approval waits", () => change(ada, {}, slot), true],
+    ["by Snapkeep itself is made", () => change(system), false],
+    ["that reduces nothing is made", () => change(ada, { text: null }), false],
+    [
+      "in a cluster without approvals is made",
+      () => fixture.changeCluster({ restoreApproval: "none" }).then(() => change(ada)),
+      false,
+    ],
+  ])("%s", async (_, act, isHeld) => {
+    await act();
+    expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
+  });
+
+  it.each<[string, Account, Caller, Partial<ChangeRequest>, boolean]>([
+    ["waits for another user with the permission there", account("bob", "administrator", dc1), ada, {}, true],
+    ["doesn't wait for its own user", account("ada"), ada, {}, false],
+    ["doesn't wait for the creator of its token", account("ada"), tokenOf("ada"), {}, false],
+    ["doesn't wait for a disabled user", { ...account(), disabledAt: at(0).toISOString() }, ada, {}, false],
+    [
+      "doesn't wait for a user who has never signed in",
+      { ...account(), mustChangePassword: true },
+      ada,
+      {},
+      false,
+    ],
+    ["doesn't wait for a user without the permission", account("bob", "restorer"), ada, {}, false],
+    ["doesn't wait for a user of another datacenter", account("bob", "administrator", dc2), ada, {}, false],
+    ["to a destination waits for a user of all clusters", account(), ada, copies, true],
+    [
+      "to a destination doesn't wait for a user of one datacenter",
+      account("bob", "administrator", dc1),
+      ada,
+      copies,
+      false,
+    ],
+  ])("that a single user can make %s", async (_, other, caller, more, isHeld) => {
+    accounts.push(other);
+    await change(caller, { ...more, skipWithoutApprover: true });
+    expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
+  });
+
+  it.each([
+    ["keeps requests of the last week", weekMs, true],
+    ["deletes older requests", weekMs + 1, false],
+  ])("that waits %s", async (_, ageMs, isKept) => {
+    const old = await change(ada);
+    fixture.setTime(ageMs);
+    await change(ada);
+    expect((await waiting()).includes(old)).toBe(isKept);
+  });
+});
+
+describe("a request", () => {
+  const own = "forbidden: You can't approve your own request.";
+  const onlyUsers = "forbidden: Only a user can approve this, not an API token.";
+  it.each([
+    ["is approved by another user", ada, bob, "ok"],
+    ["of a token without a creator is approved by a user", tokenOf(null), bob, "ok"],
+    ["of a token without a creator is approved by Snapkeep itself", tokenOf(null), system, "ok"],
+    ["isn't approved by its user", ada, ada, own],
+    ["isn't approved by the creator of its token", tokenOf("ada"), ada, own],
+    ["isn't approved by another user's API token", ada, tokenOf("bob"), onlyUsers],
+    ["isn't approved by an API token without a creator", ada, tokenOf(null), onlyUsers],
+  ])("%s", async (_, requester, approver, outcome) => {
+    const [id, other] = [await change(requester), await change(ada, { input: {} })];
+    expect(await approve(id, approver)).toBe(outcome);
+    const isMade = outcome === "ok";
+    expect(made).toEqual(
+      isMade ? [{ by: approver.name, operation: asked.operation, input: asked.input }] : [],
+    );
+    expect((await waiting()).sort()).toEqual(isMade ? [other] : [id, other].sort());
+  });
+
+  it.each<[string, (id: string) => unknown, RegExp, number]>([
+    ["is still approved after a week", () => fixture.setTime(weekMs), /^ok/, 0],
+    ["expires after that", () => fixture.setTime(weekMs + 1), /^not_found/, 1],
+    ["isn't approved after it was declined", (id) => approvals.decline(id, bob), /^not_found/, 0],
+    ["isn't approved twice", (id) => approve(id, bob).then(() => made.pop()), /^not_found/, 0],
+    ["stays if the settings have changed", () => (state = "2"), /^conflict: The settings/, 1],
+    [
+      "of an old version, without a state, stays",
+      () => fixture.prisma.approval.updateMany({ data: { state: "" } }),
+      /^conflict/,
+      1,
+    ],
+  ])("%s", async (_, meanwhile, outcome, left) => {
+    const id = await change(ada);
+    await meanwhile(id);
+    expect(await approve(id, bob)).toMatch(outcome);
+    expect([made.length, (await waiting()).length]).toEqual([outcome.test("ok") ? 1 : 0, left]);
+  });
+
+  it("is refused for changed settings even if it would no longer need approval", async () => {
+    await fixture.changeCluster({ restoreApproval: "none" });
+    const approved = change(bob, { text: null }, { kind: "approval", state: "0" });
+    expect([await refusal(approved), made]).toEqual([expect.stringMatching(/^conflict/), []]);
+  });
+
+  it.each<[string, Caller, Partial<ChangeRequest>, boolean]>([
+    ["is declined by a user with the permission there", inDc1, {}, true],
+    ["is withdrawn by its user", ada, {}, true],
+    ["is declined by Snapkeep itself", system, {}, true],
+    ["isn't declined without the permission for the change", user("bob", "restorer"), {}, false],
+    [
+      "is declined with the lower permission of its operation",
+      user("bob", "restorer"),
+      { operation: "snapshots.get" },
+      true,
+    ],
+    ["isn't declined from another datacenter", inDc2, {}, false],
+    ["for a cluster isn't declined from one datacenter", inDc1, { datacenter: null }, false],
+    ["for a destination isn't declined from one datacenter", inDc1, copies, false],
+  ])("%s", async (_, caller, more, isDeclined) => {
+    const id = await change(ada, more);
+    expect(await refusal(approvals.decline(id, caller))).toMatch(isDeclined ? /^ok/ : /^forbidden/);
+    expect([await waiting(), made]).toEqual([isDeclined ? [] : [id], []]);
+  });
+});
+
+describe("the list", () => {
+  it.each<[string, Reach, number, number]>([
+    ["has a request for a week", [dc1], weekMs, 1],
+    ["has no expired request", [dc1], weekMs + 1, 0],
+    ["has no request of another datacenter", [dc2], 0, 0],
+  ])("%s", async (_, reach, ageMs, length) => {
+    await change(ada);
+    fixture.setTime(ageMs);
+    expect((await approvals.list(reach, bob)).waiting).toHaveLength(length);
+  });
+
+  it.each([
+    ["own for its user", ada, ada, true],
+    ["own for its user's token", ada, tokenOf("ada"), true],
+    ["foreign for another user", ada, bob, false],
+    ["foreign if neither has a user", tokenOf(null), tokenOf(null), false],
+  ])("marks a request as %s", async (_, requester, viewer, isOwn) => {
+    await change(requester);
+    expect((await approvals.list(null, viewer)).waiting).toMatchObject([{ isOwn }]);
+  });
+
+  it("says what is changed where, and until when, newest first", async () => {
+    await change(ada);
+    fixture.setTime(1);
+    await change(bob, { datacenter: null });
+    expect((await approvals.list(null, bob)).waiting).toMatchObject([
+      {
+        text: "disable it (all datacenters in prod)",
+        byName: "bob",
+        expiresAt: at(weekMs + 1).toISOString(),
+      },
+      { text: "disable it (dc1 in prod)", byName: "ada", permission: "cluster.manage", places: [dc1] },
+    ]);
+  });
+});

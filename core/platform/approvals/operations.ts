@@ -1,0 +1,48 @@
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { approvalList, approvalRef } from "./contract.ts";
+import type { ApprovalService } from "./service.ts";
+
+export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
+  const common = {
+    input: approvalRef,
+    output: approvalRef,
+    // The least that a request needs. The permission for the change itself is checked when it is made or declined.
+    permission: "alert.silence",
+    audit: "act",
+    seenWith: "snapshot.read",
+    target: async (_: ActContext, { id }: { id: string }) => {
+      const { text, clusterId, datacenter } = await approvals.find(id);
+      return { kind: "request", id, label: text, scopes: [{ clusterId, datacenter }] };
+    },
+  } as const;
+  return {
+    "approvals.list": operation({
+      api: ["GET /approvals", "List changes waiting for approval"],
+      output: approvalList,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "approval.list",
+      target: () => ({ kind: "request", id: null, label: "requests" }),
+      run: (context) => approvals.list(context.reach, context.caller),
+    }),
+    "approvals.agree": operation({
+      api: ["POST /approvals/{id}/agree", "Approve a change"],
+      ...common,
+      signIn: "recent",
+      auditAction: "approval.agree",
+      run: async (context, { id }) => {
+        await approvals.approve(id, context);
+        return { id };
+      },
+    }),
+    "approvals.decline": operation({
+      api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
+      ...common,
+      auditAction: "approval.decline",
+      run: async (context, { id }) => {
+        await approvals.decline(id, context.caller);
+        return { id };
+      },
+    }),
+  };
+}

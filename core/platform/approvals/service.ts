@@ -1,0 +1,174 @@
+import { evaluate, type UserView, type Reach, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ActContext } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import { newApprovalId } from "#core/kernel/ids.ts";
+import { type Caller, userIdOf, type RequestContext } from "#core/kernel/operation.ts";
+import type { Permission } from "#core/kernel/permission.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { scopesOf, textForAll } from "./audience.ts";
+import type { ApprovalList } from "./contract.ts";
+import type { ApprovalRecord, ApprovalStore } from "./store.ts";
+
+/** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
+export type Effect = {
+  text: string | null;
+  /** The state at the time of the request. */
+  state: string;
+};
+
+/** The requested operation. */
+export type ChangeRequest = {
+  operation: string;
+  input: object;
+  clusterId: string;
+  datacenter: string | null;
+  /** Other places that it affects: "2 more clusters". */
+  alsoIn?: string | null;
+  /**
+   * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.
+   */
+  skipWithoutApprover?: boolean;
+} & Effect;
+/** Older requests are probably no longer wanted. */
+const validMs = 7 * 24 * 3_600_000;
+const inputContext = encryptedColumns.Approval.sealedInput;
+export const changedSinceRequest = (): AppError =>
+  conflict("The settings have changed since this was requested. Decline it and make the change again.");
+type RequestTarget = Pick<ChangeRequest, "operation" | "clusterId" | "datacenter">;
+export type ApprovalService = ReturnType<typeof createApprovalService>;
+
+/** Holds changes until another user approves them. */
+export function createApprovalService(deps: {
+  store: ApprovalStore;
+  clusters: Pick<ClusterService, "get">;
+  box: SecretBox;
+  clock: Clock;
+  users: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
+  /** The permission that an operation requires. */
+  permissionOf: (operation: string) => Permission;
+  /** Runs an operation as the given caller. */
+  perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
+}) {
+  const { store, clusters, box, clock } = deps;
+  const oldestValid = () => new Date(clock.nowMs() - validMs);
+
+  async function find(id: string): Promise<ApprovalRecord> {
+    const found = await store.find(id);
+    if (found === null || found.at < oldestValid()) throw noSuch("request");
+    return found;
+  }
+
+  const requirementOf = (change: RequestTarget) => ({
+    permission: deps.permissionOf(change.operation),
+    places: scopesOf(change),
+  });
+
+  /** @returns why the caller can't make the requested change; null: they can. */
+  function refusalOf(caller: Caller, change: RequestTarget): string | null {
+    const { permission, places: scopes } = requirementOf(change);
+    const verdict = caller.kind === "system" ? null : evaluate(caller, permission, scopes);
+    return verdict?.allowed === false ? verdict.reason : null;
+  }
+
+  /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
+  async function mustWait(change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">, caller: Caller): Promise<boolean> {
+    if (change.skipWithoutApprover !== true) return true;
+    const { permission, places: scopes } = requirementOf(change);
+    return (await deps.users()).some(
+      ({ id, grants, disabledAt, mustChangePassword }) =>
+        id !== userIdOf(caller) &&
+        disabledAt === null &&
+        !mustChangePassword &&
+        evaluate({ grants }, permission, scopes).allowed,
+    );
+  }
+
+  /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
+  async function request({ caller, subject, tx }: ActContext, change: ChangeRequest): Promise<string> {
+    const { operation, clusterId, datacenter, state, alsoIn } = change;
+    const { name } = await clusters.get(clusterId);
+    // The log must not say that the change was made.
+    subject.action = `${subject.action}.request`;
+    const id = newApprovalId();
+    const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
+    const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
+    const input = { inputJson: "null", sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)) };
+    await store.removeBefore(oldestValid(), tx);
+    await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
+    return id;
+  }
+
+  return {
+    find,
+    mustWait,
+    request,
+
+    /**
+     * For an action that knows its own effect. Changes of settings are judged by `core/monitoring/protection`.
+     * @returns the ID of the waiting request; null: the change can be made now.
+     * @throws AppError `conflict` if the state has changed since the request.
+     */
+    async hold(context: ActContext, change: ChangeRequest): Promise<string | null> {
+      const { caller } = context;
+      const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
+      if (approved !== null && approved.state !== change.state) throw changedSinceRequest();
+      if (caller.kind === "system" || change.text === null || approved !== null) return null;
+      if ((await clusters.get(change.clusterId)).restoreApproval !== "second-person") return null;
+      return (await mustWait(change, caller)) ? request(context, change) : null;
+    },
+
+    async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
+      const waiting = (await store.list(oldestValid())).filter((one) => touches(reach, one));
+      return {
+        waiting: waiting.map(({ id, operation, clusterId, datacenter, text, byUserId, byName, at }) => ({
+          id,
+          clusterId,
+          datacenter,
+          ...requirementOf({ operation, clusterId, datacenter }),
+          text:
+            refusalOf(caller, { operation, clusterId, datacenter }) === null
+              ? text
+              : textForAll({ operation, text }),
+          byName,
+          at: at.toISOString(),
+          expiresAt: new Date(at.getTime() + validMs).toISOString(),
+          isOwn: byUserId !== null && byUserId === userIdOf(caller),
+        })),
+      };
+    },
+
+    /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
+    async approve(id: string, context: Pick<ActContext, "caller" | "request">): Promise<void> {
+      const { caller } = context;
+      const { operation, inputJson, sealedInput, byUserId, state } = await find(id);
+      if (caller.kind === "token")
+        throw new AppError({
+          code: "forbidden",
+          userMessage: "Only a user can approve this, not an API token.",
+        });
+      if (byUserId !== null && byUserId === userIdOf(caller))
+        throw new AppError({
+          code: "forbidden",
+          userMessage: "You can't approve your own request.",
+        });
+      const input = JSON.parse(
+        sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id)),
+      ) as object;
+      await deps.perform(operation, caller, input, {
+        ...context.request,
+        cause: { kind: "approval", state },
+      });
+      await store.remove(id);
+    },
+
+    /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
+    async decline(id: string, caller: Caller): Promise<void> {
+      const reason = refusalOf(caller, await find(id));
+      if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
+      await store.remove(id);
+    },
+  };
+}

@@ -1,0 +1,112 @@
+import type { z } from "zod";
+import type { SqlWords } from "#core/engine/db/index.ts";
+import type { auditFilter } from "./contract.ts";
+import { toStoredTime } from "./rows.ts";
+
+export type Filter = z.output<typeof auditFilter>;
+export type Sql = { text: string; params: (string | number)[] };
+/** A column that must have one of these values. All except `actorKind` have an index that continues with `at`. */
+export type Condition = {
+  column: "actorKind" | "actorName" | "action" | "outcome" | "correlationId" | "targetId" | "snapshotId";
+  values: readonly string[];
+};
+/** A position between rows, sorted by (at, entry). */
+export type Cursor = { at: string; entry: number };
+export type Direction = "older" | "newer";
+
+/** @param actions all actions in the log, to find those with a prefix such as `snapshot.` */
+export function toConditions(filter: Filter, actions: readonly string[]): Condition[] {
+  const action = filter.action ?? "";
+  const named = action.endsWith(".") ? actions.filter((one) => one.startsWith(action)) : [action];
+  const all: Condition[] = [
+    { column: "correlationId", values: given(filter.correlationId) },
+    { column: "targetId", values: given(filter.targetId) },
+    { column: "snapshotId", values: given(filter.snapshotId) },
+    { column: "actorName", values: given(filter.actor) },
+    { column: "outcome", values: given(filter.outcome) },
+  ];
+  const asked = all.filter((condition) => condition.values.length > 0);
+  // An unknown prefix matches nothing, but it still has to count as a condition.
+  return action === "" ? asked : [{ column: "action", values: named }, ...asked];
+}
+
+/** Conditions without an index, checked row by row. */
+export const toUnindexed = ({ actorKind }: Filter): Condition[] =>
+  actorKind === undefined ? [] : [{ column: "actorKind", values: [actorKind] }];
+
+const given = (value: string | undefined) => (value === undefined || value === "" ? [] : [value]);
+
+/**
+ * An entry number from the user, which can be too large: PostgreSQL would give a plain `?` the type of the column
+ * beside it.
+ */
+export const givenEntry = "CAST(? AS BIGINT)";
+
+/** A piece of SQL with its values. */
+export const sql = (text: string, params: Sql["params"] = []): Sql => ({ text, params });
+
+export const all = (parts: readonly Sql[]): Sql =>
+  parts.length === 0
+    ? sql("true")
+    : sql(
+        parts.map((part) => `(${part.text})`).join(" AND "),
+        parts.flatMap((part) => part.params),
+      );
+
+/** The time filter. `at` is the last column of every index, so this is an index range. */
+export function timeSql(filter: Filter): Sql[] {
+  return [
+    ...(filter.from === undefined ? [] : [sql(`"at" >= ?`, [toStoredTime(filter.from)])]),
+    ...(filter.to === undefined ? [] : [sql(`"at" < ?`, [toStoredTime(filter.to)])]),
+  ];
+}
+
+/** First an index range, then the exact condition. SQLite wouldn't use the index for a plain OR. */
+export function beyondSql(cursor: Cursor | null, direction: Direction): Sql[] {
+  if (cursor === null) return [];
+  const sign = direction === "older" ? "<" : ">";
+  const text = `"at" ${sign}= ? AND ("at" ${sign} ? OR "entry" ${sign} ${givenEntry})`;
+  return [sql(text, [cursor.at, cursor.at, cursor.entry])];
+}
+
+/** The other side of the cursor, including its own row. */
+export function notBeyondSql(cursor: Cursor | null, direction: Direction): Sql[] {
+  if (cursor === null) return [];
+  const sign = direction === "older" ? ">" : "<";
+  const text = `"at" ${sign}= ? AND ("at" ${sign} ? OR "entry" ${sign}= ${givenEntry})`;
+  return [sql(text, [cursor.at, cursor.at, cursor.entry])];
+}
+
+/**
+ * A condition that is checked row by row, written so that the database doesn't choose its index instead of the
+ * driver's.
+ */
+export function residualSql({ unindexed, texts }: SqlWords, { column, values }: Condition): Sql {
+  const value = unindexed(`"${column}"`);
+  return values.length === 1
+    ? sql(`${value} = ?`, [...values])
+    : sql(`${value} IN (${texts("?")})`, [JSON.stringify(values)]);
+}
+
+export const toCursorText = (row: Cursor): string =>
+  Buffer.from(`${row.at} ${row.entry}`).toString("base64url");
+
+/** @returns null for an invalid cursor */
+export function parseCursor(text: string): Cursor | null {
+  const [, at, entry] =
+    /^(\S{10,40}) (\d{1,16})$/.exec(Buffer.from(text, "base64url").toString("utf8")) ?? [];
+  return at === undefined || entry === undefined ? null : { at, entry: Number(entry) };
+}
+
+/** A shorter last word must match completely, because too many words begin with it. */
+const beginningCharsMin = 3;
+
+/**
+ * Splits the user's text into adjacent words, as the search table does with addresses, IDs and paths. If `isOpen`, the
+ * last word can be incomplete, so `req-8f2` finds `req-8f20c4`.
+ */
+export function toWords(q: string): { words: string[]; isOpen: boolean } {
+  const words = q.match(/[\p{L}\p{N}\p{Co}]+/gu) ?? [];
+  const last = words.at(-1) ?? "";
+  return { words, isOpen: last.length >= beginningCharsMin && q.endsWith(last) };
+}

@@ -1,0 +1,68 @@
+import type { SqlWords } from "#core/engine/db/index.ts";
+import { givenEntry, type Sql, sql } from "./filter-sql.ts";
+import { storedRowSql } from "./row-sql.ts";
+
+/** The distinct values of an indexed column. Jumps from value to value in the index instead of reading all of it. */
+export const valuesSql = (
+  { jsonText, jsonList }: SqlWords,
+  column: "actorName" | "action",
+  limit: number,
+): Sql =>
+  sql(`WITH RECURSIVE "jump"("value") AS (
+      SELECT min("${column}") FROM "AuditEntry"
+      UNION ALL
+      SELECT (SELECT min("${column}") FROM "AuditEntry" WHERE "${column}" > "jump"."value") FROM "jump"
+        WHERE "jump"."value" IS NOT NULL
+    ) SELECT ${jsonText(jsonList(`"value"`))} AS "json"
+      FROM (SELECT "value" FROM "jump" WHERE "value" IS NOT NULL LIMIT ${limit}) AS "values"`);
+
+/** The number of entries, calculated from the first and last one; an array of one number. */
+export const sizeOfLogSql = ({ jsonText, jsonArray }: SqlWords): Sql =>
+  sql(
+    `SELECT ${jsonText(
+      jsonArray(`coalesce((SELECT "entry" FROM "AuditHead" WHERE "id" = 1), 0)
+      - coalesce((SELECT max("lastEntry") FROM "AuditSegment" WHERE "archivedAt" IS NOT NULL), 0)`),
+    )} AS "json"`,
+  );
+
+export const oneSql = (words: SqlWords, entry: number): Sql =>
+  sql(`SELECT ${storedRowSql(words)} AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`, [entry]);
+
+export const correlatedSql = (words: SqlWords, correlationId: string, limit: number): Sql =>
+  sql(
+    `SELECT ${storedRowSql(words)} AS "json" FROM "AuditEntry" WHERE "correlationId" = ? ORDER BY "entry" LIMIT ${limit}`,
+    [correlationId],
+  );
+
+/** The outcomes of actions that have an intent entry: correlation ID, action, entry. */
+export const endsSql = (words: SqlWords, begun: readonly { correlationId: string }[]): Sql =>
+  sql(
+    `SELECT ${words.jsonText(words.jsonList(words.jsonArray(`"correlationId"`, `"action"`, `"entry"`)))} AS "json"
+      FROM "AuditEntry" WHERE "correlationId" IN (${words.texts("?")}) AND ${words.unindexed(`"outcome"`)} <> 'intent'`,
+    [JSON.stringify(begun.map(({ correlationId }) => correlationId))],
+  );
+
+const ended = (row: string) => `EXISTS (SELECT 1 FROM "AuditEntry" AS "end"
+  WHERE "end"."correlationId" = ${row}."correlationId" AND "end"."outcome" <> 'intent')`;
+
+/** The events of a snapshot, newest first; an intent entry only if it has no outcome yet. */
+export function activitySql(words: SqlWords, snapshotId: string, limit: number): Sql {
+  const order = `ORDER BY "at" DESC, "entry" DESC LIMIT ${limit}`;
+  const by = (column: "targetId" | "snapshotId") =>
+    `SELECT "at", "entry" FROM (SELECT "at", "entry" FROM "AuditEntry" WHERE "${column}" = ?
+      AND NOT (${words.unindexed(`"outcome"`)} = 'intent' AND ${ended(`"AuditEntry"`)}) ${order}) AS "by"`;
+  return sql(
+    `SELECT ${storedRowSql(words)} AS "json" FROM
+      (SELECT "entry" AS "hit" FROM (${by("targetId")} UNION ${by("snapshotId")}) AS "both" ${order}) AS "hits"
+      LEFT JOIN "AuditEntry" ON "entry" = "hit" ORDER BY "at" DESC, "entry" DESC`,
+    [snapshotId, snapshotId],
+  );
+}
+
+/** Intents from an entry on that no outcome followed, oldest first. */
+export const openIntentsSql = (words: SqlWords, fromEntry: number): Sql =>
+  sql(
+    `SELECT ${storedRowSql(words)} AS "json" FROM "AuditEntry" WHERE "outcome" = 'intent' AND "entry" >= ?
+      AND NOT ${ended(`"AuditEntry"`)} ORDER BY "entry"`,
+    [fromEntry],
+  );

@@ -1,0 +1,52 @@
+import type { Tx } from "#core/engine/db/index.ts";
+import type { CanonicalFields } from "./canonical.ts";
+import type { Direction, Filter, Sql } from "./filter-sql.ts";
+import type { Plan, Range } from "./page-sql.ts";
+
+/** A row with the values that are written with it. */
+export type NewRow = {
+  fields: CanonicalFields;
+  hash: string;
+  seal: string;
+  previousHash: string;
+  headSeal: string;
+};
+
+/** The parts of the audit log that differ between the databases. All other SQL works on both. */
+export type OnDatabase = {
+  /**
+   * Adds a row after the head and moves the head. One statement, because every action waits for it.
+   * @returns false if the head has moved or the place is taken. Nothing is written then, and the transaction continues.
+   */
+  append: (tx: Tx, row: NewRow) => Promise<boolean>;
+  /** Adds entries to the search table that were written in another way. @returns how many */
+  fillSearch: (tx: Tx) => Promise<number>;
+  /**
+   * Converts a filter's text to a query for the search table: with complete words and, if the last one can be
+   * incomplete, with an open end. It includes the other conditions as far as the table supports them, so that a
+   * frequent text and a rare outcome are combined there, not row by row. Matches are checked again in any case.
+   */
+  phrasesOf: (filter: Filter) => { whole: string; open: string | null };
+  /** Entries of a range that a phrase finds, in the direction's order of entries. */
+  matches: (
+    ask: (query: Sql) => Promise<number[]>,
+    phrase: string,
+    range: Range,
+    direction: Direction,
+    limit: number,
+  ) => Promise<number[]>;
+  /** The entries of a rare driver that match a phrase, newest first. */
+  rareMatchesSql: (phrase: string, plan: Plan) => Sql;
+};
+
+/** The columns that a text is looked for in. */
+export const searchedColumns = [
+  "target",
+  "targetId",
+  "snapshotId",
+  "actorName",
+  "address",
+  "requestId",
+  "reason",
+  "detail",
+] as const;

@@ -1,0 +1,122 @@
+import { postgresqlWords } from "#core/engine/db/index.ts";
+import { type CanonicalFields, columnOf, entryOf, hashedColumns } from "./canonical.ts";
+import { type Direction, sql, toWords } from "./filter-sql.ts";
+import { type OnDatabase, searchedColumns } from "./on-database.ts";
+import { type Range, walks } from "./page-sql.ts";
+import { storedRowSql } from "./row-sql.ts";
+import { parseStoredRow } from "./rows.ts";
+
+const added = [...hashedColumns, "hash", "seal"];
+// If the head has moved, this selects and so writes nothing. An error would end the transaction.
+const appendSql = `WITH "added" AS (INSERT INTO "AuditEntry" (${added.map((name) => `"${name}"`).join(", ")})
+    SELECT ${added.map(() => "?").join(", ")} FROM "AuditHead" WHERE "id" = 1 AND "entry" = ? AND "hash" = ?
+    ON CONFLICT DO NOTHING RETURNING "entry"),
+  "searchable" AS (INSERT INTO "AuditSearch" ("entry", "words") SELECT "entry", ?::tsvector FROM "added")
+  UPDATE "AuditHead" SET "entry" = "added"."entry", "hash" = ?, "seal" = ? FROM "added" WHERE "id" = 1`;
+
+const unsearchableSql = `SELECT ${storedRowSql(postgresqlWords)} AS "json" FROM "AuditEntry"
+  WHERE "entry" > (SELECT coalesce(max("entry"), 0) FROM "AuditSearch") ORDER BY "entry" LIMIT 2000`;
+const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
+  SELECT ("row"."value" ->> 0)::integer, ("row"."value" ->> 1)::tsvector FROM ${postgresqlWords.elements("?", "row")}`;
+
+/**
+ * The search table stores the words of each entry with their positions. They are split here, because PostgreSQL's rules
+ * for letters and capitals depend on the locale of the database.
+ */
+export const onPostgresql: OnDatabase = {
+  async append(tx, { fields, hash, seal, previousHash, headSeal }) {
+    const before = Number(columnOf(fields, "entry")) - 1;
+    const values = [...fields.slice(1), hash, seal, before, previousHash, toVector(fields), hash, headSeal];
+    return (await tx.$executeRawUnsafe(appendSql, ...values)) > 0;
+  },
+
+  async fillSearch(tx) {
+    for (let filled = 0; ; ) {
+      const found = await tx.$queryRawUnsafe<{ json: string }[]>(unsearchableSql);
+      if (found.length === 0) return filled;
+      const rows = found.map(({ json }) => parseStoredRow(json));
+      await tx.$executeRawUnsafe(
+        fillSql,
+        JSON.stringify(rows.map((row) => [entryOf(row), toVector(row[0])])),
+      );
+      filled += rows.length;
+    }
+  },
+
+  phrasesOf({ q, action, outcome, actor }) {
+    const phrase = wordsOf(q ?? "").join(" <-> ");
+    const conditions = [...marked(action), ...marked(outcome), ...wordsOf(actor ?? "")];
+    const among = (text: string) => [text, ...conditions].join(" & ");
+    if (phrase === "") return { whole: "", open: null };
+    return { whole: among(phrase), open: toWords(q ?? "").isOpen ? among(`${phrase}:*`) : null };
+  },
+
+  /**
+   * PostgreSQL finds all matches before it sorts them, which takes long for a frequent text. So this first searches a
+   * small part of the range, and then as much as should have the missing matches.
+   */
+  async matches(ask, phrase, { low, high }, direction, limit) {
+    const found: number[] = [];
+    let looked = 0;
+    while (looked <= high - low && found.length < limit) {
+      const missing = limit - found.length;
+      const next = looked === 0 ? firstEntries : Math.ceil((1.2 * looked * missing) / found.length);
+      const part =
+        direction === "older"
+          ? { low: Math.max(low, high - looked - next + 1), high: high - looked }
+          : { low: low + looked, high: Math.min(high, low + looked + next - 1) };
+      found.push(...(await ask(matchesSql(phrase, part, direction, missing))));
+      looked += next;
+    }
+    return found;
+  },
+
+  rareMatchesSql(phrase, plan) {
+    const found = walks(postgresqlWords, plan, []).map((where) =>
+      sql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
+    );
+    if (found.length === 0) return sql(`SELECT '[]' AS "json"`);
+    return sql(
+      `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${found.map((one) => one.text).join(" UNION ALL ")}) AS "wanted" USING ("entry")
+        WHERE "words" @@ ?::tsquery ORDER BY "entry" DESC) AS "found"`,
+      [...found.flatMap((one) => one.params), phrase],
+    );
+  },
+};
+
+/** The number of entries that show how frequent a text is. */
+const firstEntries = 20_000;
+
+const matchesSql = (phrase: string, { low, high }: Range, direction: Direction, limit: number) =>
+  sql(
+    `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" WHERE "words" @@ ?::tsquery
+      AND "entry" BETWEEN ?::bigint AND ?::bigint ORDER BY "entry" ${direction === "older" ? "DESC" : "ASC"} LIMIT ${limit}) AS "found"`,
+    [phrase, low, high],
+  );
+
+const entriesSql = `${postgresqlWords.jsonText(postgresqlWords.jsonList(`"entry"`))} AS "json"`;
+
+/** Separates columns, so that no phrase matches across them. Stored texts never contain it. */
+const gap = "\0";
+/** PostgreSQL rejects words of 2 KB, so longer ones are split into adjacent words. */
+const wordOrGap = /[\p{L}\p{N}\p{Co}]{1,500}|\0/gu;
+
+/** The words of an entry in the format of a `tsvector`: `dc1:1 s:2 7f3k2m:3 … =snapshot =take =ok`. */
+function toVector(fields: CanonicalFields): string {
+  const text = (column: (typeof hashedColumns)[number]) => String(columnOf(fields, column) ?? "");
+  const words = wordsOf(searchedColumns.map(text).join(gap));
+  const placed = words.flatMap((word, index) => (word === gap ? [] : [`${word}:${index + 1}`]));
+  return [...placed, ...marked(text("action")), ...marked(text("outcome"))].join(" ");
+}
+
+/** Words that users can't search for. */
+const marked = (text = ""): string[] => wordsOf(text).map((word) => `=${word}`);
+
+/** Normalizes words as FTS5 does: lower case, and Latin ones without accents. */
+const wordsOf = (text: string): string[] =>
+  text
+    .normalize("NFD")
+    .replace(/(?<=\p{Script=Latin})\p{M}+/gu, "")
+    .normalize("NFC")
+    .toLowerCase()
+    .match(wordOrGap) ?? [];

@@ -1,0 +1,193 @@
+import type { z } from "zod";
+import type { Tx } from "#core/engine/db/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import {
+  archiveInput,
+  archiveReport,
+  auditEntryDetail,
+  auditEntryInput,
+  auditFacets,
+  auditListInput,
+  auditPage,
+  auditSegments,
+  chainReport,
+  activity,
+  activityInput,
+  exportInput,
+  exportTicket,
+  lastChainReport,
+  type Told,
+} from "./contract.ts";
+import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
+import { editsOf } from "./edits.ts";
+import { sentenceOf } from "./sentence.ts";
+import type { AuditService } from "./service.ts";
+
+/** The data in the ticket of an export. */
+export type AuditExportContext = z.output<typeof exportInput>;
+
+export type AuditOperationDeps = {
+  audit: AuditService;
+  /** The snapshot as a target, with its datacenters. Throws `not_found`. */
+  scopeOf: (snapshotId: string) => Promise<OperationTarget>;
+  rollbacks: Rollbacks;
+  issueTicket: (
+    ticket: {
+      kind: "audit-export";
+      objectId: string;
+      userId: string;
+      correlationId: string;
+      context: AuditExportContext;
+    },
+    tx: Tx,
+  ) => Promise<{ text: string; expiresAt: Date }>;
+};
+
+// Readers of the log see all of it, because its entries can't be separated by cluster.
+const wholeLog = { kind: "audit", id: null, label: "audit log", scopes: [everywhere] };
+const log = () => wholeLog;
+const reading = { permission: "audit.read" as const, audit: "none" as const, target: log };
+
+const withWords = <Entry extends Told>(entry: Entry) => ({
+  ...entry,
+  sentence: sentenceOf(entry),
+  edits: editsOf(entry),
+});
+
+export function createAuditOperations(deps: AuditOperationDeps) {
+  return { ...readingOperations(deps), ...keepingOperations(deps) };
+}
+
+function readingOperations({ audit, scopeOf, rollbacks }: AuditOperationDeps) {
+  return {
+    "audit.list": operation({
+      api: ["GET /audit", "List audit log entries, newest first"],
+      input: auditListInput,
+      output: auditPage,
+      auditAction: "audit.list",
+      ...reading,
+      run: async (_, input) => {
+        const page = await audit.list(input);
+        return { ...page, rows: page.rows.map(withWords) };
+      },
+    }),
+    "audit.get": operation({
+      api: ["GET /audit/entries/{entry}", "Get an entry and its position in the hash chain"],
+      input: auditEntryInput,
+      output: auditEntryDetail,
+      auditAction: "audit.get",
+      ...reading,
+      run: async (_, input) => {
+        const found = await audit.get(input.entry);
+        const correlated = found.correlated.map(withWords);
+        return { ...withWords(found), correlated, reallyOf: await restoredInstead(rollbacks, found) };
+      },
+    }),
+    "audit.facets": operation({
+      api: ["GET /audit/facets", "List the actors and actions in the log"],
+      output: auditFacets,
+      auditAction: "audit.facets",
+      ...reading,
+      run: async () => ({ ...(await audit.facets()), beginsAt: await audit.beginsAt() }),
+    }),
+    "audit.chain": operation({
+      api: ["GET /audit/chain", "Get the last hash chain verification"],
+      output: lastChainReport,
+      auditAction: "audit.chain",
+      ...reading,
+      run: ({ request }) => audit.chainNow({ mayCheck: request.isAhead !== true }),
+    }),
+    "audit.segments": operation({
+      api: ["GET /audit/segments", "List archive files of the log"],
+      output: auditSegments,
+      auditAction: "audit.segments",
+      ...reading,
+      run: async () => ({ segments: await audit.segments() }),
+    }),
+    "audit.custody": operation({
+      api: ["GET /snapshots/{id}/custody", "List the activity of a snapshot"],
+      input: activityInput,
+      output: activity,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "audit.custody",
+      seenWith: "snapshot.read",
+      target: (_, input) => scopeOf(input.id),
+      run: async ({ reach }, { id }) => {
+        const found = await activityOf(audit, rollbacks, id);
+        return reach === null
+          ? found
+          : { ...found, events: found.events.map((event) => ofThisAlone(event, id)) };
+      },
+    }),
+  };
+}
+
+function keepingOperations({ audit, issueTicket }: AuditOperationDeps) {
+  return {
+    "audit.verify": operation({
+      api: ["POST /audit/verify", "Verify the whole hash chain"],
+      uses: "auditLog",
+      output: chainReport,
+      permission: "audit.read",
+      audit: "act",
+      auditAction: "audit.verify",
+      target: log,
+      run: () => audit.verify(),
+    }),
+    "audit.export": operation({
+      api: [
+        "GET /audit/export",
+        "Export matching entries as CSV or JSON Lines",
+        { bytes: { responseTypes: ["text/csv", "application/jsonl"] } },
+      ],
+      uses: "transfer",
+      input: exportInput,
+      output: exportTicket,
+      permission: "audit.read",
+      audit: "long-act",
+      auditAction: "audit.export",
+      target: log,
+      detail: exportWords,
+      run: async (context, input) => {
+        const userId = ticketOwnerId(context.caller);
+        const { correlationId, tx } = context;
+        const issued = await issueTicket(
+          { kind: "audit-export", objectId: "audit", userId, correlationId, context: input },
+          tx,
+        );
+        return { url: `/stream/audit-exports/${issued.text}`, expiresAt: issued.expiresAt.toISOString() };
+      },
+    }),
+    "audit.archive": operation({
+      api: ["POST /audit/archive", "Archive old entries"],
+      uses: "auditLog",
+      input: archiveInput,
+      output: archiveReport,
+      permission: "audit.manage",
+      audit: "act",
+      auditAction: "audit.archive",
+      target: log,
+      detail: (input) => `keep ${input.keepDays} days`,
+      run: (_, input) => audit.archive(input.keepDays),
+    }),
+  };
+}
+
+/**
+ * Hides the other side of a comparison or restore, which can be in a cluster that this reader may not see. Users who
+ * may see everything get the full entry.
+ */
+function ofThisAlone<Event extends { action: string }>(event: Event, id: string): Event {
+  return { ...event, target: event.action.startsWith("restore.") ? `a datacenter from ${id}` : id };
+}
+
+/** `csv, action=snapshot.take, outcome=denied`: the exported part of the log. */
+function exportWords({ format, ...filter }: AuditExportContext): string {
+  const conditions = Object.entries(filter).flatMap(([name, value]) =>
+    value === undefined || value === "" ? [] : [`${name}=${value}`],
+  );
+  return [format, ...conditions].join(", ").slice(0, 500);
+}

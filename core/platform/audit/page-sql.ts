@@ -1,0 +1,179 @@
+import type { SqlWords } from "#core/engine/db/index.ts";
+import { countMax } from "./contract.ts";
+import {
+  all,
+  beyondSql,
+  type Condition,
+  type Cursor,
+  type Direction,
+  type Filter,
+  notBeyondSql,
+  residualSql,
+  type Sql,
+  sql,
+  timeSql,
+  toUnindexed,
+} from "./filter-sql.ts";
+import { storedRowSql } from "./row-sql.ts";
+
+/** `driver`: the condition whose index is read. `residual`: the conditions checked for each of its rows. */
+export type Plan = { driver: Condition | null; residual: Condition[]; time: Sql[] };
+
+const newestFirst = `ORDER BY "at" DESC, "entry" DESC`;
+const orders = { older: newestFirst, newer: `ORDER BY "at", "entry"` };
+
+/** The number of matches per condition, up to a limit. Each count uses only the index. */
+export function sizesSql(
+  { jsonText, jsonArray }: SqlWords,
+  conditions: readonly Condition[],
+  filter: Filter,
+): Sql {
+  const size = ({ column, values }: Condition) =>
+    values.map((value) => {
+      const where = all([sql(`"${column}" = ?`, [value]), ...timeSql(filter)]);
+      return sql(
+        `(SELECT count(*) FROM (SELECT 1 FROM "AuditEntry" WHERE ${where.text} LIMIT ${countMax + 1}) AS "some")`,
+        where.params,
+      );
+    });
+  const sizes = conditions.map(size);
+  const sums = sizes.map((parts) => parts.map((part) => part.text).join(" + ") || "0");
+  return sql(
+    `SELECT ${jsonText(jsonArray(...sums))} AS "json"`,
+    sizes.flat().flatMap((part) => part.params),
+  );
+}
+
+/** @param sizes as `sizesSql` answers; the rarest condition leads. */
+export function toPlan(conditions: readonly Condition[], sizes: readonly number[], filter: Filter): Plan {
+  const sorted = conditions
+    .map((condition, index) => ({ condition, size: sizes[index] ?? 0 }))
+    .sort((one, other) => one.size - other.size)
+    .map(({ condition }) => condition);
+  return {
+    driver: sorted[0] ?? null,
+    residual: [...sorted.slice(1), ...toUnindexed(filter)],
+    time: timeSql(filter),
+  };
+}
+
+/** One query per value of the driver. Each is sorted, but the combination has to be sorted again. */
+export function walks(words: SqlWords, plan: Plan, extra: readonly Sql[]): Sql[] {
+  const { driver } = plan;
+  const beside = [...plan.time, ...extra, ...plan.residual.map((one) => residualSql(words, one))];
+  if (driver === null) return [all(beside)];
+  return driver.values.map((value) => all([sql(`"${driver.column}" = ?`, [value]), ...beside]));
+}
+
+/** The number of rows checked per statement. It takes about 10 ms, during which the process does nothing else. */
+const stretchRows = 4_000;
+
+/** The cursor at the end of the driver's next group of rows; no row if there are fewer. */
+export function stretchSql(words: SqlWords, plan: Plan, cursor: Cursor | null, direction: Direction): Sql {
+  const order = orders[direction];
+  const parts = walks(words, { ...plan, residual: [] }, beyondSql(cursor, direction)).map((where) =>
+    walkSql(`"at", "entry"`, where, order, stretchRows),
+  );
+  if (parts.length === 0) return sql(`SELECT 'null' AS "json"`);
+  return sql(
+    `SELECT ${words.jsonText(words.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
+      FROM (${parts.map((part) => part.text).join(" UNION ALL ")}) AS "walks" ${order} LIMIT 1 OFFSET ${stretchRows - 1}`,
+    parts.flatMap((part) => part.params),
+  );
+}
+
+/** The first rows of one query. The outer SELECT is needed to combine order and limit with UNION. */
+const walkSql = (columns: string, where: Sql, order: string, limit: number): Sql =>
+  sql(
+    `SELECT ${columns} FROM (SELECT ${columns} FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${limit}) AS "walk"`,
+    where.params,
+  );
+
+/** The rows between two cursors in the direction's order, without the first cursor's row. */
+export function pageSql(
+  words: SqlWords,
+  plan: Plan,
+  { from, through }: { from: Cursor | null; through: Cursor | null },
+  direction: Direction,
+  limit: number,
+): Sql {
+  const order = orders[direction];
+  const extra = [...beyondSql(from, direction), ...notBeyondSql(through, direction)];
+  const hits = walks(words, plan, extra).map((where) => walkSql(`"at", "entry"`, where, order, limit));
+  if (hits.length === 0) return sql(`SELECT '' AS "json" WHERE false`);
+  const union = hits.map((hit) => hit.text).join(" UNION ALL ");
+  return sql(
+    // Every match has its row. With any other join, SQLite might read the whole log.
+    `SELECT ${storedRowSql(words)} AS "json" FROM
+      (SELECT "entry" AS "hit" FROM (${union}) AS "walks" ${order} LIMIT ${limit}) AS "hits"
+      LEFT JOIN "AuditEntry" ON "entry" = "hit" ${order}`,
+    hits.flatMap((hit) => hit.params),
+  );
+}
+
+/**
+ * Counts the plan's matches, newest first, up to `countMax`. Conditions without an index are only checked for a limited
+ * number of rows. Returns [found, checked].
+ */
+export function countSql(words: SqlWords, plan: Plan, newerThan: Cursor | null): Sql {
+  const checked = all(plan.residual.map((one) => residualSql(words, one)));
+  // Which rows are looked at only matters where some don't count. PostgreSQL might sort for it.
+  const order = plan.residual.length === 0 ? "" : newestFirst;
+  const lean = { ...plan, residual: [] };
+  const sources = walks(words, lean, beyondSql(newerThan, "newer")).map((where) =>
+    sql(
+      `SELECT "good" FROM (SELECT ${checked.text} AS "good" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${countMax + 1}) AS "walk"`,
+      [...checked.params, ...where.params],
+    ),
+  );
+  if (sources.length === 0) return sql(`SELECT '[0,0]' AS "json"`);
+  return sql(
+    `SELECT ${words.jsonText(words.jsonArray(`count(*) FILTER (WHERE "good")`, "count(*)"))} AS "json" FROM
+      (SELECT "good" FROM (${sources.map((source) => source.text).join(" UNION ALL ")}) AS "walks" LIMIT ${countMax + 1}) AS "some"`,
+    sources.flatMap((source) => source.params),
+  );
+}
+
+/** Entry numbers, both ends included. */
+export type Range = { low: number; high: number };
+
+/** The number of entries also checked at each end of the time range, in case the clock was set back there. */
+const unsureEntries = 1_000;
+
+/** The range of entries in the filter's time, as an array; null if there are none. */
+export function rangeSql({ jsonText, jsonArray }: SqlWords, { from, to }: Filter): Sql {
+  const end = (want: "min" | "max", where: Sql | undefined, order: string) =>
+    where === undefined
+      ? sql(`(SELECT ${want}("entry") FROM "AuditEntry")`)
+      : sql(
+          `(SELECT ${want}("entry") FROM (SELECT "entry" FROM "AuditEntry" WHERE ${where.text} ${order} LIMIT ${unsureEntries}) AS "end")`,
+          where.params,
+        );
+  const low = end("min", timeSql({ from })[0], orders.newer);
+  const high = end("max", timeSql({ to })[0], orders.older);
+  return sql(`SELECT ${jsonText(jsonArray(low.text, high.text))} AS "json"`, [...low.params, ...high.params]);
+}
+
+/** Applies the other conditions to these entries, sorted by entry. */
+export function leftOfSql(
+  words: SqlWords,
+  plan: Plan,
+  entries: readonly number[],
+  direction: Direction,
+): Sql {
+  const checks = plan.driver === null ? plan.residual : [plan.driver, ...plan.residual];
+  const where = all([...plan.time, ...checks.map((one) => residualSql(words, one))]);
+  return sql(
+    `SELECT ${words.jsonText(words.jsonList(`"entry"`))} AS "json" FROM (SELECT "entry" FROM "AuditEntry"
+      WHERE "entry" IN (${words.integers("?")}) AND ${where.text.replaceAll('"at"', words.unindexed('"at"'))}
+      ORDER BY "entry" ${direction === "older" ? "DESC" : "ASC"}) AS "left"`,
+    [JSON.stringify(entries), ...where.params],
+  );
+}
+
+export const rowsSql = (words: SqlWords, entries: readonly number[]): Sql =>
+  sql(
+    `SELECT ${storedRowSql(words)} AS "json" FROM "AuditEntry" WHERE "entry" IN (${words.integers("?")})
+      ORDER BY "entry" DESC`,
+    [JSON.stringify(entries)],
+  );

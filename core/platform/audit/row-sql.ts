@@ -1,0 +1,26 @@
+import { hashedNull, type SqlWords } from "#core/engine/db/index.ts";
+import { canonicalVersion, hashedColumns } from "./canonical.ts";
+
+const columns = hashedColumns.map((column) => `"${column}"`);
+const [entryColumn, ...textColumns] = columns;
+
+/** SQL that returns the canonical form of a row. Both databases return the same bytes. */
+function canonicalSql({ database, jsonArray }: SqlWords): string {
+  if (database === "sqlite") return jsonArray(`'${canonicalVersion}'`, ...columns);
+  // PostgreSQL's json_build_array adds spaces between the values. Its arrays don't, but all their values have the same type.
+  const texts = `substr(to_json(ARRAY[${textColumns.join(", ")}])::text, 2)`;
+  return `'["${canonicalVersion}",' || ${entryColumn} || ',' || replace(${texts}, '${hashedNull}', '\\u0000')`;
+}
+
+/** SQL that converts a row to a line: hash, seal, canonical form. The JSON contains no line breaks. */
+export const chainLineSql = (words: SqlWords): string => `"hash" || "seal" || ${canonicalSql(words)}`;
+
+/** SQL that returns a row as a StoredRow, for use in other JSON. */
+export function storedRowJson(words: SqlWords): string {
+  const canonical = canonicalSql(words);
+  // SQLite knows that it is JSON. Parsing it again would take as long as creating it.
+  return words.jsonArray(words.database === "sqlite" ? canonical : words.json(canonical), `"hash"`, `"seal"`);
+}
+
+/** SQL that returns a row as the text of a StoredRow. */
+export const storedRowSql = (words: SqlWords): string => words.jsonText(storedRowJson(words));

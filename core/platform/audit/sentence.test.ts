@@ -1,0 +1,84 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { operationTable } from "#testing/operation-table.ts";
+import { actionWords } from "./action-words.ts";
+import { auditOutcomes, editText, type Told } from "./contract.ts";
+import { editsOf } from "./edits.ts";
+import { sentenceText } from "./sentence.ts";
+
+const usual = { actorKind: "person", actorName: "ada", targetId: null, outcome: "ok" } as const;
+const said = (action: string, target: string, more: Partial<Told> = {}) =>
+  sentenceText({ ...usual, detail: null, changes: null, action, target, ...more });
+
+/** The actions that the code names, in operations and outside of them. */
+function actionsInSources(): string[] {
+  const files = readdirSync("core", { recursive: true, encoding: "utf8" });
+  return files
+    .filter((file) => file.endsWith(".ts") && !/\.test\.ts$|generated/.test(file))
+    .flatMap(
+      (file) => readFileSync(`core/${file}`, "utf8").match(/(?:[aA]ction(?::| =)|ubject\()[^\n,]*/g) ?? [],
+    )
+    .flatMap((line) => line.match(/(?<=")[a-z_]+\.[a-zA-Z_.]+(?=")/g) ?? []);
+}
+
+it("every action has its words in core/platform/audit/action-words.ts", () => {
+  const actions = [...Object.values(operationTable).map(([, action]) => action), ...actionsInSources()];
+  expect(actions).toEqual(expect.arrayContaining(["key.rotate", "session.sign_out", "recovery.undo.names"]));
+  expect([...new Set(actions)].filter((action) => said(action, "x").includes(action))).toEqual([]);
+});
+
+it("no sentence has the name of an action or operation, even if the request was refused before its target was known", () => {
+  for (const [operation, [, action]] of Object.entries(operationTable))
+    expect(said(action, operation, { outcome: "denied" }), operation).toMatch(
+      /^ada was not allowed to [^.{}]+$/,
+    );
+});
+
+it("only the outcome ok says that something was done", () => {
+  for (const action of Object.keys(actionWords)) {
+    const [started, done, ...others] = auditOutcomes.map((outcome) => said(action, "x", { outcome }));
+    expect(done, action).toMatch(/^ada (?!started|tried|was|undefined)[^.{}]+$/);
+    for (const text of [started, ...others]) expect(text).toMatch(/^ada (started|tried|was not allowed) to /);
+  }
+});
+
+const routes = "part of s-88jan (payments/routes/*) into dc1 in prod";
+const added = { before: null, after: { location: "/mnt/backup" } };
+const system = (actorName: string) => ({ actorKind: "system", actorName }) as const;
+
+// biome-ignore format: a table
+it.each<[string, string, Partial<Told>, string]>([
+  ["recovery.apply", routes, { detail: "30 of 30 restored." }, "ada restored 30 keys of payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { detail: "28 of 30 restored. 2 skipped." }, "ada restored 28 of 30 keys of payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { detail: "Everything already matched." }, "ada restored nothing of payments/routes/ in dc1 in prod"],
+  ["recovery.apply", routes, { outcome: "unknown", detail: "3 of 30 restored." }, "ada tried to restore payments/routes/ in dc1 in prod, with an unknown result"],
+  ["recovery.apply.request", routes, {}, "ada asked for approval to restore payments/routes/ in dc1 in prod"],
+  ["recovery.apply", "part of s-5m51 into dc1 in default", { detail: "2 of 2 recovered." }, "ada restored 2 keys or records in dc1 in default"],
+  ["recovery.plan", "part of s-1 (a, b/*, c and 4 more) into dc1 in prod", {}, "ada planned to restore a, b/, c and 4 more in dc1 in prod"],
+  ["recovery.undo", routes, { detail: "1 undone. 29 not undone." }, "ada undid a part of the restore of payments/routes/ in dc1 in prod"],
+  ["restore.run", "dc1 in prod from s-1", { outcome: "failed" }, "ada tried to restore dc1 in prod from s-1, without success"],
+  ["restore.run", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada rolled back dc1 in prod to s-2"],
+  ["restore.request", "dc1 in prod from s-1", { ...system("expiry"), outcome: "failed" }, "Snapkeep ended the expired request to restore dc1 in prod from s-1"],
+  ["snapshot.delete", "dc1, s-1", system("retention"), "Retention deleted the snapshot s-1 of dc1"],
+  ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep, after a restart, took a snapshot of dc1"],
+  ["snapshot.take", "dc1 in prod from s-1", {}, "ada took a safety snapshot of dc1 in prod"],
+  ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
+  ["snapshot.pin", "archive, s-1", { detail: "unpinned" }, "ada unpinned the snapshot s-1"],
+  ["snapshot.download", "a link", { outcome: "denied" }, "ada was not allowed to download a snapshot"],
+  ["destination.set", "{user}", { changes: added }, "ada added the destination {user} (/mnt/backup)"],
+  ["destination.set.request", "offsite", { targetId: "d-1" }, "ada asked for approval to change the destination offsite"],
+  ["session.sign_in", "password", { actorKind: "unknown", outcome: "denied" }, "An unknown caller was not allowed to sign in with a password"],
+  ["constructor", "x", {}, "ada ran the action constructor on x"],
+])("%s on %s with %j reads: %s", (action, target, more, sentence) => {
+  expect(said(action, target, more)).toBe(sentence);
+});
+
+it("an edit lists only what changed, also inside stored JSON, and a secret without values", () => {
+  const before = { name: "a", config: { lockDays: "30" }, rulesJson: '{"daily":7,"weekly":4}' };
+  const after = { name: "a", config: { lockDays: "0" }, rulesJson: '{"daily":1,"weekly":4}', key: "changed" };
+  expect(editsOf({ changes: { before, after } }).map(editText)).toEqual([
+    "Object Lock days: 30 → 0",
+    "rules daily: 7 → 1",
+    "key: changed",
+  ]);
+});

@@ -1,0 +1,254 @@
+import type { z } from "zod";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { ActSubject, Caller } from "#core/kernel/operation.ts";
+import { type AnchorSettings, createAnchors } from "./anchors.ts";
+import { createSeals, type EarlierKey } from "./canonical.ts";
+import type {
+  AuditEntry,
+  AuditOutcome,
+  auditFilter,
+  ChainReport,
+  ExportFormat,
+  LastChainReport,
+} from "./contract.ts";
+import { exportRows } from "./export.ts";
+import { createFeeds, type Receiver } from "./feeds.ts";
+import { createFolderFiles } from "./folder-files.ts";
+import { openIntentsSql } from "./lookups-sql.ts";
+import { prepareChain } from "./prepare.ts";
+import { createReads } from "./reads.ts";
+import { toEntry, toStoredTime } from "./rows.ts";
+import { createSegments } from "./segments.ts";
+import { createAuditStore, type NewAuditEntry } from "./store.ts";
+import { systemSubject } from "./system-subject.ts";
+import { verifyChain } from "./verify.ts";
+
+export type AuditSubject = ActSubject;
+export type AuditService = ReturnType<typeof createAuditService>;
+
+export type AuditDeps = {
+  db: Database;
+  clock: Clock;
+  log: Logger;
+  /** Seals the chain. An attacker with this key and the database can write a new log. */
+  chainKey: string;
+  /** The keys from before rotations, oldest first. */
+  earlierKeys?: readonly EarlierKey[];
+  /** Throws if a rotation has replaced `chainKey` since this process read it. */
+  assertKey?: () => Promise<void>;
+  /** The folder for archived segments. */
+  folder: string;
+  anchors?: AnchorSettings;
+  receivers?: readonly Receiver[];
+  /** Only for tests. */
+  entriesPerSegment?: number;
+  /** Only for tests: the name of this host. */
+  host?: string;
+};
+
+/** The migration that added the chain. It is applied once, so removing all hashes later can't repeat that start. */
+const chainMigration = "20261122192616_access_and_audit";
+/** Below this entry every intent has its outcome; so a log of a million rows isn't searched at each start. */
+const openFromKey = "audit.openFrom";
+const nowhere: AnchorSettings = {
+  file: null,
+  url: null,
+  everyMs: 0,
+  post: () => Promise.resolve(),
+  own: false,
+};
+
+/** Writes and reads the audit log. A failed write is always thrown, because no action may happen without its entry. */
+export function createAuditService(deps: AuditDeps) {
+  const { db, clock, log, folder } = deps;
+  const seals = createSeals(deps.chainKey, deps.earlierKeys);
+  const store = createAuditStore(db, seals, deps.assertKey);
+  const { list, get, facets, activity, ...reads } = createReads(store);
+  const folderFiles = createFolderFiles({ store, folder, host: deps.host });
+  const settings = deps.anchors ?? nowhere;
+  const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
+  const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
+  const segments = createSegments({ ...deps, store, seals, folderFiles, sentThrough: feeds.sentThrough });
+  let verifying: Promise<ChainReport> | null = null;
+  let lastReport: ChainReport | null = null;
+  let restsUntilMs = 0;
+  let archiving: Promise<unknown> = Promise.resolve();
+
+  /** @param detail details of the outcome; must not contain secrets */
+  function write(
+    subject: AuditSubject,
+    outcome: AuditOutcome,
+    detail: string | null = null,
+    tx?: Tx,
+  ): Promise<number> {
+    const at = toStoredTime(new Date(clock.nowMs()));
+    const row = { ...actor(subject.caller), ...common(subject), outcome, detail: shortened(detail) };
+    return store.append({ at, ...row }, tx);
+  }
+
+  /** Archiving and checking wait for each other, because the check needs all rows. */
+  function inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const next = archiving.then(work);
+    archiving = next.catch(() => undefined);
+    return next;
+  }
+
+  const service = {
+    write,
+    list,
+    get,
+    facets,
+    activity,
+    correlated: reads.correlated,
+    beginsAt: reads.beginsAt,
+    anchors,
+    feeds,
+
+    /** Writes the last entry with this key, and hands the log over to the next. @returns the number of that entry. */
+    async changeKey(subject: AuditSubject, detail: string, nextKey: string, tx: Tx): Promise<number> {
+      const entry = await write(subject, "ok", detail, tx);
+      await store.sealAgain(createSeals(nextKey), tx);
+      return entry;
+    },
+
+    /** Before anything is written: in the start that upgrades, chains the older rows; looks at the end of the chain. */
+    async prepare(): Promise<void> {
+      const isUpgrade = db.migration.applied.includes(chainMigration);
+      const { chained, fault } = await prepareChain(store, seals, isUpgrade);
+      await store.fillSearch();
+      if (fault !== null) log.warn({ fault }, "unexpected end of the audit log hash chain; verify the log");
+      if (chained === 0) return;
+      log.warn({ entries: chained }, "entries from before the chain were chained");
+      await write(
+        systemSubject({ action: "audit.chain", by: "snapkeep", target: { id: null, label: "audit log" } }),
+        "ok",
+        `${chained} entries from before the chain`,
+      );
+    },
+
+    /**
+     * Actions without an outcome, with the data for their outcome entry. They are in progress or were interrupted by a
+     * crash.
+     */
+    async openActs(): Promise<AuditSubject[]> {
+      const from = Number((await store.setting(openFromKey)) ?? 0);
+      const { head } = await store.bounds();
+      const intents = (await store.rows(openIntentsSql(store.words, from))).map(toEntry);
+      const openFrom = intents[0]?.entry ?? (head?.entry ?? 0) + 1;
+      if (openFrom > from) await store.putSetting(openFromKey, String(openFrom));
+      return intents.map(toOpenAct);
+    },
+
+    /** A call during a running check gets its result. */
+    verify(): Promise<ChainReport> {
+      verifying ??= inTurn(async () => {
+        lastReport = await verifyChain({
+          store,
+          seals,
+          clock,
+          folder,
+          folderFiles,
+          readAnchors: anchors.read,
+        });
+        restsUntilMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
+        return lastReport;
+      }).finally(() => {
+        verifying = null;
+      });
+      return verifying;
+    },
+    /**
+     * The result of the last check, and the number of entries since then.
+     * @param mayCheck checks them now, unless a long check has just ended
+     */
+    async chainNow({ mayCheck }: { mayCheck: boolean }): Promise<LastChainReport> {
+      const { last } = await store.bounds();
+      const unchecked = Math.max(
+        0,
+        (last ?? 0) - (lastReport?.lastEntry ?? lastReport?.archivedThrough ?? 0),
+      );
+      if (mayCheck && unchecked > 0 && verifying === null && clock.monotonicMs() >= restsUntilMs)
+        void service
+          .verify()
+          .catch((error: unknown) => log.error({ err: error }, "hash chain could not be verified"));
+      return { report: lastReport, unchecked, isChecking: verifying !== null };
+    },
+    export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
+      exportRows({ list, get, facets, activity, ...reads }, filter, format),
+    segments: segments.list,
+    archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
+  };
+  return service;
+}
+
+/** An open page requests this every half minute, and checking years of entries can take that long. */
+const restPerCheck = 20;
+
+function toOpenAct(row: AuditEntry): AuditSubject {
+  const { action, clusterId, datacenter, reason, correlationId } = row;
+  const target = {
+    id: row.targetId,
+    label: row.target,
+    snapshotId: row.snapshotId,
+    ...(clusterId === null ? {} : { scopes: [{ clusterId, datacenter }] }),
+  };
+  return systemSubject({ action, by: "restart", target, reason, correlationId });
+}
+
+function actor(
+  caller: Caller | null,
+): Pick<NewAuditEntry, "actorKind" | "actorId" | "actorName" | "role" | "signedInWith"> {
+  if (caller === null)
+    return { actorKind: "unknown", actorId: null, actorName: "unknown", role: "none", signedInWith: null };
+  const { kind, name } = caller;
+  switch (kind) {
+    case "system":
+      return { actorKind: kind, actorId: null, actorName: name, role: "system", signedInWith: null };
+    case "token":
+      return {
+        actorKind: kind,
+        actorId: caller.tokenId,
+        actorName: name,
+        role: caller.role,
+        signedInWith: null,
+      };
+    case "person": {
+      const { userId, role, signedInWith } = caller;
+      return { actorKind: kind, actorId: userId, actorName: name, role, signedInWith };
+    }
+    default:
+      return kind satisfies never;
+  }
+}
+
+/**
+ * More than any input allows. The entry of a rejected request contains the requested target, which the caller can
+ * choose.
+ */
+const textCharsMax = 2_000;
+
+function shortened<Text extends string | null>(text: Text): Text | string {
+  return text === null || text.length <= textCharsMax ? text : `${text.slice(0, textCharsMax - 1)}…`;
+}
+
+function common({ action, request, target, reason, correlationId, changes }: AuditSubject) {
+  const { requestId, address, userAgent, door } = request;
+  const scope = target.scopes?.[0];
+  return {
+    address,
+    userAgent,
+    door,
+    action,
+    target: shortened(target.label),
+    targetId: shortened(target.id),
+    snapshotId: target.snapshotId ?? null,
+    clusterId: scope?.clusterId ?? null,
+    datacenter: scope?.datacenter ?? null,
+    reason: shortened(reason),
+    changesJson: changes === undefined || changes === null ? null : JSON.stringify(changes),
+    requestId,
+    correlationId,
+  };
+}

@@ -1,0 +1,287 @@
+import {
+  type ColumnTypes,
+  type Database,
+  readSetting,
+  type SqlWords,
+  type Tx,
+  writeSetting,
+} from "#core/engine/db/index.ts";
+import {
+  type Columns,
+  canonicalOf,
+  chainHash,
+  hashedColumns,
+  type Link,
+  type Seals,
+  type StoredRow,
+  storable,
+  toFields,
+} from "./canonical.ts";
+import { firstPreviousHash } from "./contract.ts";
+import { givenEntry, type Sql, sql } from "./filter-sql.ts";
+import type { NewRow, OnDatabase } from "./on-database.ts";
+import { onPostgresql } from "./on-postgresql.ts";
+import { onSqlite } from "./on-sqlite.ts";
+import { chainLineSql, storedRowJson } from "./row-sql.ts";
+import { parseStoredRow, parseStoredRows } from "./rows.ts";
+
+/** The data of a new entry. The store adds the entry number, the hash and the seal. */
+export type NewAuditEntry = Omit<Columns, "entry"> & ColumnTypes["AuditEntry"];
+export type Head = Link & { seal: string };
+/** A segment's row in the database, with times as stored. */
+export type SegmentRow = {
+  firstEntry: number;
+  lastEntry: number;
+  firstAt: string;
+  lastAt: string;
+  previousHash: string;
+  lastHash: string;
+  seal: string;
+  file: string;
+  fileSha256: string;
+  fileBytes: number;
+  archivedAt: string | null;
+};
+export type Bounds = { head: Head | null; first: number | null; last: number | null; segments: SegmentRow[] };
+export type AuditStore = ReturnType<typeof createAuditStore>;
+
+const columns = [...hashedColumns, "hash", "seal"];
+const insertSql = `INSERT INTO "AuditEntry" (${columns.map((name) => `"${name}"`).join(", ")})
+  VALUES (${columns.map(() => "?").join(", ")})`;
+const putHeadSql = `INSERT INTO "AuditHead" ("id", "entry", "hash", "seal") VALUES (1, ?, ?, ?)
+  ON CONFLICT ("id") DO UPDATE SET "entry" = excluded."entry", "hash" = excluded."hash", "seal" = excluded."seal"`;
+const segmentColumns = [
+  "firstEntry",
+  "lastEntry",
+  "firstAt",
+  "lastAt",
+  "previousHash",
+  "lastHash",
+  "seal",
+  "file",
+  "fileSha256",
+  "fileBytes",
+  "archivedAt",
+] as const;
+const putSegmentSql = `INSERT INTO "AuditSegment" (${segmentColumns.map((name) => `"${name}"`).join(", ")})
+  VALUES (${segmentColumns.map(() => "?").join(", ")})
+  ON CONFLICT ("firstEntry") DO UPDATE SET ${segmentColumns.map((name) => `"${name}" = excluded."${name}"`).join(", ")}`;
+
+/** SQL that reads heads and segments. */
+function createEndsSql({ json, jsonText, jsonArray, jsonObject, jsonList }: SqlWords) {
+  const head = jsonObject({ entry: `"entry"`, hash: `"hash"`, seal: `"seal"` });
+  const segment = jsonObject(Object.fromEntries(segmentColumns.map((name) => [name, `"${name}"`])));
+  // SQLite treats the result of a subquery as text unless `json` is used.
+  const segments = json(
+    `(SELECT ${jsonList(segment)} FROM (SELECT * FROM "AuditSegment" ORDER BY "firstEntry") AS "segments")`,
+  );
+  const bounds = jsonObject({
+    head: json(`(SELECT ${head} FROM "AuditHead" WHERE "id" = 1)`),
+    first: `(SELECT min("entry") FROM "AuditEntry")`,
+    last: `(SELECT max("entry") FROM "AuditEntry")`,
+    segments,
+  });
+  return {
+    // Changes nothing, but locks the head before it is read, so that no other process can add a row to the same head.
+    lockHead: sql(`UPDATE "AuditHead" SET "id" = "id" WHERE "id" = 1
+      RETURNING ${jsonText(jsonArray(head, `(SELECT max("entry") FROM "AuditEntry")`))} AS "json"`),
+    segments: sql(`SELECT ${jsonText(segments)} AS "json"`),
+    bounds: sql(`SELECT ${jsonText(bounds)} AS "json"`),
+  };
+}
+
+/**
+ * The rows of the log. The database returns them as JSON texts, because Prisma's own rows take ten times as long, and
+ * the hash needs the exact stored values.
+ * @param assertKey throws if a rotation has replaced the key of `seals`
+ */
+export function createAuditStore(db: Database, seals: Seals, assertKey?: () => Promise<void>) {
+  const { words } = db;
+  const on: OnDatabase = words.database === "sqlite" ? onSqlite : onPostgresql;
+  const endsSql = createEndsSql(words);
+  const texts = async (query: Sql, tx: Tx = db.prisma) => {
+    const rows = await tx.$queryRawUnsafe<{ json: string }[]>(query.text, ...query.params);
+    return rows.map((row) => row.json);
+  };
+  const ask = async <T>(query: Sql, tx?: Tx): Promise<T> => {
+    const [text = "null"] = await texts(query, tx);
+    return JSON.parse(text) as T;
+  };
+
+  /**
+   * The last head written by this process. A rollback or another process may have moved it, and then the row is
+   * rejected.
+   */
+  let knownHead: Link | null = null;
+
+  async function appendIn(tx: Tx, given: NewAuditEntry): Promise<number> {
+    if (knownHead !== null) {
+      const { hash: previousHash, entry: last } = knownHead;
+      const entry = await appendAt(tx, given, { entry: last + 1, previousHash });
+      if (entry !== null) return entry;
+    }
+    const position = await nextPosition(tx);
+    const appended = position.isHead ? await appendAt(tx, given, position) : null;
+    if (appended !== null) return appended;
+    const { fields, hash, seal, headSeal } = linked(given, position);
+    const { entry } = position;
+    await tx.$executeRawUnsafe(insertSql, ...fields.slice(1), hash, seal);
+    await tx.$executeRawUnsafe(putHeadSql, entry, hash, headSeal);
+    await on.fillSearch(tx);
+    knownHead = { entry, hash };
+    return entry;
+  }
+
+  type ChainPosition = { entry: number; previousHash: string };
+
+  /** @returns null if the row doesn't belong there. Nothing is written then. */
+  async function appendAt(tx: Tx, given: NewAuditEntry, position: ChainPosition): Promise<number | null> {
+    const row = linked(given, position);
+    if (!(await on.append(tx, row))) return null;
+    knownHead = { entry: position.entry, hash: row.hash };
+    return position.entry;
+  }
+
+  function linked(given: NewAuditEntry, { entry, previousHash }: ChainPosition): NewRow {
+    const fields = toFields({ ...storableRow(given), entry });
+    const hash = chainHash(previousHash, canonicalOf(fields));
+    return { fields, hash, seal: seals.row(entry, hash), previousHash, headSeal: seals.head(entry, hash) };
+  }
+
+  /**
+   * The place of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
+   * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
+   */
+  async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {
+    const [locked] = await texts(endsSql.lockHead, tx);
+    if (locked !== undefined) {
+      const [head, last] = JSON.parse(locked) as [Head, number | null];
+      if (head.seal === seals.head(head.entry, head.hash)) {
+        const entry = Math.max(head.entry, last ?? 0) + 1;
+        return { entry, previousHash: head.hash, isHead: entry === head.entry + 1 };
+      }
+    }
+    // To a process with a replaced key, the head only looks forged. Its row would break the chain forever.
+    await assertKey?.();
+    const { last, segments } = await ask<Bounds>(endsSql.bounds, tx);
+    return {
+      entry: Math.max(last ?? 0, segments.at(-1)?.lastEntry ?? 0) + 1,
+      previousHash: firstPreviousHash,
+      isHead: false,
+    };
+  }
+
+  return {
+    ask,
+    words,
+    on,
+
+    /** The latest entry up to this one about a restore of the database; null if there is none. */
+    async restoredBefore(entry: number): Promise<number | null> {
+      const newest = words.jsonText(words.jsonArray(`max("entry")`));
+      const query = `SELECT ${newest} AS "json" FROM "AuditEntry" WHERE "action" = 'records.restore' AND "entry" <= ${givenEntry}`;
+      const [found] = await ask<[number | null]>(sql(query, [entry]));
+      return found;
+    },
+
+    /** Adds a row. With `tx`, it is committed or rolled back together with the change it describes. */
+    async append(entry: NewAuditEntry, tx?: Tx): Promise<number> {
+      if (tx !== undefined && tx !== db.prisma) return appendIn(tx, entry);
+      return db.transaction((own) => appendIn(own, entry));
+    },
+
+    rows: async (query: Sql): Promise<StoredRow[]> => (await texts(query)).map(parseStoredRow),
+    /** Entries from `first` to `through` in order; at most `limit`. */
+    async chainRows(first: number, through: number, limit: number, tx?: Tx): Promise<StoredRow[]> {
+      const query = sql(
+        `SELECT ${words.jsonText(words.jsonList(storedRowJson(words)))} AS "json" FROM ${entriesSql(limit)}`,
+        [first, through],
+      );
+      const [text = "[]"] = await texts(query, tx);
+      return parseStoredRows(text);
+    },
+    /** The same rows as lines, for the regular check, which rarely finds anything. Rows without a hash have no line. */
+    async chainLines(first: number, through: number, limit: number): Promise<string> {
+      const query = sql(
+        `SELECT coalesce(string_agg(${chainLineSql(words)}, '\n'), '') AS "json" FROM ${entriesSql(limit)}`,
+        [first, through],
+      );
+      return (await texts(query))[0] ?? "";
+    },
+    /** The hash of an entry; null if it doesn't exist. */
+    async hashOf(entry: number): Promise<string | null> {
+      const query = sql(
+        `SELECT coalesce("hash", '') AS "json" FROM "AuditEntry" WHERE "entry" = ${givenEntry}`,
+        [entry],
+      );
+      return (await texts(query))[0] ?? null;
+    },
+    /** Both ends of the log at the same time. */
+    bounds: (tx?: Tx): Promise<Bounds> => ask(endsSql.bounds, tx),
+    /** Whether there are rows but none has a hash, as before the first start after the upgrade. */
+    isUnchained: (): Promise<boolean> =>
+      ask(
+        sql(`SELECT CASE WHEN EXISTS (SELECT 1 FROM "AuditEntry")
+        AND NOT EXISTS (SELECT 1 FROM "AuditEntry" WHERE "hash" IS NOT NULL)
+        AND NOT EXISTS (SELECT 1 FROM "AuditSegment") AND NOT EXISTS (SELECT 1 FROM "AuditHead")
+        THEN 'true' ELSE 'false' END AS "json"`),
+      ),
+
+    /** Call it after adding entries in another way, for example by copying them from another database. */
+    fillSearch: (): Promise<number> => on.fillSearch(db.prisma),
+
+    /** Runs `work` in a transaction with enough time for the whole log. */
+    inLongTransaction: <T>(work: (tx: Tx) => Promise<T>): Promise<T> =>
+      db.prisma.$transaction(work, { maxWait: 60_000, timeout: 3_600_000 }),
+    async putHashes(links: readonly Head[], tx: Tx): Promise<void> {
+      await tx.$executeRawUnsafe(
+        `UPDATE "AuditEntry" SET "hash" = "link"."value" ->> 'hash', "seal" = "link"."value" ->> 'seal'
+          FROM ${words.elements("?", "link")} WHERE "AuditEntry"."entry" = CAST("link"."value" ->> 'entry' AS BIGINT)`,
+        JSON.stringify(links),
+      );
+    },
+    async putHead({ entry, hash }: Link, tx: Tx): Promise<void> {
+      await tx.$executeRawUnsafe(putHeadSql, entry, hash, seals.head(entry, hash));
+    },
+
+    segments: (): Promise<SegmentRow[]> => ask(endsSql.segments),
+    putSegment: (row: SegmentRow): Promise<void> =>
+      db.transaction(async (tx) => {
+        await assertKey?.();
+        await tx.$executeRawUnsafe(putSegmentSql, ...segmentColumns.map((name) => row[name]));
+      }),
+    /** Signs the head and the records of segments with another key. Forged ones stay as they are. */
+    async sealAgain(next: Seals, tx: Tx): Promise<void> {
+      const { head, segments } = await ask<Bounds>(endsSql.bounds, tx);
+      if (head !== null && head.seal === seals.head(head.entry, head.hash))
+        await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));
+      for (const one of segments.filter((segment) => segment.seal === seals.segment(segment)))
+        await tx.auditSegment.updateMany({
+          where: { firstEntry: one.firstEntry },
+          data: { seal: next.segment(one) },
+        });
+    },
+    /** @returns how many rows went. */
+    removeEntries: (first: number, last: number): Promise<number> =>
+      db.prisma.$executeRawUnsafe(`DELETE FROM "AuditEntry" WHERE "entry" BETWEEN ? AND ?`, first, last),
+
+    setting: (key: string) => readSetting(db.prisma, key),
+    putSetting: (key: string, value: string) => writeSetting(db.prisma, key, value),
+    /** Adds an ending to the keys with this beginning. */
+    renameSettings: (beginning: string, ending: string): Promise<number> =>
+      db.prisma.$executeRawUnsafe(
+        `UPDATE "Setting" SET "key" = "key" || ? WHERE substr("key", 1, ${beginning.length}) = ?`,
+        ending,
+        beginning,
+      ),
+  };
+}
+
+/** Rows of a range of entries, in order. */
+const entriesSql = (limit: number): string =>
+  `(SELECT * FROM "AuditEntry" WHERE "entry" BETWEEN ${givenEntry} AND ${givenEntry} ORDER BY "entry" LIMIT ${limit}) AS "entries"`;
+
+function storableRow(row: NewAuditEntry): NewAuditEntry {
+  const entries = Object.entries(row).map(([name, value]) => [name, value === null ? null : storable(value)]);
+  return Object.fromEntries(entries) as NewAuditEntry;
+}

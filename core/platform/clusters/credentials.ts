@@ -1,0 +1,52 @@
+import type { ConsulConnection, Proxies } from "#core/engine/consul/index.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
+import type { ClusterRow } from "./store.ts";
+import { parseTexts } from "./view.ts";
+
+export type Credentials = ReturnType<typeof createCredentials>;
+type Secrets = Pick<ConsulConnection, "httpAuth"> & { token?: string | null; clientKeyPem?: string };
+
+const contexts = encryptedColumns.Cluster;
+
+/** Encrypts the credentials of clusters, and decrypts them for a connection. */
+export function createCredentials(box: SecretBox, proxies: Proxies) {
+  function connectionOf(found: ClusterRow): ConsulConnection {
+    const open = (encrypted: string | null, context: (id: string) => string) =>
+      encrypted === null ? null : box.decrypt(encrypted, context(found.id));
+    return {
+      addresses: parseTexts(found.addressesJson),
+      token: open(found.sealedToken, contexts.sealedToken),
+      httpAuth: open(found.sealedHttpAuth, contexts.sealedHttpAuth),
+      caPem: found.caPem,
+      clientCertPem: found.clientCertPem,
+      clientKeyPem: open(found.sealedClientKey, contexts.sealedClientKey) ?? "",
+      tlsServerName: found.tlsServerName,
+      tlsVerify: found.tlsVerify,
+      proxies,
+    };
+  }
+
+  function encrypt(id: string, { token, httpAuth, clientKeyPem }: Secrets) {
+    const encrypted = (text: string | null | undefined, context: (id: string) => string) =>
+      text === undefined || text === null || text === "" ? null : box.encrypt(text, context(id));
+    return {
+      sealedToken: encrypted(token, contexts.sealedToken),
+      sealedHttpAuth: encrypted(httpAuth, contexts.sealedHttpAuth),
+      sealedClientKey: encrypted(clientKeyPem, contexts.sealedClientKey),
+    };
+  }
+
+  /** For comparing. A secret whose key is lost is left encrypted. */
+  function secretsOf({ id, sealedToken, sealedHttpAuth, sealedClientKey }: ClusterRow) {
+    const open = (encrypted: string | null, context: (id: string) => string) =>
+      encrypted === null ? null : (openIfFits(box, encrypted, context(id)) ?? encrypted);
+    return {
+      token: open(sealedToken, contexts.sealedToken),
+      httpAuth: open(sealedHttpAuth, contexts.sealedHttpAuth),
+      clientKeyPem: open(sealedClientKey, contexts.sealedClientKey),
+    };
+  }
+
+  return { connectionOf, encrypt, secretsOf };
+}

@@ -1,0 +1,73 @@
+import { isDeepStrictEqual } from "node:util";
+import { type RenewedConnection, renewedConnectionFromEnv, withoutFiles } from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import type { Credentials } from "./credentials.ts";
+import { environmentClusterId } from "./names.ts";
+import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
+
+/** The cluster of CONSUL_HTTP_ADDR, with the current contents of its files. */
+export function createEnvironmentCluster({
+  store,
+  clock,
+  connectionOf,
+  encrypt,
+}: Credentials & { store: ClusterStore; clock: Clock }) {
+  let connection: RenewedConnection | null = null;
+
+  /**
+   * Whether both rows connect to the same servers with the same credentials. If secrets can't be decrypted, they count
+   * as different.
+   */
+  function isSameConnection(before: ClusterRow, next: ClusterRow, env: Env): boolean {
+    if (before.restoreApproval !== next.restoreApproval) return false;
+    try {
+      return isDeepStrictEqual(
+        withoutFiles(connectionOf(before), env),
+        withoutFiles(connectionOf(next), env),
+      );
+    } catch {
+      return false;
+    }
+  }
+
+  return {
+    /** The connection if this is the environment's cluster, or null. Its files can be newer than its row. */
+    renewed: ({ id }: ClusterRow): RenewedConnection | null =>
+      id === environmentClusterId ? connection : null,
+
+    /** Stores the cluster of CONSUL_HTTP_*, or removes its row if the variables are no longer set. */
+    async sync(env: Env): Promise<void> {
+      connection = renewedConnectionFromEnv(env);
+      if (connection === null) {
+        const left = await store.find(environmentClusterId);
+        if (left?.source === "environment") await store.removeByItself(left.id);
+        return;
+      }
+      const wanted = connection.read();
+      const now = new Date(clock.nowMs());
+      const before = await store.find(environmentClusterId);
+      const next = {
+        id: environmentClusterId,
+        name: before?.name ?? ((await store.findByName("default")) === null ? "default" : "environment"),
+        source: "environment" as const,
+        addressesJson: JSON.stringify(wanted.addresses),
+        ...encrypt(environmentClusterId, wanted),
+        caPem: wanted.caPem,
+        clientCertPem: wanted.clientCertPem,
+        tlsServerName: wanted.tlsServerName,
+        tlsVerify: wanted.tlsVerify,
+        objectiveMinutes: before?.objectiveMinutes ?? 24 * 60,
+        restoreApproval: env.SNAPKEEP_RESTORE_APPROVAL,
+        removalPercent: before?.removalPercent ?? firstWatching.removalPercent,
+        watchedJson: before?.watchedJson ?? firstWatching.watchedJson,
+        liveCheck: before?.liveCheck ?? firstWatching.liveCheck,
+        createdAt: before?.createdAt ?? now,
+        updatedAt: now,
+      };
+      // An unchanged connection keeps its timestamp, so that planned operations stay valid after a restart.
+      const isSame = before !== null && isSameConnection(before, next, env);
+      await store.upsert(isSame ? { ...next, updatedAt: before.updatedAt } : next);
+    },
+  };
+}

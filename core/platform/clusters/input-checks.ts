@@ -1,0 +1,89 @@
+import { isDeepStrictEqual } from "node:util";
+import type { z } from "zod";
+import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { ClusterView, clusterInput } from "./contract.ts";
+import type { ClusterRow } from "./store.ts";
+import { parseTexts, readCertificate } from "./view.ts";
+
+type Input = z.output<typeof clusterInput>;
+
+/**
+ * A stored token is only sent to its original addresses. Otherwise, a user who can edit a cluster could send the token
+ * to an address of their own and read it there.
+ */
+export function assertSecretsStayHome(
+  before: ClusterRow,
+  input: Pick<Input, "addresses" | "token" | "httpAuth">,
+): void {
+  const known = new Set(parseTexts(before.addressesJson));
+  if (input.addresses.every((address) => known.has(address))) return;
+  const fail = (field: "token" | "httpAuth", what: string) =>
+    new AppError({
+      code: "invalid_input",
+      field,
+      userMessage: `You changed the address. Enter ${what} again: saved credentials are only sent to the address they were saved for.`,
+    });
+  if (before.sealedToken !== null && input.token === undefined) throw fail("token", "the token");
+  if (before.sealedHttpAuth !== null && input.httpAuth === undefined)
+    throw fail("httpAuth", "the gateway's password");
+}
+
+export function assertRemovable(found: ClusterRow): void {
+  if (found.source === "environment") throw setOutside("This cluster is", "CONSUL_HTTP_ADDR");
+}
+
+/** For the cluster of CONSUL_HTTP_ADDR, only settings outside of its connection can change. */
+export function assertConnectionKept(now: ClusterView, input: Input): void {
+  if ((input.restoreApproval ?? now.restoreApproval) !== now.restoreApproval)
+    throw setOutside("Approval of restores into this cluster is", "SNAPKEEP_RESTORE_APPROVAL");
+  const secrets = [
+    [input.token, now.hasToken],
+    [input.httpAuth, now.hasHttpAuth],
+    [input.clientKeyPem, now.hasClientKey],
+  ] as const;
+  const isKept =
+    isDeepStrictEqual(input.addresses, now.addresses) &&
+    (input.caPem ?? now.caPem) === now.caPem &&
+    (input.clientCertPem ?? now.clientCertPem) === now.clientCertPem &&
+    input.tlsServerName === now.tlsServerName &&
+    input.tlsVerify === now.tlsVerify &&
+    secrets.every(([given, isStored]) => given === undefined || (given === "" && !isStored));
+  if (!isKept) throw setOutside("The connection of this cluster is", "CONSUL_HTTP_ADDR");
+}
+
+const setOutside = (what: string, variable: string) =>
+  new AppError({
+    code: "conflict",
+    userMessage: `${what} configured through ${variable}. Change the environment variable and restart Snapkeep.`,
+  });
+
+/**
+ * Checks what a schema can't: the syntax of addresses and certificates.
+ * @param given addresses that no user entered, because the environment can use a Unix socket.
+ */
+export function checkInput(input: Input, targets: TargetPolicy, given: readonly string[] = []): void {
+  const entered = input.addresses.filter((address) => !given.includes(address));
+  for (const address of entered) assertTarget(parseConsulAddress(address), targets);
+  for (const field of ["caPem", "clientCertPem"] as const) {
+    const pem = input[field];
+    if (pem === undefined || pem === "") continue;
+    const wrong = readCertificate(pem) === null;
+    // All users with access to the cluster can see the certificates. Keys are encrypted.
+    if (wrong || pem.includes("PRIVATE KEY-----")) {
+      const userMessage = wrong
+        ? "This is not a PEM certificate."
+        : "This contains a private key. Enter only certificates here and use the separate field for the key.";
+      throw new AppError({ code: "invalid_input", field, userMessage });
+    }
+  }
+  const key = input.clientKeyPem;
+  if (key !== undefined && key !== "" && !key.includes("-----BEGIN")) {
+    throw new AppError({
+      code: "invalid_input",
+      field: "clientKeyPem",
+      userMessage: "This is not a PEM private key.",
+    });
+  }
+}

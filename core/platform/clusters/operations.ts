@@ -1,0 +1,203 @@
+import { z } from "zod";
+import { touches } from "#core/platform/access/contract.ts";
+import { operation } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { askAgent } from "./agent-facts.ts";
+import { auditFields, toAudited } from "./audited.ts";
+import {
+  agentAnswer,
+  agentQuestion,
+  clusterInput,
+  clusterList,
+  clusterRef,
+  clusterView,
+  connectionReport,
+  datacenterRef,
+  serverAnswers,
+  testConnectionInput,
+} from "./contract.ts";
+import type { HealthMonitor } from "./health.ts";
+import { askServers } from "./server-answers.ts";
+import type { ClusterService } from "./service.ts";
+
+const all = { kind: "cluster", id: null, label: "clusters" };
+
+/** True if nothing has changed yet because another user must approve it. */
+const waiting = z.boolean().default(false);
+
+export function createClusterOperations(deps: {
+  clusters: ClusterService;
+  health: Pick<HealthMonitor, "clusterOf" | "refresh" | "remove">;
+  clock: Clock;
+}) {
+  const { clusters, health, clock } = deps;
+  const targetOf = async (id: string) => {
+    const cluster = await clusters.get(id);
+    return { kind: "cluster", id, label: cluster.name, scopes: [{ clusterId: id, datacenter: null }] };
+  };
+  const seenWith = "cluster.read" as const;
+  /** A changed cluster shows at once, without waiting for the next round. */
+  const refreshHealth = () => void health.refresh().catch(() => undefined);
+
+  return {
+    "clusters.list": operation({
+      api: ["GET /clusters", "List clusters"],
+      output: clusterList,
+      permission: "cluster.read",
+      audit: "none",
+      auditAction: "cluster.list",
+      target: () => all,
+      run: async (context) => ({
+        clusters: (await clusters.list()).filter(({ id }) =>
+          touches(context.reach, { clusterId: id, datacenter: null }),
+        ),
+      }),
+    }),
+    "clusters.servers": operation({
+      api: [
+        "GET /clusters/{clusterId}/datacenters/{datacenter}/servers",
+        "Query each server of a datacenter",
+      ],
+      uses: "answer",
+      input: datacenterRef,
+      output: serverAnswers,
+      permission: "cluster.read",
+      audit: "none",
+      startsWork: true,
+      auditAction: "cluster.servers",
+      seenWith,
+      target: async (_, input) => ({
+        ...(await targetOf(input.clusterId)),
+        scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
+      }),
+      run: async (_, input) =>
+        askServers(await clusters.client(input.clusterId), input.datacenter, clock.nowMs()),
+    }),
+    "clusters.agent": operation({
+      uses: "answer",
+      input: agentQuestion,
+      output: agentAnswer,
+      permission: "snapshot.save",
+      audit: "none",
+      startsWork: true,
+      auditAction: "cluster.agent",
+      seenWith,
+      target: async (_, input) => ({
+        ...(await targetOf(input.clusterId)),
+        scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
+      }),
+      run: async (_, input) => askAgent(await clusters.client(input.clusterId), input),
+    }),
+    "clusters.create": operation({
+      api: ["POST /clusters", "Add a cluster"],
+      input: clusterInput,
+      output: clusterView,
+      permission: "cluster.manage",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "cluster.add",
+      auditFields,
+      target: (_, input) => ({
+        kind: "cluster",
+        id: null,
+        label: input.name,
+        scopes: [everywhere],
+      }),
+      run: async (context, input) => {
+        const created = await clusters.create(input, context.tx);
+        context.subject.target = { ...context.subject.target, id: created.id };
+        context.changed(null, toAudited(created));
+        context.afterCommit(refreshHealth);
+        return created;
+      },
+    }),
+    "clusters.update": operation({
+      api: ["PUT /clusters/{id}", "Update a cluster"],
+      input: clusterInput.extend({ id: z.string().max(200) }),
+      output: clusterView.extend({ waiting }),
+      whileWaiting: async (_, { id }) => ({ ...(await clusters.get(id)), waiting: true }),
+      permission: "cluster.manage",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "cluster.edit",
+      seenWith,
+      auditFields,
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        const before = toAudited(await clusters.get(input.id), await clusters.secretsOf(input.id));
+        const updated = await clusters.update(input.id, input, context.tx);
+        context.changed(before, toAudited(updated, await clusters.secretsOf(input.id)));
+        context.afterCommit(refreshHealth);
+        return updated;
+      },
+    }),
+    "clusters.remove": operation({
+      api: ["DELETE /clusters/{id}", "Remove a cluster; its snapshots are kept"],
+      input: clusterRef,
+      output: clusterRef.extend({ waiting }),
+      whileWaiting: (_, { id }) => ({ id, waiting: true }),
+      permission: "cluster.manage",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "cluster.remove",
+      seenWith,
+      auditFields,
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        const before = await clusters.get(input.id);
+        await clusters.remove(input.id, context.tx);
+        context.changed(toAudited(before), null);
+        context.afterCommit(refreshHealth);
+        return { id: input.id };
+      },
+    }),
+    "clusters.removeDatacenter": operation({
+      api: [
+        "DELETE /clusters/{clusterId}/datacenters/{datacenter}",
+        "Remove a datacenter that Consul no longer lists; its snapshots are kept",
+      ],
+      input: datacenterRef,
+      output: datacenterRef,
+      permission: "cluster.manage",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "cluster.remove_datacenter",
+      seenWith,
+      target: async (_, { clusterId, datacenter }) => ({
+        ...(await targetOf(clusterId)),
+        label: `${datacenter} in ${(await clusters.get(clusterId)).name}`,
+        scopes: [{ clusterId, datacenter }],
+      }),
+      run: async (context, input) => {
+        await health.remove(input, context.tx);
+        context.afterCommit(refreshHealth);
+        return input;
+      },
+    }),
+    "clusters.test": operation({
+      api: ["POST /clusters/test", "Test a connection without saving the cluster"],
+      uses: "answer",
+      input: testConnectionInput,
+      output: connectionReport,
+      permission: "cluster.manage",
+      audit: "act",
+      auditAction: "cluster.test",
+      seenWith,
+      target: (_, input) => ({
+        kind: "cluster",
+        id: input.id ?? null,
+        label: input.addresses.join(", "),
+        scopes: [{ clusterId: input.id ?? null, datacenter: null }],
+      }),
+      judge: ({ ok, checks }) => {
+        const bad =
+          checks.find(({ result }) => result === "block") ?? checks.find(({ result }) => result !== "pass");
+        return ok || bad === undefined ? { outcome: "ok" } : { outcome: "failed", detail: bad.title };
+      },
+      run: (_, input) =>
+        // A saved cluster isn't reported as a duplicate again with each change.
+        clusters.test(input, input.id === undefined ? health.clusterOf : () => null),
+    }),
+  };
+}

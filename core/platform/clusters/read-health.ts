@@ -1,0 +1,62 @@
+import { type ConsulClient, parseGoDuration, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import type { DatacenterHealth } from "./contract.ts";
+
+export type Found = Partial<DatacenterHealth> & {
+  state: DatacenterHealth["state"];
+  /** Each server creates its ID once and keeps it, whatever its address. */
+  serverIds?: readonly string[];
+};
+
+/** Reads a datacenter's leader, and its servers if the token has the permission. */
+export async function readHealth(client: ConsulClient, datacenter: string): Promise<Found> {
+  let leader: string | null;
+  try {
+    leader = await readLeader(client, datacenter);
+  } catch (error) {
+    const failure = toAppError(error);
+    const state = failure.code === "consul_no_leader" ? "no_leader" : "unreachable";
+    return { state, problem: failure.userMessage };
+  }
+  if (leader === null) return { state: "no_leader", problem: "No cluster leader" };
+  // A server without a leader can still return the old one for a while. Autopilot needs a live leader.
+  try {
+    const health = await readAutopilot(client, datacenter);
+    const index = Math.max(0, ...health.Servers.map((server) => server.LastIndex ?? 0));
+    const [first] = health.Servers;
+    const healthy = health.Servers.filter((server) => server.Healthy);
+    const contacts = healthy.map(({ LastContact = "" }) => parseGoDuration(LastContact) ?? 0);
+    // A newly elected leader has no data about the servers yet.
+    const facts = {
+      leader,
+      ...(first === undefined
+        ? {}
+        : {
+            serverIds: health.Servers.map((server) => server.ID),
+            serversTotal: health.Servers.length,
+            serversHealthy: healthy.length,
+            servers: health.Servers.map(({ Name, Leader, Healthy }) => ({
+              name: Name,
+              isLeader: Leader,
+              isHealthy: Healthy,
+            })).sort((a, b) => a.name.localeCompare(b.name)),
+            lastContactMs: Math.round(Math.max(0, ...contacts)),
+            consulVersion: oldestOf(health.Servers.map((server) => server.Version)),
+          }),
+      ...(index === 0 ? {} : { raftIndex: index }),
+    };
+    return { state: "ok", ...facts };
+  } catch (error) {
+    const failure = toAppError(error);
+    if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
+    // Without operator:read, only the leader is known. Such a token can still take snapshots.
+    const isRejected = failure.code === "consul_denied" && !/permission denied/i.test(failure.userMessage);
+    return { state: "ok", leader, ...(isRejected ? { tokenProblem: failure.userMessage } : {}) };
+  }
+}
+
+/** During an upgrade, the oldest version decides which features all servers support. */
+function oldestOf(versions: readonly string[]): string | null {
+  const sorted = [...versions].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  return sorted[0] ?? null;
+}

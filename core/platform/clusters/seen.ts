@@ -1,0 +1,49 @@
+import { z } from "zod";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { datacenterHealth } from "./contract.ts";
+
+const settingKey = "clusters.seen";
+const removedKey = "clusters.removed";
+const seenDatacenter = datacenterHealth.pick({
+  clusterId: true,
+  datacenter: true,
+  state: true,
+  since: true,
+  consulVersion: true,
+  raftIndex: true,
+});
+const seenList = z.array(seenDatacenter);
+const keyList = z.array(z.string());
+export type SeenDatacenter = z.infer<typeof seenDatacenter>;
+
+/** The last known state of datacenters. It is stored, because it is most useful during an outage. */
+export function createSeenDatacenters(db: Database) {
+  let written = "";
+  async function removed(tx: Tx = db.prisma): Promise<Set<string>> {
+    const stored = await readSetting(tx, removedKey);
+    return new Set(stored === null ? [] : keyList.catch([]).parse(JSON.parse(stored)));
+  }
+  return {
+    /** Datacenters that users have removed, by `keyOf`. */
+    removed: () => removed(),
+    async setRemoved(key: string, isRemoved: boolean, tx: Tx = db.prisma): Promise<void> {
+      const all = await removed(tx);
+      if (all.has(key) === isRemoved) return;
+      if (isRemoved) all.add(key);
+      else all.delete(key);
+      await writeSetting(tx, removedKey, JSON.stringify([...all]));
+    },
+    async read(): Promise<SeenDatacenter[]> {
+      const stored = await readSetting(db.prisma, settingKey);
+      return stored === null ? [] : seenList.catch([]).parse(JSON.parse(stored));
+    },
+    /** Only writes if more than the index has changed. */
+    async write(all: readonly SeenDatacenter[]): Promise<void> {
+      const news = JSON.stringify(all.map(({ raftIndex: _, ...one }) => one));
+      if (news === written) return;
+      await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(all)));
+      written = news;
+    },
+  };
+}
+export type SeenDatacenters = ReturnType<typeof createSeenDatacenters>;

@@ -1,0 +1,264 @@
+import type { z } from "zod";
+import {
+  type ConsulClient,
+  type ConsulConnection,
+  createConsulClient,
+  type Proxies,
+  parseConsulAddress,
+} from "#core/engine/consul/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { createChangeGuards } from "#core/kernel/change-guards.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { newClusterId } from "#core/kernel/ids.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { type ClusterOf, testConnection } from "./connection-test.ts";
+import type { ClusterView, ConnectionReport, clusterInput, testConnectionInput } from "./contract.ts";
+import { createCredentials } from "./credentials.ts";
+import { createEnvironmentCluster } from "./environment-cluster.ts";
+import { withChangesHeld } from "./held-client.ts";
+import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
+import { withoutChanges } from "./read-only-client.ts";
+import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
+import { parseTexts, toView } from "./view.ts";
+
+type Input = z.output<typeof clusterInput>;
+export type ClusterService = ReturnType<typeof createClusterService>;
+
+/** Manages clusters, their credentials, and a Consul client for each. */
+export function createClusterService(deps: {
+  store: ClusterStore;
+  box: SecretBox;
+  clock: Clock;
+  targets: TargetPolicy;
+  managed: Managed;
+  /** The proxies of this process, for all clusters. */
+  proxies: Proxies;
+  /** With several instances: resolves while this one is certainly the active one. */
+  whenActive?: (() => Promise<void>) | undefined;
+  isRehearsal?: boolean;
+}) {
+  const { store, box, clock, targets, managed, proxies } = deps;
+  const credentials = createCredentials(box, proxies);
+  const { connectionOf, encrypt, secretsOf } = credentials;
+  const environment = createEnvironmentCluster({ store, clock, ...credentials });
+  const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
+  // Running operations were planned for this connection. They must not continue in another cluster.
+  const { addChangeGuard, assertFree } = createChangeGuards();
+
+  async function row(id: string): Promise<ClusterRow> {
+    const found = await store.find(id);
+    if (found === null) throw noSuch("cluster");
+    return found;
+  }
+
+  function view(found: ClusterRow): ClusterView {
+    const renewed = environment.renewed(found);
+    const fixed = managed.why(found.id);
+    if (renewed === null) return { ...toView(found), fixed };
+    const { caPem, clientCertPem } = renewed.read();
+    return { ...toView({ ...found, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
+  }
+
+  async function forget(id: string): Promise<void> {
+    const known = clients.get(id);
+    clients.delete(id);
+    // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
+    known?.client.closeGently().catch(() => undefined);
+  }
+
+  async function assertNameFree(name: string, except: string | null): Promise<void> {
+    const other = await store.findByName(name);
+    if (other !== null && other.id !== except) {
+      throw new AppError({
+        code: "conflict",
+        field: "name",
+        userMessage: `A cluster named ${name} already exists.`,
+      });
+    }
+  }
+
+  /** The connection doesn't change, so its client and planned operations stay. */
+  async function updateBesideConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
+    assertConnectionKept(view(before), input);
+    await assertNameFree(input.name, before.id);
+    const { name, objectiveMinutes } = input;
+    const changes = { name, objectiveMinutes, ...watching(input, before) };
+    await store.update(before.id, changes, tx);
+    return view({ ...before, ...changes });
+  }
+
+  function examine(
+    client: ConsulClient,
+    { addresses, tlsVerify, token }: ConsulConnection,
+    clusterOf: ClusterOf,
+  ) {
+    const tls = addresses.some((address) => parseConsulAddress(address).tls);
+    const tlsWords = tls ? (tlsVerify ? "TLS verified" : "TLS not verified") : "without TLS";
+    return testConnection(client, tlsWords, { hasToken: token !== null, nowMs: clock.nowMs, clusterOf });
+  }
+
+  return {
+    async list(): Promise<ClusterView[]> {
+      return (await store.list()).map(view);
+    },
+
+    async get(id: string): Promise<ClusterView> {
+      return view(await row(id));
+    },
+
+    exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,
+
+    /** Finds a cluster by its ID, current name or former name, or returns null. */
+    async addressed(text: string): Promise<string | null> {
+      const found = (await store.find(text)) ?? (await store.findByName(text));
+      return found?.id ?? (await store.renamedFrom(text));
+    },
+
+    /** The client of a cluster, made anew when its settings changed. */
+    async client(id: string): Promise<ConsulClient> {
+      const found = await row(id);
+      const known = clients.get(id);
+      if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
+      await forget(id);
+      const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
+      const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+      const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
+      clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
+      return client;
+    },
+
+    addChangeGuard,
+
+    /** Only to find out whether an edit has changed them. */
+    secretsOf: async (id: string) => secretsOf(await row(id)),
+
+    async create(input: Input, tx: Tx): Promise<ClusterView> {
+      checkInput(input, targets);
+      await assertNameFree(input.name, null);
+      const id = (await store.formerId(input.name)) ?? newClusterId();
+      const now = new Date(clock.nowMs());
+      const created: ClusterRow = {
+        id,
+        source: "console",
+        ...settings(input),
+        restoreApproval: input.restoreApproval ?? "none",
+        ...watching(input, firstWatching),
+        ...encrypt(id, input),
+        createdAt: now,
+        updatedAt: now,
+      };
+      await store.create(created, tx);
+      return toView(created);
+    },
+
+    async update(id: string, input: Input, tx: Tx): Promise<ClusterView> {
+      const before = await row(id);
+      managed.assertFree(id);
+      if (before.source === "environment") return updateBesideConnection(before, input, tx);
+      checkInput(input, targets);
+      await assertFree(id);
+      assertSecretsStayHome(before, input);
+      await assertNameFree(input.name, id);
+      const secrets = encrypt(id, input);
+      const changes = {
+        ...settings(input),
+        restoreApproval: input.restoreApproval ?? before.restoreApproval,
+        ...watching(input, before),
+        ...(input.caPem === undefined ? { caPem: before.caPem } : {}),
+        ...(input.clientCertPem === undefined ? { clientCertPem: before.clientCertPem } : {}),
+        ...(input.token === undefined ? {} : { sealedToken: secrets.sealedToken }),
+        ...(input.httpAuth === undefined ? {} : { sealedHttpAuth: secrets.sealedHttpAuth }),
+        ...(input.clientKeyPem === undefined ? {} : { sealedClientKey: secrets.sealedClientKey }),
+        updatedAt: new Date(clock.nowMs()),
+      };
+      await store.update(id, changes, tx);
+      return toView({ ...before, ...changes });
+    },
+
+    async replaceToken(id: string, token: string, tx: Tx): Promise<void> {
+      await assertFree(id);
+      const { sealedToken } = encrypt(id, { token, httpAuth: null });
+      await store.update(id, { sealedToken, updatedAt: new Date(clock.nowMs()) }, tx);
+    },
+
+    async remove(id: string, tx: Tx): Promise<void> {
+      assertRemovable(await row(id));
+      managed.assertFree(id);
+      await assertFree(id);
+      await store.remove(id, tx);
+      await forget(id);
+    },
+
+    /** Tests a saved connection. */
+    async examine(id: string): Promise<ConnectionReport> {
+      const found = await row(id);
+      return examine(
+        await this.client(id),
+        environment.renewed(found)?.read() ?? connectionOf(found),
+        () => null,
+      );
+    },
+
+    /** Tests the connection in the form. Missing secrets come from the saved one. */
+    async test(input: z.output<typeof testConnectionInput>, clusterOf: ClusterOf): Promise<ConnectionReport> {
+      const before = input.id === undefined ? null : await row(input.id);
+      const isFromEnvironment = before?.source === "environment";
+      checkInput(input, targets, isFromEnvironment ? parseTexts(before.addressesJson) : []);
+      if (before !== null) assertSecretsStayHome(before, input);
+      const stored = before === null ? null : (environment.renewed(before)?.read() ?? connectionOf(before));
+      const candidate: ConsulConnection = {
+        addresses: input.addresses,
+        token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,
+        httpAuth: input.httpAuth ?? stored?.httpAuth ?? null,
+        caPem: input.caPem ?? stored?.caPem ?? "",
+        clientCertPem: input.clientCertPem ?? stored?.clientCertPem ?? "",
+        clientKeyPem: input.clientKeyPem ?? stored?.clientKeyPem ?? "",
+        tlsServerName: input.tlsServerName,
+        tlsVerify: input.tlsVerify,
+        proxies,
+      };
+      const client = createConsulClient(candidate, targets);
+      try {
+        return await examine(client, candidate, clusterOf);
+      } finally {
+        await client.close();
+      }
+    },
+
+    syncEnvironment: environment.sync,
+
+    async close(): Promise<void> {
+      await Promise.all([...clients.values()].map((known) => known.client.close()));
+      clients.clear();
+    },
+  };
+}
+
+/** The settings that decide when missing records raise an alert. */
+function watching(
+  { removalPercent, watchedFolders, liveCheck }: Input,
+  before: Pick<ClusterRow, "removalPercent" | "watchedJson" | "liveCheck">,
+) {
+  return {
+    removalPercent: removalPercent ?? before.removalPercent,
+    liveCheck: liveCheck ?? before.liveCheck,
+    watchedJson:
+      watchedFolders === undefined ? before.watchedJson : JSON.stringify([...new Set(watchedFolders)]),
+  };
+}
+
+function settings(input: Input) {
+  return {
+    name: input.name,
+    addressesJson: JSON.stringify(input.addresses),
+    caPem: input.caPem ?? "",
+    clientCertPem: input.clientCertPem ?? "",
+    tlsServerName: input.tlsServerName,
+    tlsVerify: input.tlsVerify,
+    objectiveMinutes: input.objectiveMinutes,
+  };
+}

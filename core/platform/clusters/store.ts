@@ -1,0 +1,49 @@
+import type { Cluster } from "#core/engine/db/generated/client.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+
+/** When missing records raise an alert, for a new cluster. */
+export const firstWatching = { removalPercent: 50, watchedJson: "[]", liveCheck: true };
+
+export type ClusterRow = Cluster;
+
+export function createClusterStore(db: Database) {
+  async function remove(id: string, tx: Tx): Promise<void> {
+    const { name } = await tx.cluster.delete({ where: { id } });
+    // A cluster's former name can be used by another one.
+    await tx.formerCluster.deleteMany({ where: { id } });
+    await tx.formerCluster.upsert({ where: { name }, create: { name, id }, update: { id } });
+  }
+
+  return {
+    list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }),
+    find: (id: string) => db.prisma.cluster.findUnique({ where: { id } }),
+    findByName: (name: string) => db.prisma.cluster.findUnique({ where: { name } }),
+    async create(row: ClusterRow, tx: Tx): Promise<void> {
+      await tx.formerCluster.deleteMany({ where: { OR: [{ name: row.name }, { id: row.id }] } });
+      await tx.cluster.create({ data: row });
+    },
+    /** The id of a removed cluster that had this name. */
+    async formerId(name: string): Promise<string | null> {
+      const former = await db.prisma.formerCluster.findUnique({ where: { name } });
+      return former === null || (await this.find(former.id)) !== null ? null : former.id;
+    },
+    /** The ID of a cluster that was renamed from this name. */
+    async renamedFrom(name: string): Promise<string | null> {
+      const former = await db.prisma.formerCluster.findUnique({ where: { name } });
+      return former === null || (await this.find(former.id)) === null ? null : former.id;
+    },
+    async update(id: string, row: Partial<ClusterRow>, tx: Tx): Promise<void> {
+      const before = await tx.cluster.findUniqueOrThrow({ where: { id }, select: { name: true } });
+      await tx.cluster.update({ where: { id }, data: row });
+      if (row.name === undefined || row.name === before.name) return;
+      const { name } = before;
+      await tx.formerCluster.upsert({ where: { name }, create: { name, id }, update: { id } });
+    },
+    remove,
+    removeByItself: (id: string) => db.transaction((tx) => remove(id, tx)),
+    upsert: (row: ClusterRow) =>
+      db.prisma.cluster.upsert({ where: { id: row.id }, create: row, update: row }),
+  };
+}
+
+export type ClusterStore = ReturnType<typeof createClusterStore>;

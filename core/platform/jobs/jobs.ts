@@ -1,0 +1,158 @@
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { retryUntilDone } from "./retry-until-done.ts";
+
+/** The outcome of a job, for its row and the audit log. Either both are written or neither. */
+export type JobEnd = {
+  subject: AuditSubject;
+  outcome: "ok" | "failed" | "unknown";
+  text: string;
+  /** Writes the job's row. Jobs that only exist in memory have none. */
+  row?: (tx: Tx) => Promise<unknown>;
+};
+
+/** A long operation in this process. */
+export type Job<Progress> = {
+  readonly id: string;
+  /** The progress that isn't in the row yet. */
+  readonly progress: Progress;
+  /** Aborted when the job is cancelled or Snapkeep stops. Its reason is an AppError that says which. */
+  readonly signal: AbortSignal;
+  /** Aborted when Snapkeep stops, and only then. */
+  readonly stopping: AbortSignal;
+  /** Resolves when the job has ended, whatever the outcome. */
+  readonly done: Promise<void>;
+  abort(reason: AppError): void;
+  /**
+   * Retries a write that the job requires until it succeeds.
+   * @throws only when Snapkeep stops. The next start continues with the row.
+   */
+  write<T>(work: () => Promise<T>): Promise<T>;
+  /** The same for its end. */
+  end(how: JobEnd): Promise<void>;
+};
+
+type JobWork<Progress> = {
+  progress: Progress;
+  run: (job: Job<Progress>) => Promise<void>;
+  /** Finishes a run that failed because of a bug. Retried until it succeeds. */
+  resume?: (job: Job<Progress>) => Promise<void>;
+};
+
+export type JobsDeps<Progress> = {
+  /** For the log: `drill`, `restore`. */
+  noun: string;
+  db: Pick<Database, "transaction">;
+  audit: Pick<AuditService, "write">;
+  log: Logger;
+  /** What was not done, as the text of a job that ended because Snapkeep stopped. */
+  stoppedText?: string;
+  /** Whether a job gets some time to finish when Snapkeep stops. */
+  mayFinish?: (progress: Progress) => boolean;
+};
+
+/** Writes the end of a job in one transaction. */
+export function createSettle({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audit">) {
+  return ({ subject, outcome, text, row }: JobEnd): Promise<void> =>
+    db.transaction(async (tx) => {
+      await row?.(tx);
+      await audit.write(subject, outcome, text, tx);
+    });
+}
+
+/** Runs the jobs of one kind from their start until their outcome is written. */
+export function createJobs<Progress>(deps: JobsDeps<Progress>) {
+  const { noun, log, stoppedText = "Snapkeep stopped.", mayFinish = () => false } = deps;
+  const jobs = new Map<string, Job<Progress> & { stop: () => void }>();
+  const settle = createSettle(deps);
+  let isStopping = false;
+
+  function start(id: string, { progress, run, resume }: JobWork<Progress>): Job<Progress> {
+    const controller = new AbortController();
+    const stopping = new AbortController();
+    const about = { [`${noun}Id`]: id };
+    const trying = (words: string) => ({
+      stopping: stopping.signal,
+      onFailure: (error: unknown) => log.error({ err: error, ...about }, words),
+    });
+    const write = <T>(work: () => Promise<T>) =>
+      retryUntilDone(work, trying(`state of a ${noun} could not be saved; retrying`));
+    const brokeOff = trying(`${noun} interrupted; resuming`);
+    let done: Promise<void> = Promise.resolve();
+    const job = {
+      id,
+      progress,
+      signal: controller.signal,
+      stopping: stopping.signal,
+      get done() {
+        return done;
+      },
+      abort: (reason: AppError) => controller.abort(reason),
+      write,
+      end: (how: JobEnd) => write(() => settle(how)),
+      stop(): void {
+        controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));
+        stopping.abort();
+      },
+    };
+    jobs.set(id, job);
+    // Snapkeep may have stopped after the row was committed.
+    if (isStopping) job.stop();
+    const work = async () => {
+      try {
+        await run(job);
+      } catch (error) {
+        if (stopping.signal.aborted || resume === undefined) throw error;
+        brokeOff.onFailure(error);
+        await retryUntilDone(() => resume(job), brokeOff);
+      }
+    };
+    done = work()
+      .catch((error: unknown) => {
+        if (stopping.signal.aborted)
+          log.info({ err: error, ...about }, `${noun} will continue after the next start`);
+        else
+          log.error(
+            { err: error, ...about },
+            `${noun} could not be completed; retrying after the next start`,
+          );
+      })
+      .finally(() => {
+        // The row may have ended a moment earlier, and a new job may have started for it.
+        if (jobs.get(id) === job) jobs.delete(id);
+      });
+    return job;
+  }
+
+  return {
+    start,
+    settle,
+    get: (id: string): Job<Progress> | null => jobs.get(id) ?? null,
+
+    isStopping: () => isStopping,
+    /** @throws AppError `stopping`. */
+    assertNotStopping(): void {
+      if (!isStopping) return;
+      const userMessage = "Snapkeep is shutting down. Nothing was started.";
+      throw new AppError({ code: "stopping", userMessage, retryable: true });
+    },
+
+    /** Ends every job with its reason, and waits until all are over. */
+    async stop(graceMs = 0): Promise<void> {
+      isStopping = true;
+      const all = [...jobs.values()];
+      for (const job of all) if (!mayFinish(job.progress)) job.stop();
+      const untilMs = performance.now() + graceMs;
+      while (all.some((job) => mayFinish(job.progress)) && performance.now() < untilMs)
+        await new Promise((resolve) => setTimeout(resolve, 50));
+      for (const job of all) job.stop();
+      await Promise.all(all.map((job) => job.done));
+    },
+  };
+}
+
+/** The reason for the end of a cancelled job. */
+export const cancelledBy = (name: string, rest = ""): AppError =>
+  new AppError({ code: "cancelled", userMessage: `Cancelled by ${name}.${rest === "" ? "" : ` ${rest}`}` });

@@ -1,0 +1,40 @@
+import { z } from "zod";
+import { grantSchema, grantsSchema } from "#core/platform/access/contract.ts";
+import { lifeDaysMax } from "./names.ts";
+
+export * from "./names.ts";
+
+export const createTokenInput = z.object({
+  name: z
+    .string()
+    .trim()
+    .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,59}$/, "Use 1 to 60 letters, digits, dots, dashes or underscores"),
+  grants: grantsSchema.min(1, "Select a role"),
+  /** From now on; null never ends. */
+  lifeDays: z.coerce.number().int().min(1).max(lifeDaysMax).nullable().default(90),
+});
+
+export const tokenView = z.object({
+  id: z.string(),
+  name: z.string(),
+  /** `skt_Ab3dE6`: the beginning of the text. */
+  prefix: z.string(),
+  grants: z.array(grantSchema.extend({ role: z.string() })),
+  makerId: z.string().nullable(),
+  makerName: z.string(),
+  createdAt: z.string(),
+  expiresAt: z.string().nullable(),
+  lastUsedAt: z.string().nullable(),
+  /** The client's address at the last use. */
+  lastUsedBy: z.string().nullable(),
+  revokedAt: z.string().nullable(),
+  /** The last request for Consul's API that Snapkeep doesn't serve, if there was one in the last 14 days. */
+  unserved: z.object({ at: z.string(), request: z.string() }).nullable(),
+  state: z.enum(["active", "expired", "revoked", "maker gone"]),
+});
+export type TokenView = z.infer<typeof tokenView>;
+
+export const tokenList = z.object({ tokens: z.array(tokenView) });
+/** The text is in this answer and never again. */
+export const createdToken = z.object({ token: tokenView, text: z.string() });
+export const tokenRef = z.object({ id: z.string().min(1).max(60) });

@@ -1,0 +1,171 @@
+import { createHash, randomBytes } from "node:crypto";
+import type { z } from "zod";
+import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
+import { type Tx, toJson } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { newTokenId } from "#core/kernel/ids.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { everywhere, type Grant } from "#core/kernel/permission.ts";
+import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
+import type { TokenRow, TokenStore } from "./store.ts";
+
+/** 256 random bits: no dictionary helps, so a plain SHA-256 is enough to keep. */
+const tokenBytes = 32;
+/** The last use is only saved once per minute, because a write would take longer than the request itself. */
+const usedEveryMs = 60_000;
+/** Longer than the pause of a weekly script. */
+const unservedShownMs = 14 * dayMs;
+
+export type TokenService = ReturnType<typeof createTokenService>;
+
+export function createTokenService(deps: {
+  store: TokenStore;
+  clock: Clock;
+  /** A user's current roles, or null if the user was removed or disabled. */
+  grantsOfUser: (userId: string) => Promise<readonly Grant[] | null>;
+}) {
+  const { store, clock, grantsOfUser } = deps;
+
+  /** The creator's roles: undefined for a token from the command line, null if the creator no longer exists. */
+  const makersGrants = async (row: TokenRow) =>
+    row.makerId === null ? undefined : await grantsOfUser(row.makerId);
+
+  function stateOf(row: TokenRow, within: readonly Grant[] | null | undefined): TokenView["state"] {
+    if (row.revokedAt !== null) return "revoked";
+    if (row.expiresAt !== null && row.expiresAt.getTime() <= clock.nowMs()) return "expired";
+    return within === null ? "maker gone" : "active";
+  }
+
+  async function toView(row: TokenRow): Promise<TokenView> {
+    const { hash: _, grantsJson, unservedAt: at, unservedRequest: request, ...shown } = row;
+    const isRecent = at !== null && request !== null && clock.nowMs() - at.getTime() < unservedShownMs;
+    const unserved = isRecent ? { at: at.toISOString(), request } : null;
+    const state = stateOf(row, await makersGrants(row));
+    return toJson(tokenView, { ...shown, grants: parseGrants(grantsJson), unserved, state });
+  }
+
+  return {
+    /**
+     * Finds the caller of a token. @param address the client's address.
+     * @returns null for every invalid text, without a reason.
+     */
+    async authenticate(text: string, address: string): Promise<Extract<Caller, { kind: "token" }> | null> {
+      if (!text.startsWith(tokenPrefix)) return null;
+      const row = await store.findByHash(hashOf(text));
+      if (row === null) return null;
+      // Read once: if the creator is removed between two reads, the second one would set no limit.
+      const within = await makersGrants(row);
+      if (within === null || stateOf(row, within) !== "active") return null;
+      const nowMs = clock.nowMs();
+      const isFresh = row.lastUsedAt !== null && Math.abs(nowMs - row.lastUsedAt.getTime()) < usedEveryMs;
+      if (!isFresh || row.lastUsedBy !== address) await store.used(row.id, new Date(nowMs), address);
+      const grants = parseGrants(row.grantsJson);
+      return {
+        kind: "token",
+        tokenId: row.id,
+        name: `api:${row.name}`,
+        role: strongestRole(grants),
+        makerId: row.makerId,
+        grants,
+        ...(within === undefined ? {} : { within }),
+      };
+    },
+
+    /** Records a request for Consul's API that Snapkeep doesn't serve. */
+    async noteUnserved(id: string, request: string): Promise<void> {
+      await store.unserved(id, new Date(clock.nowMs()), request);
+    },
+
+    /** For the log: which invalid token was used and why it is invalid. null for unknown texts. */
+    async refusalOf(text: string): Promise<{ id: string; name: string; why: string } | null> {
+      const row = await store.findByHash(hashOf(text));
+      if (row === null) return null;
+      const state = stateOf(row, await makersGrants(row));
+      return { id: row.id, name: `api:${row.name}`, why: refusalWords[state] };
+    },
+
+    /** All tokens for callers who manage access, otherwise their own. */
+    async list(caller: Caller): Promise<TokenView[]> {
+      const all = caller.kind === "system" || evaluate(caller, "access.manage", [everywhere]).allowed;
+      const rows = await store.list(all ? null : caller.kind === "person" ? caller.userId : "");
+      return Promise.all(rows.map(toView));
+    },
+
+    /**
+     * @returns the token and its text, which is not stored.
+     * @throws AppError `forbidden` if it would have more permissions than its creator.
+     */
+    async create(
+      input: z.output<typeof createTokenInput>,
+      caller: Caller,
+      tx: Tx,
+    ): Promise<{ token: TokenView; text: string }> {
+      if (caller.kind === "token")
+        throw new AppError({ code: "forbidden", userMessage: "API tokens can't create other tokens." });
+      if (caller.kind === "person" && !isWithin(input.grants, caller.grants)) {
+        throw new AppError({
+          code: "forbidden",
+          field: "grants",
+          userMessage: "A token can't have more permissions than its creator.",
+        });
+      }
+      const text = `${tokenPrefix}${randomBytes(tokenBytes).toString("base64url")}`;
+      const nowMs = clock.nowMs();
+      const row: TokenRow = {
+        id: newTokenId(),
+        name: input.name,
+        prefix: text.slice(0, shownChars),
+        hash: hashOf(text),
+        grantsJson: JSON.stringify(input.grants),
+        makerId: caller.kind === "person" ? caller.userId : null,
+        makerName: caller.name,
+        createdAt: new Date(nowMs),
+        expiresAt: input.lifeDays === null ? null : new Date(nowMs + input.lifeDays * dayMs),
+        lastUsedAt: null,
+        lastUsedBy: null,
+        revokedAt: null,
+        unservedAt: null,
+        unservedRequest: null,
+      };
+      await store.create(row, tx);
+      return { token: await toView(row), text };
+    },
+
+    /** @throws AppError `not_found` also for other users' tokens, unless the caller manages access. */
+    async get(id: string, caller: Caller): Promise<TokenView> {
+      const row = await store.find(id);
+      const mayAll = caller.kind === "system" || evaluate(caller, "access.manage", [everywhere]).allowed;
+      const isOwn = caller.kind === "person" && row?.makerId === caller.userId;
+      if (row === null || !(mayAll || isOwn)) throw noSuch("token");
+      return toView(row);
+    },
+
+    /** @returns when. */
+    async revoke(id: string, tx: Tx): Promise<string> {
+      const now = new Date(clock.nowMs());
+      await store.revoke(id, now, tx);
+      return now.toISOString();
+    },
+  };
+}
+
+const refusalWords: Record<TokenView["state"], string> = {
+  revoked: "This API token was revoked.",
+  expired: "This API token has expired.",
+  "maker gone": "The user who created this API token was removed or disabled.",
+  active: "This API token was rejected.",
+};
+
+const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex");
+
+/** A damaged row gives no permissions. */
+function parseGrants(json: string) {
+  try {
+    const parsed = grantsSchema.safeParse(JSON.parse(json));
+    return parsed.success ? parsed.data : [];
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,27 @@
+import { toJson } from "#core/engine/db/index.ts";
+import { catalogVersion } from "#core/restore/temp-consul/index.ts";
+import { type DrillPhase, type DrillRow, drillReport, drillRow } from "./contract.ts";
+import type { DrillRecord } from "./store.ts";
+
+/** A row for pages and programs. @param livePhase the current phase; null: the drill doesn't run in this process. */
+export function toDrillRow(row: DrillRecord, livePhase: DrillPhase | null): DrillRow {
+  return toJson(drillRow, {
+    ...row,
+    phase: livePhase ?? row.phase,
+    sameVersion: sameVersion(row.consulVersion, row.snapshotVersion),
+    report: toReport(row.reportJson),
+    // While its files are removed, there is nothing left to cancel.
+    cancellable: livePhase !== null && livePhase !== "removing" && livePhase !== "done",
+  });
+}
+
+export function sameVersion(one: string | null, other: string | null): boolean | null {
+  return one === null || other === null ? null : catalogVersion(one) === catalogVersion(other);
+}
+
+/** Another version of Snapkeep may have saved the report in another format. */
+function toReport(json: string | null): DrillRow["report"] {
+  if (json === null) return null;
+  const parsed = drillReport.safeParse(JSON.parse(json));
+  return parsed.success ? parsed.data : null;
+}

@@ -1,0 +1,188 @@
+import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { Job, JobEnd } from "#core/platform/jobs/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import {
+  findConsulBinary,
+  runTempConsul,
+  type TempConsulResult,
+  type WhereConsulIs,
+} from "#core/restore/temp-consul/index.ts";
+import type { DrillPhase, DrillState } from "./contract.ts";
+import { sameVersion } from "./rows.ts";
+import type { DrillRecord, DrillStore } from "./store.ts";
+
+export type DrillDeps = {
+  db: Database;
+  store: DrillStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  audit: AuditService;
+  clock: SeenClock;
+  log: Logger;
+  runner: string;
+  /** The folder for the temporary Consul servers. */
+  folder: string;
+  where: WhereConsulIs;
+  timeLimitMs: number;
+};
+
+export type DrillProgress = { phase: DrillPhase };
+export type DrillJob = Job<DrillProgress>;
+
+/**
+ * The outcome of a drill. `isProof` is false if it says nothing about the snapshot, because Snapkeep or its host
+ * failed.
+ */
+type Outcome = {
+  text: string;
+  result: TempConsulResult | null;
+  consulVersion: string | null;
+} & (
+  | { isProof: true; state: TempConsulResult["outcome"] }
+  | { isProof: false; state: Exclude<DrillState, "running"> }
+);
+
+const stoppedText = "Snapkeep stopped during the drill. No cluster was touched.";
+
+/** Always ends the row, because a `running` one would block all other drills. */
+export async function runDrill(
+  deps: DrillDeps,
+  row: DrillRecord,
+  job: DrillJob,
+  subject: AuditSubject,
+): Promise<void> {
+  const startedMs = deps.clock.monotonicMs();
+  const outcome = await attempt(deps, row, job);
+  // The archive itself may be damaged.
+  if (outcome.isProof && outcome.state !== "passed") await deps.snapshots.recheckArchive(row.snapshotId);
+  const durationMs = Math.round(deps.clock.monotonicMs() - startedMs);
+  deps.log.info({ drillId: row.id, state: outcome.state, durationMs }, "drill ended");
+  await job.end(endOf(deps, { row, outcome, durationMs, subject }));
+}
+
+async function attempt(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<Outcome> {
+  const { signal } = job;
+  let consulVersion: string | null = null;
+  const ended = (state: Outcome["state"], text: string): Outcome => ({
+    state,
+    text,
+    result: null,
+    consulVersion,
+    isProof: false,
+  });
+  try {
+    const archive = await deps.snapshots.openArchive(row.snapshotId);
+    const binary = await findConsulBinary(deps.where);
+    consulVersion = binary.version;
+    const result = await runTempConsul({
+      binary,
+      open: () => archive.open(),
+      parent: deps.folder,
+      name: row.id,
+      datacenter: row.datacenter,
+      timeLimitMs: deps.timeLimitMs,
+      signal,
+      inThread: true,
+      onPhase: (phase) => enter(deps, job, phase),
+    });
+    const { outcome: state, text, isProof } = result;
+    return { state, text, result, consulVersion, isProof };
+  } catch (error) {
+    if (!signal.aborted) return ended("failed", wordsOf(error));
+    const reason: unknown = signal.reason;
+    const isCancelled = isAppError(reason) && reason.code === "cancelled";
+    if (!isCancelled) return ended("failed", stoppedText);
+    return ended("cancelled", `${reason.userMessage} No cluster was touched.`);
+  }
+}
+
+function wordsOf(error: unknown): string {
+  const failure = toAppError(error);
+  return failure.code === "internal" ? failure.message : failure.userMessage;
+}
+
+function enter(deps: DrillDeps, { id, progress }: DrillJob, phase: DrillPhase): void {
+  progress.phase = phase;
+  // The row only needs the phase to explain a crash.
+  deps.store
+    .update(id, { phase, heartbeatAt: new Date(deps.clock.nowMs()) })
+    .catch((error: unknown) => deps.log.warn({ err: error, drillId: id }, "drill phase could not be saved"));
+}
+
+type Ended = { row: DrillRecord; outcome: Outcome; durationMs: number | null; subject: AuditSubject };
+
+/** Writes the row, the snapshot's result and the audit outcome together. */
+function endOf(deps: DrillDeps, { row, outcome, durationMs, subject }: Ended): JobEnd {
+  const { state, result, consulVersion } = outcome;
+  const snapshotVersion = row.snapshotVersion ?? onlyOne(result?.archiveVersions ?? []);
+  const text = withVersions(outcome.text, consulVersion, snapshotVersion);
+  const finishedAt = new Date(deps.clock.nowMs());
+  const ended = {
+    state,
+    phase: "done",
+    finishedAt,
+    durationMs,
+    consulVersion,
+    snapshotVersion,
+    reportJson: result?.report ? JSON.stringify(result.report) : null,
+    outcomeText: text,
+    runner: null,
+  } as const;
+  const drill = {
+    drillId: row.id,
+    drilledAt: finishedAt,
+    drillMs: durationMs,
+    drillConsulVersion: consulVersion,
+  };
+  return {
+    subject,
+    outcome: state === "passed" ? "ok" : "failed",
+    text,
+    row: async (tx) => {
+      await deps.store.update(row.id, ended, tx);
+      if (outcome.isProof)
+        await deps.snapshots.setDrill(row.snapshotId, { ...drill, drillState: outcome.state }, tx);
+    },
+  };
+}
+
+const onlyOne = (versions: readonly string[]): string | null =>
+  versions.length === 1 ? (versions[0] ?? null) : null;
+
+function withVersions(text: string, drilledOn: string | null, takenBy: string | null): string {
+  if (sameVersion(drilledOn, takenBy) !== false) return text;
+  const sentence = /[.…]$/.test(text) ? text : `${text}.`;
+  return `${sentence} The drill used Consul ${drilledOn}; the snapshot was taken by ${takenBy}.`;
+}
+
+/** Ends the drills of a killed process, without a result for their snapshots. @returns how many there were. */
+export async function endInterrupted(
+  deps: DrillDeps,
+  settle: (end: JobEnd) => Promise<void>,
+): Promise<number> {
+  const left = await deps.store.running();
+  for (const row of left) {
+    const outcome: Outcome = {
+      state: "failed",
+      text: stoppedText,
+      result: null,
+      consulVersion: row.consulVersion,
+      isProof: false,
+    };
+    await settle(endOf(deps, { row, outcome, durationMs: null, subject: subjectOfLeft(row) }));
+  }
+  return left.length;
+}
+
+function subjectOfLeft(row: DrillRecord): AuditSubject {
+  const { id, clusterId, datacenter, snapshotId, correlationId } = row;
+  const label = snapshotLabel(datacenter, snapshotId);
+  const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
+  return systemSubject({ action: "snapshot.drill", by: "restart", target, correlationId });
+}

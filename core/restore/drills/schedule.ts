@@ -1,0 +1,80 @@
+import { systemRequest } from "#core/platform/audit/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { newestDue } from "#core/kernel/cron.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { RequestContext } from "#core/kernel/operation.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { DrillService } from "./service.ts";
+import type { DrillStore, ScheduleRecord } from "./store.ts";
+
+/** Scheduled times are at least a minute apart, so this is often enough. */
+const everyMsDefault = 20_000;
+/** If the clock is set back within this time after a drill, the same scheduled time doesn't run again. */
+const sameMs = 600_000;
+
+export type DrillScheduleDeps = {
+  store: DrillStore;
+  drills: DrillService;
+  snapshots: SnapshotService;
+  clock: SeenClock;
+  log: Logger;
+  /** Runs the operation `drills.start` as Snapkeep itself, with its permission check and audit entries. */
+  execute: (input: { snapshotId: string }, request: RequestContext) => Promise<unknown>;
+  /** Whether a restore is running or was interrupted. It has priority over drills. */
+  isRestoring: () => Promise<boolean>;
+  /** Only for tests. */
+  everyMs?: number | undefined;
+};
+
+/** Starts scheduled drills. Only the latest time since the last drill is due, so a pause doesn't cause many drills. */
+export function createDrillSchedule(deps: DrillScheduleDeps) {
+  const { store, drills, snapshots, clock, log, everyMs = everyMsDefault } = deps;
+
+  async function runRound(): Promise<void> {
+    for (const schedule of await store.schedules(null)) {
+      if (!schedule.enabled) continue;
+      try {
+        await runIfDue(schedule);
+      } catch (error) {
+        log.warn({ err: error, scheduleId: schedule.id }, "a scheduled drill could not be started");
+      }
+    }
+  }
+
+  async function runIfDue(schedule: ScheduleRecord): Promise<void> {
+    const now = new Date(clock.nowMs());
+    const due = newestDue(schedule, now);
+    if (due === null) return;
+    const { lastSlotAt, lastSeenAt } = schedule;
+    if (lastSlotAt !== null && lastSlotAt > now) {
+      // The clock was set back, so the same times come again. They count as new ones, unless the last drill was just
+      // now.
+      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > sameMs) await store.beginAgainAt(schedule.id, due);
+      return;
+    }
+    // A newly saved schedule starts with the next time.
+    const savedAt = schedule.updatedAt > now ? 0 : schedule.updatedAt.getTime();
+    if (due.getTime() <= Math.max(lastSlotAt?.getTime() ?? 0, savedAt)) return;
+    // The time stays due until the other drill or the restore has ended, or until a newer one replaces it.
+    if ((await drills.isBusy()) || (await deps.isRestoring())) return;
+    const newest = await snapshots.newestVerified(schedule.clusterId, schedule.datacenter);
+    if (newest === null) {
+      log.warn({ scheduleId: schedule.id }, `no verified snapshot of ${schedule.datacenter} to drill`);
+      await store.setLastSlot(schedule.id, due, clock);
+      return;
+    }
+    const cause = { kind: "slot", scheduleId: schedule.id, due } as const;
+    try {
+      await deps.execute({ snapshotId: newest }, { ...systemRequest(), cause });
+    } catch (error) {
+      // If another drill started first, the time stays due. Otherwise it is over, so that the log has the error once
+      // and not three times a minute.
+      if (!(await drills.isBusy())) await store.setLastSlot(schedule.id, due, clock);
+      throw error;
+    }
+  }
+
+  const rounds = createRounds(runRound, { everyMs, log, failure: "the schedule of drills failed" });
+  return { start: () => rounds.start(), stop: rounds.stop };
+}

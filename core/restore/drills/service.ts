@@ -1,0 +1,185 @@
+import type { z } from "zod";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { ActContext, Tx } from "#core/engine/db/index.ts";
+import { cancelledBy, createJobs, type Prepared, startedBy } from "#core/platform/jobs/index.ts";
+import { assertTimetable, assertUnambiguousZone, cronWords, nextAfter } from "#core/kernel/cron.ts";
+import { conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { newDrillId } from "#core/kernel/ids.ts";
+import type { Cause } from "#core/kernel/operation.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { assertDiskSpace, findConsulBinary, locateConsul, removeLeftovers } from "#core/restore/temp-consul/index.ts";
+import type {
+  DrillAbility,
+  DrillPage,
+  DrillRow,
+  DrillSchedule,
+  drillListInput,
+  saveDrillScheduleInput,
+} from "./contract.ts";
+import { toDrillRow } from "./rows.ts";
+import { type DrillDeps, type DrillProgress, endInterrupted, runDrill } from "./run.ts";
+import { scheduleOf, toScheduleRecord } from "./schedule-record.ts";
+import { type DrillRecord, type ScheduleRecord, slotName } from "./store.ts";
+
+export type DrillService = ReturnType<typeof createDrillService>;
+type Slot = Extract<Cause, { kind: "slot" }>;
+
+/**
+ * Restores archives into temporary Consul servers, one at a time, because each needs as much memory and disk as a real
+ * server.
+ */
+export function createDrillService(deps: DrillDeps) {
+  const { store, snapshots, clusters, clock, log } = deps;
+  const jobs = createJobs<DrillProgress>({ ...deps, noun: "drill" });
+
+  const view = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
+
+  async function row(id: string): Promise<DrillRecord> {
+    const found = await store.find(id);
+    if (found === null) throw noSuch("drill");
+    return found;
+  }
+
+  /** @throws AppError with the reason why none can begin now. */
+  async function assertFree(slot: Slot | null, tx: Tx): Promise<void> {
+    jobs.assertNotStopping();
+    const [other] = await store.running(tx);
+    if (other !== undefined)
+      throw conflict(`A drill of ${other.snapshotId} is already running. Wait until it finishes.`);
+    if (slot !== null && (await store.isTaken(slotName(slot.scheduleId, slot.due), tx)))
+      throw conflict("This scheduled drill has already run.");
+  }
+
+  async function toScheduleView(record: ScheduleRecord): Promise<DrillSchedule> {
+    const { id, clusterId, datacenter, cron, timeZone, enabled, byName } = record;
+    const name = (await clusters.list()).find((cluster) => cluster.id === clusterId)?.name;
+    const last = await store.lastOf(id);
+    const next = enabled ? nextAfter(record, new Date(clock.nowMs())) : null;
+    return {
+      id,
+      clusterId,
+      clusterName: name ?? clusterId,
+      datacenter,
+      cron,
+      timeZone,
+      words: cronWords(cron),
+      enabled,
+      byName,
+      updatedAt: record.updatedAt.toISOString(),
+      nextAt: next?.toISOString() ?? null,
+      lastSlotAt: record.lastSlotAt?.toISOString() ?? null,
+      lastDrill: last === null ? null : view(last),
+    };
+  }
+
+  return {
+    /** @param reach where the caller can read; null: everywhere. */
+    async page(input: z.output<typeof drillListInput>, reach: Reach = null): Promise<DrillPage> {
+      const found = await store.page(input.snapshotId, readTimeCursor(input.cursor), input.limit, reach);
+      const { rows, nextCursor } = toTimePage(found, input.limit, ({ startedAt }) => startedAt);
+      const able = await locateConsul(deps.where).then(
+        () => true,
+        () => false,
+      );
+      return { rows: rows.map(view), nextCursor, able };
+    },
+    get: async (id: string): Promise<DrillRow> => view(await row(id)),
+
+    async ability(): Promise<DrillAbility> {
+      try {
+        const { version } = await findConsulBinary(deps.where);
+        return { able: true, consulVersion: version, problem: "" };
+      } catch (error) {
+        return { able: false, consulVersion: null, problem: toAppError(error).userMessage };
+      }
+    },
+
+    /** Writes the row. Call `start` after the commit. */
+    async prepare(snapshotId: string, context: ActContext): Promise<Prepared> {
+      const { tx, request } = context;
+      const by = startedBy(context);
+      const slot = request.cause?.kind === "slot" ? request.cause : null;
+      await assertFree(slot, tx);
+      await locateConsul(deps.where);
+      const archive = await snapshots.openIntact(snapshotId, "used for a drill");
+      const snapshot = await snapshots.get(snapshotId);
+      await assertDiskSpace(deps.folder, snapshot.stateBytes ?? archive.bytes);
+      const now = new Date(clock.nowMs());
+      const created = await store.create(
+        {
+          id: newDrillId(),
+          state: "running",
+          phase: "starting",
+          snapshotId,
+          clusterId: snapshot.clusterId,
+          clusterName: snapshot.clusterName,
+          datacenter: snapshot.datacenter,
+          trigger: slot === null ? "manual" : "schedule",
+          scheduleId: slot?.scheduleId ?? null,
+          slot: slot === null ? null : slotName(slot.scheduleId, slot.due),
+          byUserId: by.userId,
+          byName: by.name,
+          startedAt: now,
+          heartbeatAt: now,
+          snapshotVersion: snapshot.consulVersion,
+          archiveSha256: archive.sha256,
+          correlationId: by.correlationId,
+          runner: deps.runner,
+        },
+        tx,
+      );
+      if (slot !== null) await store.setLastSlot(slot.scheduleId, slot.due, clock, tx);
+      const start = (subject: AuditSubject) =>
+        jobs.start(created.id, {
+          progress: { phase: "starting" },
+          run: (job) => runDrill(deps, created, job, subject),
+        }).done;
+      return { id: created.id, start };
+    },
+
+    /** @throws AppError `conflict` if the drill ended before it could be cancelled. */
+    async cancel(id: string, byName: string): Promise<void> {
+      const job = jobs.get(id);
+      if (job === null) throw conflict("This drill has already finished.");
+      job.abort(cancelledBy(byName));
+      await job.done;
+      if ((await row(id)).state !== "cancelled")
+        throw conflict("The drill finished before it could be cancelled.");
+    },
+
+    /** Whether no drill can start now. */
+    isBusy: async (): Promise<boolean> => jobs.isStopping() || (await store.running()).length > 0,
+
+    schedules: async (reach: Reach): Promise<DrillSchedule[]> =>
+      Promise.all((await store.schedules(reach)).map(toScheduleView)),
+    schedule: (id: string) => scheduleOf(store, id),
+    async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
+      assertTimetable(input, new Date(clock.nowMs()));
+      const { before, after } = await toScheduleRecord(store, input, { byName, nowMs: clock.nowMs(), tx });
+      assertUnambiguousZone(input.timeZone, before?.timeZone);
+      await store.putSchedule(after, tx);
+      return { before, after };
+    },
+    async removeSchedule(id: string, tx: Tx): Promise<ScheduleRecord> {
+      const found = await scheduleOf(store, id);
+      await store.removeSchedule(id, tx);
+      return found;
+    },
+
+    /** Runs once at start: ends the Consul servers of a killed process and marks their drills as failed. */
+    async cleanUpAfterCrash(): Promise<number> {
+      try {
+        const folders = await removeLeftovers(deps.folder);
+        if (folders > 0) log.warn({ folders }, "cleaned up after interrupted drills");
+      } catch (error) {
+        // Not a reason to stop: users need the console in an outage, not drills.
+        log.error({ err: error, folder: deps.folder }, "cleanup after an interrupted drill failed");
+      }
+      return endInterrupted(deps, jobs.settle);
+    },
+
+    /** Ends the running drill and waits until its files are removed. */
+    stop: () => jobs.stop(),
+  };
+}

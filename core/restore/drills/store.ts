@@ -1,0 +1,84 @@
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import type { Drill, DrillSchedule, Prisma } from "#core/engine/db/generated/client.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+
+export type DrillRecord = Drill;
+export type ScheduleRecord = DrillSchedule;
+export type DrillStore = ReturnType<typeof createDrillStore>;
+
+/** Unique, so that a run can't start twice. */
+export const slotName = (scheduleId: string, due: Date): string => `${scheduleId}@${due.toISOString()}`;
+
+const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
+
+export function createDrillStore(db: Database) {
+  const { prisma } = db;
+  return {
+    create: (row: Prisma.DrillUncheckedCreateInput, tx: Tx = prisma) => tx.drill.create({ data: row }),
+    find: (id: string) => prisma.drill.findUnique({ where: { id } }),
+    update: (id: string, data: Prisma.DrillUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.drill.update({ where: { id }, data }),
+    running: (tx: Tx = prisma) => tx.drill.findMany({ where: { state: "running" } }),
+    isTaken: async (slot: string, tx: Tx = prisma) => (await tx.drill.count({ where: { slot } })) > 0,
+    lastOf: (scheduleId: string) => prisma.drill.findFirst({ where: { scheduleId }, orderBy: newestFirst }),
+    /** The latest finished drill of a datacenter; cancelled ones have no result. */
+    newestEnded: async ({ clusterId, datacenter }: Datacenter) =>
+      prisma.drill.findFirst({
+        where: { clusterId, datacenter, state: { notIn: ["running", "cancelled"] } },
+        orderBy: newestFirst,
+        select: { id: true, state: true },
+      }),
+    page: (snapshotId: string | undefined, before: TimeCursor | null, limit: number, reach: Reach) =>
+      prisma.drill.findMany({
+        where: {
+          AND: [
+            snapshotId === undefined ? {} : { snapshotId },
+            behind("startedAt", before),
+            withinReach(reach),
+          ],
+        },
+        orderBy: newestFirst,
+        take: limit + 1,
+      }),
+
+    schedules: (reach: Reach) =>
+      prisma.drillSchedule.findMany({
+        where: schedulesWithin(reach),
+        orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
+      }),
+    findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),
+    findScheduleAt: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
+      tx.drillSchedule.findUnique({ where: { clusterId_datacenter: { clusterId, datacenter } } }),
+    putSchedule: (row: ScheduleRecord, tx: Tx) =>
+      tx.drillSchedule.upsert({ where: { id: row.id }, create: row, update: row }),
+    removeSchedule: (id: string, tx: Tx) => tx.drillSchedule.deleteMany({ where: { id } }),
+    /** Does nothing if the schedule was removed in the meantime. */
+    setLastSlot: (id: string, lastSlotAt: Date, clock: SeenClock, tx: Tx = prisma) =>
+      tx.drillSchedule.updateMany({
+        where: { id },
+        data: { lastSlotAt, lastSeenAt: new Date(clock.seenMs()) },
+      }),
+    /** Allows runs after this one again, even if a wrong clock already had drills there. */
+    beginAgainAt: (id: string, lastSlotAt: Date) =>
+      db.transaction(async (tx) => {
+        await tx.drill.updateMany({
+          where: { scheduleId: id, slot: { gt: slotName(id, lastSlotAt) } },
+          data: { slot: null },
+        });
+        await tx.drillSchedule.updateMany({ where: { id }, data: { lastSlotAt } });
+      }),
+  };
+}
+
+/** A schedule always has a cluster, unlike in the shared condition. */
+function schedulesWithin(reach: Reach): Prisma.DrillScheduleWhereInput {
+  if (reach === null) return {};
+  return {
+    OR: reach.flatMap(({ clusterId, datacenter }) =>
+      clusterId === null ? [] : [{ clusterId, ...(datacenter === null ? {} : { datacenter }) }],
+    ),
+  };
+}

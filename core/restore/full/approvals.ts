@@ -1,0 +1,114 @@
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Prepared } from "#core/platform/jobs/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { approvalValidMs } from "./contract.ts";
+import type { RestoreJobs } from "./jobs.ts";
+import type { RestoreState } from "./names.ts";
+import type { createNewRows, NewRowDeps } from "./new-row.ts";
+import { whyNotApprove } from "./rows.ts";
+import type { RestoreRecord, RestoreStore } from "./store.ts";
+import { restoreSubject } from "./system-subject.ts";
+
+/** If the clock was set back further than this, the age of a request is unknown. */
+const clockSlackMs = 60_000;
+
+type Deps = Pick<NewRowDeps, "snapshots" | "preflights" | "clock" | "runner"> & {
+  db: Database;
+  audit: AuditService;
+  store: RestoreStore;
+  jobs: RestoreJobs;
+  newRows: ReturnType<typeof createNewRows>;
+};
+
+/** Restores that wait for approval. Each is bound to its exact request and expires. */
+export function createRestoreApprovals(deps: Deps) {
+  const { db, store, snapshots, preflights, audit, clock, jobs, newRows } = deps;
+
+  async function assertApprovable(found: RestoreRecord, approver: Caller): Promise<void> {
+    const isWaiting = found.state === "waiting";
+    const whyNot = isWaiting
+      ? whyNotApprove(found, approver)
+      : "This restore is no longer waiting for approval.";
+    if (whyNot !== null) throw conflict(whyNot);
+    if (isExpired(found)) throw conflict("The request has expired. Submit a new one.");
+    if (found.runner !== null && !jobs.typedSecrets.has(found.id))
+      throw conflict(
+        "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
+      );
+    if (found.preflightId !== null) await preflights.assertCurrent(await preflights.row(found.preflightId));
+    const archive = await snapshots.openArchive(found.snapshotId);
+    if (archive.sha256 !== found.archiveSha256) throw conflict("The archive has changed since the request.");
+  }
+
+  /** If a request expires later than possible, the clock was set back, and its age is unknown. */
+  function isExpired({ approvalExpiresAt }: RestoreRecord): boolean {
+    const leftMs = (approvalExpiresAt?.getTime() ?? 0) - clock.nowMs();
+    return leftMs <= 0 || leftMs > approvalValidMs + clockSlackMs;
+  }
+
+  /** No user did this, so the log names Snapkeep itself. */
+  async function expireOne(found: RestoreRecord): Promise<void> {
+    const text = "Nobody approved the request in time. Nothing was sent to Consul.";
+    await db.transaction(async (tx) => {
+      if (await end(found.id, "expired", text, tx))
+        await audit.write(
+          restoreSubject(found, { action: "restore.request", by: "expiry" }),
+          "failed",
+          text,
+          tx,
+        );
+    });
+  }
+
+  /** Ends a request without anything having been sent. */
+  async function end(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
+    const finishedAt = new Date(clock.nowMs());
+    const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null } as const;
+    if (!(await store.updateIf(id, "waiting", data, tx))) return false;
+    jobs.typedSecrets.delete(id);
+    return true;
+  }
+
+  return {
+    /** Starts exactly the requested restore. */
+    async approve(found: RestoreRecord, approver: Caller, tx: Tx): Promise<Prepared> {
+      await assertApprovable(found, approver);
+      await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
+      const now = new Date(clock.nowMs());
+      const data = {
+        state: "running",
+        phase: "checking",
+        approvedByUserId: approver.kind === "person" ? approver.userId : null,
+        approvedByName: approver.name,
+        approvedAt: now,
+        runner: deps.runner,
+      } as const;
+      if (!(await store.updateIf(found.id, "waiting", data, tx)))
+        throw conflict("This restore is no longer waiting for approval.");
+      const text = `${approver.name} approved the request by ${found.byName}`;
+      await store.addEvent({ restoreId: found.id, at: now, kind: "step", step: "approval", text }, tx);
+      const secrets = jobs.typedSecrets.get(found.id) ?? { token: undefined, tokenAfter: undefined };
+      return { id: found.id, start: jobs.startOf({ ...found, ...data }, secrets) };
+    },
+
+    async decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
+      const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
+      if (!(await end(id, "declined", text, tx)))
+        throw conflict("This restore is no longer waiting for approval.");
+    },
+
+    async cancel(id: string, byName: string): Promise<void> {
+      const text = `Cancelled by ${byName}. Nothing was sent to Consul.`;
+      if (!(await end(id, "cancelled", text)))
+        throw conflict("This restore is no longer waiting for approval.");
+    },
+
+    async expire(): Promise<void> {
+      for (const found of await store.waiting()) {
+        if (isExpired(found)) await expireOne(found);
+      }
+    },
+  };
+}

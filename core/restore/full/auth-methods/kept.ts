@@ -1,0 +1,119 @@
+import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import {
+  type AuthMethod,
+  authMethod,
+  authMethodName,
+  listAuthMethods,
+  readAuthMethod,
+  writeAuthMethod,
+} from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
+import { conflict, toAppError } from "#core/kernel/errors.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
+import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import type { RestoreRecord, RestoreStore } from "../store.ts";
+
+const contextOf = encryptedColumns.Restore.sealedAuthMethods;
+
+/** Saves auth methods that a safety snapshot may lack, and writes them back on request. */
+export function createKeptMethods(deps: {
+  store: RestoreStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  health: HealthMonitor;
+  box: SecretBox;
+  clock: Clock;
+}) {
+  const { store, snapshots, clusters, box, clock } = deps;
+
+  async function mayLoseSome({ clusterId, datacenter, snapshotId }: RestoreRecord): Promise<boolean> {
+    const now = await deps.health.check(clusterId ?? "", datacenter);
+    const { consulVersion } = await snapshots.get(snapshotId);
+    return [now.consulVersion, consulVersion].some((version) =>
+      keepsOneAuthMethod(parseConsulVersion(version)),
+    );
+  }
+
+  /** The methods that were saved with the restored snapshot, or otherwise those from before this restore. */
+  async function setOf(row: RestoreRecord): Promise<RestoreRecord | null> {
+    const beside = await store.bySafety(row.snapshotId);
+    return [beside, row].find((each) => each?.authMethodsJson != null) ?? null;
+  }
+
+  async function whyNot(row: RestoreRecord): Promise<string | null> {
+    if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so they still exist.";
+    if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
+    if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
+    return (await store.busyIn(row.clusterId, row.datacenter)) > 0
+      ? "A restore is running. Wait until it finishes."
+      : null;
+  }
+
+  return {
+    /**
+     * Called right before a restore. Saves all methods, because the safety snapshot may lack others than the restored
+     * one.
+     * @returns their names. @throws AppError if they can't be read, because a rollback would be incomplete.
+     */
+    async keep(row: RestoreRecord, token: string | undefined): Promise<string[]> {
+      if (!(await mayLoseSome(row))) return [];
+      const client = await clusters.client(row.clusterId ?? "");
+      const where = { datacenter: row.datacenter, token };
+      const names = await listAuthMethods(client, where);
+      if (names.length === 0) return [];
+      const methods = await Promise.all(names.map(({ name }) => readAuthMethod(client, where, name)));
+      await store.update(row.id, {
+        authMethodsJson: JSON.stringify(names),
+        sealedAuthMethods: box.encrypt(JSON.stringify(methods), contextOf(row.id)),
+      });
+      return names.map(({ name }) => name);
+    },
+
+    /** For the page of a restore. null: none were saved. */
+    async of(row: RestoreRecord): Promise<KeptAuthMethods | null> {
+      const set = await setOf(row);
+      if (set === null) return null;
+      return {
+        methods: authMethodName.array().parse(JSON.parse(set.authMethodsJson ?? "[]")),
+        writtenBackAt: row.authMethodsBackAt?.toISOString() ?? null,
+        whyNot: await whyNot(row),
+      };
+    },
+
+    /**
+     * Creates the missing methods. Existing ones stay unchanged, whether created by Snapkeep or a user.
+     * @throws AppError `conflict` with the created ones if Consul refused one.
+     */
+    async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
+      const set = await setOf(row);
+      const encrypted = set && (await store.sealedAuthMethods(set.id));
+      if (set === null || encrypted === null) throw conflict("No auth methods were saved with this restore.");
+      const problem = await whyNot(row);
+      if (problem !== null) throw conflict(problem);
+      const methods = authMethod.array().parse(JSON.parse(box.decrypt(encrypted, contextOf(set.id))));
+      const client = await clusters.client(row.clusterId ?? "");
+      const where = { datacenter: row.datacenter, token };
+      const there = new Set((await listAuthMethods(client, where)).map(({ name }) => name));
+      const missing = methods.filter(({ Name }) => !there.has(Name));
+      const written: string[] = [];
+      const refused: string[] = [];
+      const write = (method: AuthMethod) =>
+        writeAuthMethod(client, where, method).then(
+          () => written.push(method.Name),
+          (error: unknown) => refused.push(`${method.Name} (${toAppError(error).userMessage})`),
+        );
+      for (const method of missing) await write(method);
+      if (refused.length > 0)
+        throw conflict(
+          `Could not recreate: ${refused.join("; ")}. ${written.length === 0 ? "" : `Recreated: ${written.join(", ")}.`}`.trim(),
+        );
+      await store.update(row.id, { authMethodsBackAt: new Date(clock.nowMs()) });
+      return { written, there: methods.map(({ Name }) => Name).filter((name) => there.has(name)) };
+    },
+  };
+}

@@ -1,0 +1,393 @@
+import { z } from "zod";
+import { recordKinds } from "#core/engine/archive/contract.ts";
+import { datacenterHealth } from "#core/platform/clusters/contract.ts";
+import { identityView } from "#core/restore/drills/contract.ts";
+import {
+  impactChanges,
+  impactGroups,
+  preflightNames,
+  reasonCharsMax,
+  reasonCharsMin,
+  restorePhases,
+  restoreStates,
+  restoreSteps,
+  withoutSafetyReasonCharsMin,
+} from "./names.ts";
+
+export * from "./names.ts";
+
+// Preflight
+
+export const preflightLine = z.object({
+  name: z.enum(preflightNames),
+  result: z.enum(["pass", "warning", "block"]),
+  /** A sentence without a full stop: "Your token disappears after the restore". */
+  title: z.string(),
+  /** The reason with numbers and names. Can be empty. */
+  detail: z.string(),
+  /** How to fix a warning or a blocker. Empty for a passed check. */
+  todo: z.string(),
+  /** For a warning: the text of its checkbox, in the first person ("I can still sign in to Consul with a token …"). */
+  accept: z.string(),
+});
+export type PreflightLine = z.infer<typeof preflightLine>;
+
+const counts = { comesBack: z.number(), reverts: z.number(), disappears: z.number() };
+export const impactKey = z.object({
+  /** The key's text; not UTF-8 shows as replacement characters. */
+  label: z.string(),
+  change: z.enum(impactChanges),
+  /** The value's bytes now, and in the snapshot; null where the key isn't there. */
+  liveBytes: z.number().nullable(),
+  snapshotBytes: z.number().nullable(),
+  /** Looks like a credential by its name. */
+  closed: z.boolean(),
+});
+export const impact = z.object({
+  /** ISO time at which the live state was read. */
+  readAt: z.string(),
+  total: z.object(counts),
+  /** How many of these belong to the primary datacenter, which sends them again. */
+  replicated: z.number().default(0),
+  groups: z.array(z.object({ group: z.enum(impactGroups), ...counts })),
+  kinds: z.array(z.object({ kind: z.enum(recordKinds), typeName: z.string(), ...counts })),
+  /** The first keys by name; the rest are in the comparison. */
+  keys: z.array(impactKey),
+  keysTotal: z.number(),
+  /** `/comparisons?id=<id>` shows all differences while this process keeps them. */
+  comparisonId: z.string(),
+});
+export type Impact = z.infer<typeof impact>;
+
+const snapshotFacts = z.object({
+  id: z.string(),
+  takenAt: z.string(),
+  datacenter: z.string().nullable(),
+  clusterName: z.string(),
+  note: z.string(),
+  raftIndex: z.number().nullable(),
+  archiveBytes: z.number().nullable(),
+  state: z.string(),
+  consulVersion: z.string().nullable(),
+});
+/** Whether a restore can run without a safety snapshot, and the reason as a sentence. */
+const withoutSafety = z.object({ allowed: z.boolean(), why: z.string() });
+export type WithoutSafety = z.infer<typeof withoutSafety>;
+const targetHealth = datacenterHealth.pick({
+  clusterId: true,
+  clusterName: true,
+  datacenter: true,
+  state: true,
+  leader: true,
+  problem: true,
+  consulVersion: true,
+  serversTotal: true,
+  serversHealthy: true,
+  raftIndex: true,
+});
+/** The target's current state, read again with each request. */
+const targetFacts = targetHealth.extend({
+  /** Whether restores into it require approval. */
+  needsApproval: z.boolean(),
+  /** The size and duration of its last snapshot, as an estimate for the safety snapshot. null: there is none. */
+  lastSnapshotBytes: z.number().nullable(),
+  lastSnapshotMs: z.number().nullable(),
+  /** The duration of its last restore, from the first byte to the end of the comparison. null: there was none. */
+  expectedMs: z.number().nullable(),
+  withoutSafety,
+});
+export const preflight = z.object({
+  id: z.string(),
+  state: z.enum(["running", "ready", "failed"]),
+  /** The current step: `target`, `comparing`, and finally `done`. */
+  phase: z.enum(["target", "taking", "comparing", "done"]),
+  /** 0 to 1 where known. */
+  progress: z.number().nullable(),
+  snapshot: snapshotFacts,
+  target: targetFacts,
+  byName: z.string(),
+  startedAt: z.string(),
+  finishedAt: z.string().nullable(),
+  /** After this time, it must run again. null until it is ready. */
+  validUntil: z.string().nullable(),
+  /** Blockers first, then warnings, then passed checks. Grows during the preflight. */
+  lines: z.array(preflightLine),
+  /** null until it is ready, or if the live state could not be read (a blocker says why). */
+  impact: impact.nullable(),
+  failureText: z.string().nullable(),
+});
+export type Preflight = z.infer<typeof preflight>;
+
+const target = {
+  snapshotId: z.string().min(1).max(60),
+  clusterId: z.string().min(1).max(60),
+  datacenter: z.string().trim().min(1).max(200),
+};
+const oneTimeToken = z.string().trim().max(4096).optional();
+export const startPreflightInput = z.object({
+  ...target,
+  /** The token that the restore will use instead of the cluster's; never stored. */
+  token: oneTimeToken,
+});
+export type StartPreflightInput = z.input<typeof startPreflightInput>;
+export const restoreRef = z.object({ id: z.string().min(1).max(60) });
+
+/** Whether a token is in the snapshot and is a management token. For "Check token". The token is not stored. */
+export const checkTokenInput = z.object({
+  id: z.string().min(1).max(60),
+  token: z.string().trim().min(1).max(4096),
+});
+export const tokenCheck = z.object({
+  inSnapshot: z.boolean(),
+  /** null if it isn't in the snapshot. */
+  accessorId: z.string().nullable(),
+  isManagement: z.boolean(),
+  text: z.string(),
+});
+export type TokenCheck = z.infer<typeof tokenCheck>;
+
+// Start, approve, return
+
+const reason = z.string().trim().min(reasonCharsMin, "Enter a reason").max(reasonCharsMax);
+const withoutSafetyReason = z
+  .string()
+  .trim()
+  .min(
+    withoutSafetyReasonCharsMin,
+    "Enter a reason for skipping the safety snapshot (at least 10 characters)",
+  )
+  .max(reasonCharsMax)
+  .optional();
+
+export const startRestoreInput = z
+  .object({
+    ...target,
+    /** The preflight that this restore is bound to: of this snapshot and this target, without a block. */
+    preflightId: z.string().min(1).max(60),
+    /** The names of all its warnings, ticked. */
+    accepted: z.array(z.enum(preflightNames)).max(preflightNames.length).default([]),
+    /** Whether `accepted` must also contain the warnings of newer checks. Otherwise, the restore only records them. */
+    strict: z.boolean().default(false),
+    /** The typed name of the datacenter, with the name of its cluster in front if the page asks for it. */
+    confirmDatacenter: z.string().trim().max(1_000),
+    reason,
+    /** Required to restore without a safety snapshot, and only accepted if none can be taken. */
+    withoutSafetyReason,
+    /** A token for this operation only. Never stored. */
+    token: oneTimeToken,
+    /**
+     * A token that is in the snapshot, for the check after the restore. Never stored. If unset: the cluster's token,
+     * then `token`.
+     */
+    tokenAfter: oneTimeToken,
+  })
+  .refine((input) => input.confirmDatacenter.split("/").at(-1) === input.datacenter, {
+    path: ["confirmDatacenter"],
+    message: "This doesn't match the datacenter name",
+  });
+export type StartRestoreInput = z.input<typeof startRestoreInput>;
+
+export const declineInput = restoreRef.extend({ reason });
+/** Compares the datacenter's data again, if the outcome of a restore is unknown. */
+export const checkAgainInput = restoreRef.extend({ token: oneTimeToken });
+/** A rollback: restores the safety snapshot of a restore into the same datacenter. */
+export const returnInput = restoreRef.extend({
+  confirmDatacenter: z.string().trim().max(1_000),
+  reason,
+  withoutSafetyReason,
+  token: oneTimeToken,
+  tokenAfter: oneTimeToken,
+});
+export type ReturnInput = z.input<typeof returnInput>;
+
+/** Writes back the auth methods that were saved with the safety snapshot. */
+export const writeAuthMethodsInput = restoreRef.extend({ token: oneTimeToken });
+/** Only names, because the contents are secret. */
+export const writtenAuthMethods = z.object({
+  written: z.array(z.string()),
+  /** Already existed and were not changed. */
+  there: z.array(z.string()),
+});
+export type WrittenAuthMethods = z.infer<typeof writtenAuthMethods>;
+const keptAuthMethods = z.object({
+  methods: z.array(z.object({ name: z.string(), type: z.string() })),
+  writtenBackAt: z.string().nullable(),
+  /** Why they can't be written back now, or null. */
+  whyNot: z.string().nullable(),
+});
+export type KeptAuthMethods = z.infer<typeof keptAuthMethods>;
+
+// Repairs after a restore onto new servers
+
+export const planNodeRepairInput = restoreRef.extend({ token: oneTimeToken });
+export const nodeRepairPlan = z.object({
+  /** The catalog has another ID or address for these nodes than they have. */
+  nodes: z.array(z.object({ name: z.string(), oldAddress: z.string(), address: z.string() })),
+  /** Nodes that wait for their agent: it hasn't joined yet, has failed, or hasn't corrected a service's old address. */
+  unsynced: z.array(z.string()),
+  /** `preflight`: no agent of this datacenter could be asked, so the new addresses are those from before the restore. */
+  source: z.enum(["members", "preflight"]),
+  /** Sessions from the snapshot that have no TTL and belong to a host that no longer exists. */
+  sessions: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      node: z.string(),
+      /** Ending it deletes its keys instead of releasing them. */
+      deletesKeys: z.boolean(),
+      locks: z.array(z.string()),
+    }),
+  ),
+});
+export type NodeRepairPlan = z.infer<typeof nodeRepairPlan>;
+export const repairNodesInput = planNodeRepairInput.extend({
+  reason,
+  endSessions: z.boolean().default(false),
+});
+export const repairedNodes = z.object({ repaired: z.array(z.string()), endedSessions: z.number() });
+export type RepairedNodes = z.infer<typeof repairedNodes>;
+export const previousToken = z.object({ accessorId: z.string() });
+export const openRepairs = z.object({
+  /** The numbers of `nodes` and `unsynced` in the plan of a repair. */
+  staleNodes: z.number(),
+  unsyncedNodes: z.number(),
+  /** Consul rejects the cluster's saved token, so snapshots fail. */
+  isTokenRejected: z.boolean(),
+});
+export type OpenRepairs = z.infer<typeof openRepairs>;
+
+// A restore in the list.
+
+export const restoreRow = z.object({
+  id: z.string(),
+  state: z.enum(restoreStates),
+  phase: z.enum(restorePhases),
+  snapshotId: z.string(),
+  snapshotTakenAt: z.string().nullable(),
+  snapshotDatacenter: z.string().nullable(),
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string(),
+  reason: z.string(),
+  byName: z.string(),
+  startedAt: z.string(),
+  finishedAt: z.string().nullable(),
+  bytesSent: z.number(),
+  bytesTotal: z.number(),
+  /** The answer of `PUT /v1/snapshot`; null when none came. */
+  consulStatus: z.number().nullable(),
+  /** One sentence about the result, in Consul's own words if it responded. */
+  outcomeText: z.string().nullable(),
+  /** The datacenter's data according to the comparison, or null before it. */
+  verdict: z.enum(["snapshot", "safety", "both", "neither"]).nullable(),
+  /** The restore that this one rolls back, or null. */
+  returnOf: z.string().nullable(),
+  watchUntil: z.string().nullable(),
+  /** True until the first byte of the archive is sent to Consul. */
+  cancellable: z.boolean(),
+  correlationId: z.string(),
+});
+export type RestoreRow = z.infer<typeof restoreRow>;
+export const restorePage = z.object({ rows: z.array(restoreRow), nextCursor: z.string().nullable() });
+export type RestorePage = z.infer<typeof restorePage>;
+
+export const restoreStepView = z.object({
+  step: z.enum(restoreSteps),
+  state: z.enum(["running", "done", "failed", "skipped"]),
+  /** "Safety snapshot taken". */
+  title: z.string(),
+  /** One line with facts. Can be empty. */
+  text: z.string(),
+  at: z.string(),
+  tookMs: z.number().nullable(),
+});
+export type RestoreStepView = z.infer<typeof restoreStepView>;
+
+export type IdentityView = z.infer<typeof identityView>;
+
+export const restoreSample = z.object({
+  at: z.string(),
+  leader: z.string().nullable(),
+  serversTotal: z.number().nullable(),
+  serversHealthy: z.number().nullable(),
+  checksTotal: z.number().nullable(),
+  checksPassing: z.number().nullable(),
+  raftIndex: z.number().nullable(),
+  /** Consul's own words if it reported an error. */
+  problem: z.string().nullable(),
+});
+export type RestoreSample = z.infer<typeof restoreSample>;
+
+export const restoreDetail = restoreRow.extend({
+  steps: z.array(restoreStepView),
+  /** The latest 200 lines, oldest first. */
+  log: z.array(z.object({ at: z.string(), text: z.string() })),
+  logTotal: z.number(),
+  safetySnapshot: z
+    .object({
+      id: z.string(),
+      takenAt: z.string(),
+      archiveBytes: z.number().nullable(),
+      raftIndex: z.number().nullable(),
+      pinned: z.boolean(),
+      /** verified, or why it can't be used for a rollback. */
+      state: z.string(),
+    })
+    .nullable(),
+  withoutSafetyReason: z.string().nullable(),
+  /** The same for a rollback. */
+  withoutSafety,
+  approval: z
+    .object({
+      state: z.enum(["waiting", "approved", "declined", "expired"]),
+      expiresAt: z.string().nullable(),
+      byName: z.string().nullable(),
+      at: z.string().nullable(),
+      /** Whether the caller can approve it: has the permission restore.approve there and is not the requester. */
+      mayApprove: z.boolean(),
+      whyNot: z.string().nullable(),
+    })
+    .nullable(),
+  accepted: z.array(z.enum(preflightNames)),
+  /** Warnings of the preflight that a caller without `strict` didn't have to accept. */
+  unaccepted: z.array(z.object({ name: z.enum(preflightNames), title: z.string() })),
+  /** The `source` of a repair as the preflight found it. null: it found no node with a new ID. */
+  nodeSource: nodeRepairPlan.shape.source.nullable(),
+  /** What is still wrong although the data is restored. null: nothing. */
+  openRepairs: openRepairs.extend({ whyNoPreviousToken: z.string().nullable() }).nullable(),
+  preflightId: z.string().nullable(),
+  againstSnapshot: identityView.nullable(),
+  againstSafety: identityView.nullable(),
+  checkedAt: z.string().nullable(),
+  /** For an interrupted restore: the time of the next attempt, and the last result. */
+  samples: z.array(restoreSample),
+  leaderChanges: z.number(),
+  /** Times without a leader or a response during the monitoring. `until` is null for an outage that hasn't ended. */
+  outages: z.array(z.object({ from: z.string(), until: z.string().nullable(), problem: z.string() })),
+  /** steady: leader and servers are as before. unsettled: something is not. null: not watched. */
+  watch: z.enum(["steady", "unsettled"]).nullable(),
+  /** What to do next, in sentences: agent tokens, the service mesh, Vault, a lost token. */
+  nextSteps: z.array(
+    z.object({
+      title: z.string(),
+      text: z.string(),
+      command: z.string().nullable(),
+      /** The path of its section in the manual that Snapkeep serves. */
+      manual: z.string(),
+    }),
+  ),
+  canReturn: z.boolean(),
+  /** The reason for the disabled button. */
+  whyNoReturn: z.string().nullable(),
+  /** Restores that rolled back this one. */
+  returnedBy: z.array(z.string()),
+  canCheckAgain: z.boolean(),
+  /** Saved auth methods, because Consul's snapshots may lack them. null: none. */
+  authMethods: keptAuthMethods.nullable(),
+});
+export type RestoreDetail = z.infer<typeof restoreDetail>;
+
+export const restoreListInput = z.object({
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});

@@ -1,0 +1,58 @@
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { newCorrelationId } from "#core/kernel/ids.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { RestoreJobs } from "./jobs.ts";
+import { markInterrupted, snapkeepStopped, unsentEnd } from "./run/interruption.ts";
+import type { RestoreRecord, RestoreStore } from "./store.ts";
+import { restoreSubject } from "./system-subject.ts";
+
+export type InterruptedDeps = {
+  store: RestoreStore;
+  clock: Clock;
+  checks: RemovableStore;
+  jobs: RestoreJobs;
+  /** Identifies this process in its rows. */
+  runner: string;
+};
+
+const secrets = { token: undefined, tokenAfter: undefined, areLost: true };
+
+/**
+ * Runs once at start. A restore of a killed process only counts as failed if no byte was sent. Otherwise, the
+ * datacenter's data is compared, however long that takes.
+ * @returns how many ended immediately, and the correlation IDs of the running ones.
+ */
+export async function resumeInterrupted(
+  deps: InterruptedDeps,
+): Promise<{ settled: number; openActs: Set<string> }> {
+  const { store, checks, jobs } = deps;
+  for (const id of await checks.list()) await checks.remove(id);
+  await checks.removePartials();
+  const openActs = new Set<string>();
+  let settled = 0;
+  for (const row of await store.busy()) {
+    await store.endOpenSteps(row.id);
+    if (row.firstByteSentAt === null) {
+      await jobs.settle(unsentEnd(deps, { row, why: snapkeepStopped, subject: restartSubject(row) }));
+      settled += 1;
+      continue;
+    }
+    // If the restore had already ended, it was being compared again, which is a separate operation.
+    const isAgain = row.finishedAt !== null;
+    if (!isAgain) openActs.add(row.correlationId);
+    const at = new Date(deps.clock.nowMs());
+    await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
+    const left = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
+    jobs.begin("comparing", { row: left, secrets, subject: restartSubject(left, isAgain) });
+  }
+  for (const row of await store.watching())
+    jobs.begin("watching", { row, secrets, subject: restartSubject(row) });
+  return { settled, openActs };
+}
+
+function restartSubject(row: RestoreRecord, isCheck = false): AuditSubject {
+  return isCheck
+    ? restoreSubject(row, { action: "restore.check", by: "restart", correlationId: newCorrelationId() })
+    : restoreSubject(row, { action: "restore.run", by: "restart" });
+}

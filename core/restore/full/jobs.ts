@@ -1,0 +1,77 @@
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import { createJobs } from "#core/platform/jobs/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { RestoreProgress, Restoring, RunDeps, Secrets } from "./run/deps.ts";
+import { createRestoreRun } from "./run/run.ts";
+import { createSteps } from "./run/steps.ts";
+import type { RestoreRecord } from "./store.ts";
+
+export type RestoreJobs = ReturnType<typeof createRestoreJobs>;
+
+/** Where a run starts: at the beginning, at the comparison after the last byte, or at the monitoring. */
+type From = "checking" | "comparing" | "watching";
+type Begun = { row: RestoreRecord; secrets: Secrets; subject: AuditSubject };
+
+/** The running restores of this process, with their typed tokens. */
+export function createRestoreJobs(deps: RunDeps) {
+  const { store, clock, log } = deps;
+  const jobs = createJobs<RestoreProgress>({ ...deps, noun: "restore", mayFinish: isSending });
+  const restore = createRestoreRun(deps);
+  const typedSecrets = new Map<string, Secrets>();
+
+  /** Starts the work on a committed row. */
+  function begin(from: From, begun: Begun): void {
+    const { id } = begun.row;
+    const progress: RestoreProgress = {
+      phase: from,
+      bytesSent: 0,
+      firstByteSent: from !== "checking",
+      safetyId: null,
+      watching: new AbortController(),
+      isEnded: false,
+    };
+    const steps = createSteps({ store, clock, log, restoreId: id });
+    const work = { checking: restore.run, comparing: restore.conclude, watching: restore.watch }[from];
+    const toRestoring = (job: Restoring["job"]): Restoring => ({ ...begun, job, steps });
+    const { done } = jobs.start(id, {
+      progress,
+      run: (job) => work(toRestoring(job)),
+      resume: (job) => restore.resume(toRestoring(job)),
+    });
+    void done.then(async () => {
+      await steps.flush();
+      typedSecrets.delete(id);
+    });
+  }
+
+  /** A new restore ends the monitoring of earlier ones, because later changes aren't theirs. */
+  async function endWatchesBut(found: RestoreRecord): Promise<void> {
+    for (const other of await store.watchingIn(found.clusterId ?? "", found.datacenter))
+      if (other.id !== found.id) jobs.get(other.id)?.progress.watching.abort(overtaken(other));
+  }
+
+  return {
+    get: jobs.get,
+    begin,
+    settle: jobs.settle,
+    assertNotStopping: jobs.assertNotStopping,
+    typedSecrets,
+    /** Returns the function that starts a run after its row and first audit entry are committed. */
+    startOf(row: RestoreRecord, secrets: Secrets): (subject: AuditSubject) => void {
+      return (subject) => {
+        endWatchesBut(row).catch((error: unknown) =>
+          log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),
+        );
+        begin("checking", { row, secrets, subject });
+      };
+    },
+    /** Restores that have not sent anything end immediately. Others get some time to receive Consul's response. */
+    stop: jobs.stop,
+  };
+}
+
+const overtaken = ({ datacenter }: RestoreRecord) =>
+  new AppError({ code: "conflict", userMessage: `Another restore of ${datacenter} has started.` });
+
+const isSending = ({ phase, firstByteSent }: RestoreProgress): boolean =>
+  firstByteSent && (phase === "sending" || phase === "applying");

@@ -1,0 +1,130 @@
+import type { z } from "zod";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { StartedBy } from "#core/platform/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import { newRestoreId } from "#core/kernel/ids.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { PreflightName, startRestoreInput } from "./contract.ts";
+import type { Preflights } from "./preflights.ts";
+import type { Secrets } from "./run/deps.ts";
+import type { RestoreRecord, RestoreStore } from "./store.ts";
+import { assertMayGoWithout } from "./without-safety.ts";
+
+export type NewRowDeps = {
+  store: RestoreStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  preflights: Preflights;
+  clock: Clock;
+  /** Identifies this process in its rows. */
+  runner: string;
+  /** The number of partial restores that are currently writing to a datacenter. */
+  partialRestoresIn: (clusterId: string, datacenter: string) => Promise<number>;
+};
+
+export type NewRow = {
+  snapshotId: string;
+  clusterId: string;
+  datacenter: string;
+  reason: string;
+  withoutSafetyReason?: string | undefined;
+  preflightId: string | null;
+  accepted: readonly string[];
+  liveIndex: bigint | null;
+  returnOf: string | null;
+  /** Set if the restore waits for approval. */
+  approvalExpiresAt: Date | null;
+  hasTypedToken: boolean;
+};
+
+/** Checks the conditions for a new restore and writes its row. */
+export function createNewRows(deps: NewRowDeps) {
+  const { store, snapshots, clusters, preflights, clock } = deps;
+
+  /**
+   * Verifies that the preflight belongs to this restore. @returns the target's raft index at that time, and the
+   * accepted warnings.
+   */
+  async function bound(
+    input: z.output<typeof startRestoreInput>,
+  ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[] }> {
+    const { sha256 } = await snapshots.openArchive(input.snapshotId);
+    const found = await preflights.accept(input, sha256);
+    assertMayGoWithout(input.withoutSafetyReason, found.withoutSafety);
+    return found;
+  }
+
+  return {
+    bound,
+
+    /** @throws AppError `conflict` while something else writes there. */
+    async assertAlone(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
+      if ((await store.busyIn(clusterId, datacenter, tx)) > 0)
+        throw conflict(`Another restore of ${datacenter} is running. Wait until it finishes.`);
+      if ((await deps.partialRestoresIn(clusterId, datacenter)) > 0)
+        throw conflict(`A partial restore of ${datacenter} is running. Wait until it finishes.`);
+    },
+
+    /**
+     * Reads the snapshot's tokens. This can take long, so call it before a transaction. @throws AppError
+     * `invalid_input`.
+     */
+    async assertTokenAfter(input: z.output<typeof startRestoreInput>): Promise<void> {
+      const { preflightId, tokenAfter } = input;
+      if (tokenAfter === undefined || tokenAfter === "") return;
+      // Otherwise, a user with access to one snapshot could use another's preflight to find out which tokens that one
+      // contains.
+      await bound(input);
+      const check = await preflights.checkToken(preflightId, tokenAfter);
+      if (!check.inSnapshot)
+        throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });
+    },
+
+    async create(wanted: NewRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {
+      const cluster = await clusters.get(wanted.clusterId);
+      const archive = await snapshots.openIntact(wanted.snapshotId, "restored");
+      const now = new Date(clock.nowMs());
+      const isWaiting = wanted.approvalExpiresAt !== null;
+      const { snapshotId, datacenter, reason, preflightId, liveIndex, returnOf, approvalExpiresAt } = wanted;
+      return store.create(
+        {
+          id: newRestoreId(),
+          state: isWaiting ? "waiting" : "running",
+          phase: isWaiting ? "waiting" : "checking",
+          snapshotId,
+          snapshotTakenAt: archive.takenAt,
+          snapshotDatacenter: archive.datacenter,
+          archiveSha256: archive.sha256,
+          clusterId: cluster.id,
+          clusterName: cluster.name,
+          addressesJson: JSON.stringify(cluster.addresses),
+          datacenter,
+          reason,
+          byUserId: by.userId,
+          byName: by.name,
+          preflightId,
+          acceptedJson: JSON.stringify(wanted.accepted),
+          withoutSafetyReason: wanted.withoutSafetyReason ?? null,
+          liveIndex,
+          returnOf,
+          approvalExpiresAt,
+          startedAt: now,
+          heartbeatAt: now,
+          bytesTotal: BigInt(archive.bytes),
+          correlationId: by.correlationId,
+          // For a waiting request: the process that has the typed token in memory.
+          runner: isWaiting && !wanted.hasTypedToken ? null : deps.runner,
+        },
+        tx,
+      );
+    },
+  };
+}
+
+type Tokens = { token?: string | undefined; tokenAfter?: string | undefined };
+export const secretsFrom = ({ token, tokenAfter }: Tokens): Secrets => ({
+  token: token === "" ? undefined : token,
+  tokenAfter: tokenAfter === "" ? undefined : tokenAfter,
+});

@@ -1,0 +1,27 @@
+import { toNextSteps } from "#core/restore/verdict/index.ts";
+import type { PreflightName, RestoreDetail } from "./contract.ts";
+import type { CheckResult } from "./preflight/line.ts";
+import { otherTrustDomain } from "./preflight/target-lines.ts";
+
+/**
+ * The next steps after data was or may have been replaced. Empty if nothing was sent.
+ * @param lines the checks of its preflight, also those whose warnings the caller didn't have to accept.
+ */
+export function nextStepsOf(
+  { state, openRepairs }: Pick<RestoreDetail, "state" | "openRepairs">,
+  lines: readonly CheckResult[],
+): RestoreDetail["nextSteps"] {
+  if (state !== "succeeded" && state !== "unknown") return [];
+  const warnings = lines.filter(({ result }) => result === "warning");
+  const has = (...names: PreflightName[]): boolean => warnings.some(({ name }) => names.includes(name));
+  const isTokenGone = state === "succeeded" ? openRepairs?.isTokenRejected === true : has("token");
+  return toNextSteps({
+    leader: has("primary"),
+    snapkeepToken: isTokenGone && !has("primary"),
+    replicatedToken: has("token") && has("primary"),
+    agentTokens: has("token", "administrators", "same_cluster"),
+    vault: has("vault"),
+    mesh: warnings.some(({ reason }) => reason === otherTrustDomain),
+    sessions: has("sessions"),
+  });
+}

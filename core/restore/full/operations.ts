@@ -1,0 +1,262 @@
+import type { z } from "zod";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import {
+  checkAgainInput,
+  checkTokenInput,
+  declineInput,
+  preflight,
+  restoreDetail,
+  restoreListInput,
+  restorePage,
+  restoreRef,
+  returnInput,
+  startPreflightInput,
+  startRestoreInput,
+  tokenCheck,
+  writeAuthMethodsInput,
+  writtenAuthMethods,
+} from "./contract.ts";
+import type { Preflights } from "./preflights.ts";
+import { createRepairOperations } from "./repairs/operations.ts";
+import type { RestoreService } from "./service.ts";
+
+const all = { kind: "restore", id: null, label: "restores" };
+const labelOf = (aim: { snapshotId: string; datacenter: string; clusterName: string }): string =>
+  `${aim.datacenter} in ${aim.clusterName} from ${aim.snapshotId}`;
+
+export function createRestoreOperations(deps: {
+  restores: RestoreService;
+  preflights: Preflights;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+  audit: AuditService;
+}) {
+  const { restores, preflights, clusters, snapshots, audit } = deps;
+  const targetOf = async (id: string) => {
+    const row = await restores.row(id);
+    const { snapshotId, clusterId, datacenter } = row;
+    return { kind: "restore", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
+  };
+  /** A rollback restores the safety snapshot, not the snapshot of the original restore. */
+  const returnTarget = async (id: string) => {
+    const { safetySnapshotId, ...row } = await restores.row(id);
+    const snapshotId = safetySnapshotId ?? row.snapshotId;
+    return {
+      ...(await targetOf(id)),
+      label: `${labelOf({ ...row, snapshotId })} (rollback of ${id})`,
+      snapshotId,
+    };
+  };
+  const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
+  const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
+    const row = await preflights.row(id);
+    const { snapshotId, clusterId, datacenter } = row;
+    const from = await snapshots.scopeOf(snapshotId);
+    const scopes = [{ clusterId, datacenter }, from];
+    return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
+  };
+  const before = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
+    await snapshots.checkArchive(input.snapshotId);
+    await restores.assertTokenAfter(input);
+  };
+  const running = {
+    output: restoreRef,
+    permission: "restore.run" as const,
+    seenWith: "restore.read" as const,
+  };
+
+  return {
+    "restores.list": operation({
+      api: ["GET /restores", "List restores, newest first"],
+      input: restoreListInput,
+      output: restorePage,
+      permission: "restore.read",
+      audit: "none",
+      auditAction: "restore.list",
+      target: () => all,
+      run: (context, input) => restores.page(input, context.reach),
+    }),
+    "restores.get": operation({
+      api: ["GET /restores/{id}", "Get a restore"],
+      input: restoreRef,
+      output: restoreDetail,
+      permission: "restore.read",
+      audit: "none",
+      auditAction: "restore.get",
+      seenWith: "restore.read",
+      target: (_, input) => targetOf(input.id),
+      run: (context, input) => restores.get(input.id, context.caller),
+    }),
+    "restores.startPreflight": operation({
+      api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
+      uses: "restore",
+      input: startPreflightInput,
+      output: restoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "restore.preflight",
+      seenWith: "cluster.read",
+      target: newTarget,
+      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
+      run: async (context, input) =>
+        beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
+    }),
+    "restores.preflight": operation({
+      api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],
+      input: restoreRef,
+      output: preflight,
+      permission: "restore.read",
+      audit: "none",
+      auditAction: "restore.preflight",
+      seenWith: "restore.read",
+      target: preflightTarget,
+      run: (_, input) => preflights.get(input.id),
+    }),
+    "restores.checkToken": operation({
+      api: [
+        "POST /restores/preflights/{id}/check-token",
+        "Check whether the snapshot contains a token and whether it is a management token",
+      ],
+      uses: "answer",
+      input: checkTokenInput,
+      output: tokenCheck,
+      permission: "restore.run",
+      // Checking whether a snapshot contains a secret is worth logging.
+      audit: "read",
+      auditAction: "restore.check_token",
+      seenWith: "restore.read",
+      target: preflightTarget,
+      run: (_, input) => preflights.checkToken(input.id, input.token),
+    }),
+    "restores.start": operation({
+      api: ["POST /restores", "Restore a snapshot into a datacenter", { status: 202 }],
+      uses: "restore",
+      input: startRestoreInput,
+      ...running,
+      audit: "long-act",
+      signIn: "recent",
+      auditAction: "restore.run",
+      seenWith: "cluster.read",
+      target: newTarget,
+      reason: (input) => input.reason,
+      before,
+      run: async (context, input) =>
+        beginAfterCommit(context, await restores.prepare(input, startedBy(context), context.tx)),
+    }),
+    "restores.request": operation({
+      api: ["POST /restores/requests", "Request a restore that requires approval"],
+      input: startRestoreInput,
+      ...running,
+      audit: "change",
+      signIn: "recent",
+      auditAction: "restore.request",
+      seenWith: "cluster.read",
+      target: newTarget,
+      reason: (input) => input.reason,
+      before,
+      run: async (context, input) => {
+        const { id } = await restores.request(input, startedBy(context), context.tx);
+        context.subject.target = { ...context.subject.target, id };
+        return { id };
+      },
+    }),
+    "restores.approve": operation({
+      api: ["POST /restores/{id}/approve", "Approve a restore", { status: 202 }],
+      uses: "restore",
+      input: restoreRef,
+      ...running,
+      permission: "restore.approve",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "restore.approve",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        const { correlationId, reason } = await restores.row(input.id);
+        const { start } = await restores.approve(input.id, context.caller, context.tx);
+        // The run belongs to the request, and the approval starts it.
+        const subject: AuditSubject = { ...context.subject, action: "restore.run", reason, correlationId };
+        await audit.write(subject, "intent", null, context.tx);
+        context.afterCommit(() => start(subject));
+        return { id: input.id };
+      },
+    }),
+    "restores.decline": operation({
+      api: ["POST /restores/{id}/decline", "Decline a restore"],
+      input: declineInput,
+      ...running,
+      permission: "restore.approve",
+      audit: "change",
+      auditAction: "restore.decline",
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      run: async (context, input) => {
+        await restores.decline(input.id, context.caller, input.reason, context.tx);
+        return { id: input.id };
+      },
+    }),
+    "restores.returnToSafety": operation({
+      api: ["POST /restores/{id}/return", "Roll back to the safety snapshot", { status: 202 }],
+      uses: "restore",
+      input: returnInput,
+      ...running,
+      audit: "long-act",
+      auditAction: "restore.run",
+      target: (_, input) => returnTarget(input.id),
+      reason: (input) => input.reason,
+      run: async (context, input) =>
+        beginAfterCommit(context, await restores.prepareReturn(input, startedBy(context), context.tx)),
+    }),
+    "restores.checkAgain": operation({
+      api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],
+      uses: "restore",
+      input: checkAgainInput,
+      ...running,
+      audit: "long-act",
+      auditAction: "restore.check",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) =>
+        beginAfterCommit(context, await restores.prepareCheck(input.id, input.token, context.tx)),
+    }),
+    "restores.writeAuthMethods": operation({
+      api: ["POST /restores/{id}/auth-methods", "Recreate the auth methods saved with the safety snapshot"],
+      uses: "answer",
+      input: writeAuthMethodsInput,
+      output: writtenAuthMethods,
+      permission: "restore.run",
+      audit: "act",
+      auditAction: "restore.auth_methods",
+      seenWith: "restore.read",
+      target: (_, input) => targetOf(input.id),
+      run: (_, input) => restores.writeAuthMethods(input.id, input.token),
+    }),
+    ...createRepairOperations(restores, targetOf),
+    "restores.finishWatch": operation({
+      api: ["POST /restores/{id}/finish", "End monitoring after a restore"],
+      input: restoreRef,
+      ...running,
+      audit: "act",
+      auditAction: "restore.finish_watch",
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => {
+        await restores.finishWatch(input.id);
+        return { id: input.id };
+      },
+    }),
+    "restores.cancel": operation({
+      api: ["POST /restores/{id}/cancel", "Cancel a restore before the first byte is sent to Consul"],
+      input: restoreRef,
+      ...running,
+      audit: "act",
+      auditAction: "restore.cancel",
+      target: (_, input) => targetOf(input.id),
+      run: async (context, input) => {
+        await restores.cancel(input.id, context.caller.name);
+        return { id: input.id };
+      },
+    }),
+  };
+}

@@ -1,0 +1,110 @@
+import { countOf, formatCount } from "#core/kernel/words.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Impact } from "../contract.ts";
+import { block, duration, type CheckResult, moment, pass, warning } from "./line.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
+
+/** Sessions are restored with their full TTL. */
+export function sessionsLine({ sessions, lockedKeys }: SnapshotFacts): CheckResult {
+  if (sessions === 0) return pass("sessions", "The snapshot has no sessions");
+  return warning(
+    "sessions",
+    `${countOf(sessions, "session is", "sessions are")} restored with the full TTL`,
+    {
+      reason: "sessions",
+      detail:
+        lockedKeys === 0
+          ? "They don't lock any keys."
+          : `${countOf(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
+      todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
+      accept: "Old sessions and locks may be restored",
+    },
+  );
+}
+
+type Since = {
+  snapshotIndex: number | null;
+  liveIndex: number | null;
+  /** How many records a restore would change. null: the live data could not be read. */
+  changes: Impact["total"] | null;
+  /** The raft indexes of two clusters can't be compared. */
+  isSameHistory: boolean;
+};
+
+/** Compares the snapshot's age with the changes since. A null index is unknown. */
+export function ageLine({ ageMs, ...since }: Since & { ageMs: number }): CheckResult {
+  const { changes } = since;
+  if (changes !== null && changes.reverts + changes.disappears === 0)
+    return changes.comesBack === 0
+      ? pass("age", "The live data matches the snapshot", "nothing would change")
+      : pass(
+          "age",
+          "Nothing is reverted or removed",
+          `${countOf(changes.comesBack, "deleted record comes", "deleted records come")} back`,
+        );
+  return warning("age", `The snapshot is ${duration(ageMs)} older than the live data`, {
+    reason: "older",
+    detail: writesSince(since),
+    todo: "Review the impact below.",
+    accept: `I accept losing the last ${duration(ageMs)} of writes`,
+  });
+}
+
+function writesSince({ snapshotIndex, liveIndex, changes, isSameHistory }: Since): string {
+  const entries = snapshotIndex === null || liveIndex === null ? null : liveIndex - snapshotIndex;
+  // The index of live data that can't be read is that of the last health check, which can be behind.
+  const isOld = changes === null;
+  if (entries === null || (isOld && entries <= 0))
+    return "The number of raft entries committed since then is unknown.";
+  if (entries < 0)
+    return `The snapshot is at raft index ${formatCount(snapshotIndex ?? 0)}, the target at ${formatCount(liveIndex ?? 0)}. The target is a different or newly created cluster.`;
+  if (!isSameHistory) return "After the restore, the target's own data exists only in the safety snapshot.";
+  const count = countOf(entries, "raft entry has", "raft entries have");
+  return `${isOld ? `At least ${count}` : count} been committed since. After the restore, they exist only in the safety snapshot.`;
+}
+
+/** @param detail the damage. */
+export function damagedLine(detail: string): CheckResult {
+  return block("archive", "The archive does not verify", {
+    detail,
+    todo: "Choose another snapshot. This one can't be restored.",
+  });
+}
+
+export function unreadableLine(problem: string): CheckResult {
+  return warning("impact", "Impact unknown", {
+    reason: "unread",
+    detail: `Could not read the live data: ${problem}`,
+    todo: "The safety snapshot will fail for the same reason. Fix it first.",
+    accept: "I accept restoring without knowing what will be lost",
+  });
+}
+
+/** The result of the latest drill or restore of the snapshot. Without any, there is no check. */
+export function drillLines({ drill, restored, consulVersion }: SnapshotDetail): CheckResult[] {
+  if (restored !== null && restored.at > (drill?.at ?? ""))
+    return [pass("drill", "Restore proven", `Restored successfully ${moment(restored.at)}`)];
+  if (drill === null) return [];
+  const on = drill.consulVersion === null ? "" : ` on Consul ${drill.consulVersion}`;
+  const at = moment(drill.at);
+  if (drill.state === "passed") {
+    const other =
+      consulVersion !== null && drill.consulVersion !== null && consulVersion !== drill.consulVersion;
+    return [
+      pass(
+        "drill",
+        "Restore proven",
+        `Drill passed ${at}${on}, ${duration(drill.ms)}${other ? `; the snapshot is from Consul ${consulVersion}` : ""}`,
+      ),
+    ];
+  }
+  const words = drill.state === "differs" ? "found differences" : "failed";
+  return [
+    warning("drill", `The restore drill of this snapshot ${words}`, {
+      reason: drill.state,
+      detail: `${at}${on}.`,
+      todo: "Review the drill before you continue.",
+      accept: "I have reviewed the drill result",
+    }),
+  ];
+}

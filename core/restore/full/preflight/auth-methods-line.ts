@@ -1,0 +1,58 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
+import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { type CheckResult, pass, warning } from "./line.ts";
+import { records, text } from "./snapshot-facts.ts";
+
+/**
+ * Finds auth methods of the target that the snapshot lacks, if a bug in Consul may be the reason, which no comparison
+ * would show. Otherwise, the safety snapshot has them, and the impact lists them.
+ */
+export async function authMethodLines(question: {
+  client: ConsulClient;
+  datacenter: string;
+  token: string | undefined;
+  index: ContentsIndex;
+  snapshotVersion: string | null;
+  targetVersion: string | null;
+}): Promise<CheckResult[]> {
+  const { client, index, snapshotVersion, targetVersion } = question;
+  const isCut = [snapshotVersion, targetVersion].some((version) =>
+    keepsOneAuthMethod(parseConsulVersion(version)),
+  );
+  if (!isCut) return [];
+  const live = await listAuthMethods(client, question).catch(
+    (error: unknown) => toAppError(error).userMessage,
+  );
+  if (typeof live === "string")
+    return [
+      warning("auth_methods", "Auth methods may be lost", {
+        reason: "unknown",
+        detail: `${live} ${fault}.`,
+        todo: "Fix this first. The restore doesn't start if the auth methods can't be read.",
+        accept: "Auth methods may be lost",
+      }),
+    ];
+  if (live.length === 0) return [];
+  const kept = new Set<string>();
+  for await (const { fields } of records(index, "acl-auth-method")) kept.add(text(fields.Name));
+  const lost = live.map(({ name }) => name).filter((name) => !kept.has(name));
+  if (lost.length === 0)
+    return [pass("auth_methods", "The snapshot contains all auth methods of the target", someOf([...kept]))];
+  return [
+    warning(
+      "auth_methods",
+      `${countOf(lost.length, "auth method is", "auth methods are")} lost in the restore`,
+      {
+        reason: "lost",
+        extent: lost.length,
+        detail: `${someOf(lost, 10)}. ${fault}, including the safety snapshot. Snapkeep saves all of them separately.`,
+        todo: "Recreate them from the restore page after the restore.",
+        accept: `Logins with ${lost.length === 1 ? "this auth method fail until it is" : "these auth methods fail until they are"} recreated`,
+      },
+    ),
+  ];
+}

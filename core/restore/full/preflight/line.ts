@@ -1,0 +1,91 @@
+import { z } from "zod";
+import { replacedNode } from "#core/restore/new-servers/index.ts";
+import { type PreflightLine, type PreflightName, preflightLine } from "../contract.ts";
+
+/** A check with stored data that is never shown. */
+export const checkResult = preflightLine.extend({
+  /**
+   * A constant name for the reason of a warning, because the numbers and names in its title can change. null: from a
+   * version without reasons.
+   */
+  reason: z.string().nullable().default(null),
+  /** The severity of the warning as a number. Only compare it for the same name and reason. */
+  extent: z.number().default(0),
+  /** For `node_ids`: the nodes with a new ID, which the catalog no longer has after the restore. */
+  replaced: replacedNode.array().optional(),
+});
+export type CheckResult = z.output<typeof checkResult>;
+
+export const storedLines = (preflight: { linesJson: string } | null): CheckResult[] =>
+  checkResult.array().parse(JSON.parse(preflight?.linesJson ?? "[]"));
+
+const unasked = { todo: "", accept: "", reason: null, extent: 0 };
+
+export const pass = (name: PreflightName, title: string, detail = ""): CheckResult => ({
+  ...unasked,
+  name,
+  result: "pass",
+  title,
+  detail,
+});
+
+/** @param words `accept` is the text of the checkbox, in the first person. */
+export const warning = (
+  name: PreflightName,
+  title: string,
+  words: { reason: string; extent?: number; detail: string; todo: string; accept: string },
+): CheckResult => ({ extent: 0, name, result: "warning", title, ...words });
+
+export const block = (
+  name: PreflightName,
+  title: string,
+  words: { detail: string; todo: string },
+): CheckResult => ({ ...unasked, name, result: "block", title, ...words });
+
+/**
+ * Whether a current warning was already accepted: with the same name and reason, and at least the same extent. Titles
+ * aren't compared, because their numbers can change without a new risk.
+ */
+export function wasAccepted(now: CheckResult, before: readonly CheckResult[]): boolean {
+  return before.some(
+    ({ name, result, title, reason, extent }) =>
+      result === "warning" &&
+      name === now.name &&
+      (reason === null ? title === now.title : reason === now.reason && extent >= now.extent),
+  );
+}
+
+/** A warning with the name under which it is accepted. */
+export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title">): string =>
+  `"${name}" (${title})`;
+
+/** The warnings of a preflight that aren't among these names. */
+export const warningsBut = (lines: readonly CheckResult[], accepted: readonly PreflightName[]): CheckResult[] =>
+  lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
+
+const weight = { block: 0, warning: 1, pass: 2 } as const;
+
+/** Sorts blockers first, then warnings, then passed checks, each in its original order. */
+export function inOrder<Line extends PreflightLine>(lines: readonly Line[]): Line[] {
+  return lines
+    .map((line, at) => ({ line, at }))
+    .sort((a, b) => weight[a.line.result] - weight[b.line.result] || a.at - b.at)
+    .map(({ line }) => line);
+}
+
+/** Two units at most: "3 h 12 min". */
+export function duration(ms: number): string {
+  const seconds = Math.floor(ms / 1_000);
+  if (seconds < 60) return `${seconds} s`;
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 60) return `${minutes} min`;
+  const hours = Math.floor(minutes / 60);
+  if (hours < 48) return minutes % 60 === 0 ? `${hours} h` : `${hours} h ${minutes % 60} min`;
+  return `${Math.floor(hours / 24)} d`;
+}
+
+/** `Thu 23 Jul 02:32 UTC`. */
+export function moment(iso: string): string {
+  const [, day = "", date = "", month = ""] = /^(\w+), 0?(\d+) (\w+)/.exec(new Date(iso).toUTCString()) ?? [];
+  return `${day} ${date} ${month} ${iso.slice(11, 16)} UTC`;
+}

@@ -1,0 +1,67 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
+import { describeLoadFaults, judgeLoad } from "#core/engine/archive/loadable/index.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
+
+/** The problems that were found when the archive's index was created. */
+export function loadFaultsIn(index: ContentsIndex): readonly LoadFault[] {
+  return (index.facts.inspection as unknown as Inspection).loadFaults;
+}
+
+const again =
+  "The leader crashes when it reads them, and every server crashes again each time it starts with this data.";
+
+/** Whether the target can load each record of the archive. Unknown types and kinds have their own check. */
+export function loadLine(faults: readonly LoadFault[], targetVersion: string | null): CheckResult {
+  const { stops, mayStop } = judgeLoad(faults, targetVersion);
+  if (stops.length > 0) {
+    const { detail, mend } = describeLoadFaults(stops);
+    const consul = targetVersion === null ? "Consul" : `Consul ${targetVersion}`;
+    return block("records", `${consul} can't load some records in this snapshot`, {
+      detail: `${detail} ${again}`,
+      todo: mendedFirst(mend),
+    });
+  }
+  if (mayStop.length > 0) {
+    const { detail, mend } = describeLoadFaults(mayStop);
+    return warning("records", "The target may not be able to load some records in this snapshot", {
+      reason: reasonOf(mayStop),
+      detail: `${detail} A Consul server that can't load them crashes.`,
+      todo: `Run a drill with the target's Consul version first. ${mendedFirst(mend)}`,
+      accept: "The target's Consul can load these records",
+    });
+  }
+  return pass("records", "No known problem with loading the records");
+}
+
+/**
+ * Whether the target could load its own state again, which the safety snapshot will contain. Never blocks, because the
+ * restore may be the way to fix the target.
+ */
+export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: string | null): CheckResult {
+  const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
+  const found = [...stops, ...mayStop];
+  if (found.length === 0) return pass("way_back", "The target can load its own data again");
+  const { detail, mend } = describeLoadFaults(found);
+  const can = stops.length > 0 ? "can't" : "may not be able to";
+  return warning("way_back", `The target ${can} load its own data again`, {
+    reason: reasonOf(found),
+    detail: `${detail} The safety snapshot will contain these records, so a rollback ${stops.length > 0 ? "isn't" : "may not be"} possible.`,
+    todo:
+      mend === null
+        ? "Use a partial restore instead. It leaves all other data unchanged."
+        : `In the target, before the restore: ${mend}`,
+    accept: "I accept that I can't roll back",
+  });
+}
+
+const mendedFirst = (mend: string | null): string =>
+  mend === null
+    ? "Consul never writes such records. Choose another snapshot, or use a partial restore."
+    : `In the source cluster: ${mend} Then take a new snapshot.`;
+
+const reasonOf = (faults: readonly LoadFault[]): string =>
+  faults
+    .map(({ rule }) => rule)
+    .sort()
+    .join(" ");

@@ -1,0 +1,69 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  type Archived,
+  archivedKinds,
+  createArchived,
+  findReplaced,
+  otherNameWarning,
+  replacedWarning,
+  type Where,
+} from "#core/restore/new-servers/index.ts";
+import type { NodeRepairPlan } from "../contract.ts";
+import { type CheckResult, warning } from "./line.ts";
+import { records } from "./snapshot-facts.ts";
+
+/** The reason of `node_ids` if no address of the cluster belongs to an agent of the datacenter. */
+const withoutMembers = "replaced in the catalog";
+
+/** How the nodes with new IDs were found. null if there are none. */
+export function nodeSourceOf(lines: readonly CheckResult[]): NodeRepairPlan["source"] | null {
+  const line = lines.find(({ name }) => name === "node_ids");
+  if (line === undefined) return null;
+  return line.reason === withoutMembers ? "preflight" : "members";
+}
+
+/** @param withLocks also finds the keys that sessions hold, for which it reads every key. */
+export async function readArchived(index: ContentsIndex, { withLocks = false } = {}): Promise<Archived> {
+  const archived = createArchived();
+  for (const kind of archivedKinds)
+    for await (const record of records(index, kind)) archived.take(kind, record);
+  if (withLocks && archived.result().sessions.size > 0)
+    for await (const entries of index.kv.scan()) for (const entry of entries) archived.lock(entry);
+  return archived.result();
+}
+
+/** What is different about a rebuilt or renamed datacenter. For the same running one, there are no such checks. */
+export async function newServersLines(
+  where: Where,
+  index: ContentsIndex,
+  from: string | null,
+): Promise<CheckResult[]> {
+  const archived = await readArchived(index);
+  // If the nodes can't be read, the check `nodes` says so.
+  const found = await findReplaced(where, archived).catch(() => null);
+  const replaced = found?.replaced ?? [];
+  const ids = replacedWarning(replaced);
+  const name = otherNameWarning(archived.bound, { from, to: where.datacenter });
+  const lines: CheckResult[] = [];
+  if (ids !== null) {
+    const line = warning("node_ids", ids.title, {
+      reason: found?.knowsMembers ? "replaced" : withoutMembers,
+      detail: found?.knowsMembers
+        ? ids.detail
+        : `${ids.detail} Snapkeep can't ask for the members of ${where.datacenter}, so it won't notice nodes that join after this check.`,
+      todo: "This is expected after rebuilding a cluster. After the restore, select Repair nodes on its page. That needs a token from the snapshot with node:write.",
+      accept: "I will repair the nodes after the restore",
+    });
+    lines.push({ ...line, replaced });
+  }
+  if (name !== null) {
+    const line = warning("datacenter_name", name.title, {
+      reason: "bound",
+      detail: name.detail,
+      todo: `Restore into a datacenter named ${from}, or add ${where.datacenter} to these records afterwards.`,
+      accept: `These permissions may be denied in ${where.datacenter}`,
+    });
+    lines.push(line);
+  }
+  return lines;
+}

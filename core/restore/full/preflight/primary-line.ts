@@ -1,0 +1,32 @@
+import type { Primary } from "#core/engine/consul/index.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { type CheckResult, pass, warning } from "./line.ts";
+
+/**
+ * Warns about records that belong to another datacenter. A restore replaces them by the snapshot's version, until
+ * Consul's replication notices: its query to the primary waits up to 5 minutes for a change there, and it only sends
+ * newer records. A different record that isn't written again therefore stays until another process leads.
+ * @param differing how many of these records differ between the live state and the snapshot; null: unknown.
+ */
+export function primaryLine(target: string, primary: Primary, differing: number | null): CheckResult {
+  const { datacenter, acls, isReplicating } = primary;
+  const what = acls === "none" ? "Config entries" : "ACLs and config entries";
+  if (differing === 0)
+    return pass("primary", `${what} belong to ${datacenter}`, "The snapshot has the current ones");
+  if (!isReplicating)
+    return warning("primary", `Replication from ${datacenter} is failing`, {
+      reason: "failing",
+      detail: `${what} of ${target} belong to ${datacenter}. After the restore, they stay as they are in the snapshot until replication works again: deleted tokens are valid, new ones aren't.`,
+      todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
+      accept: `${target} may use outdated ACLs until replication works`,
+    });
+  const count = differing === null ? "Those that changed" : countOf(differing, "record");
+  const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
+  return warning("primary", `${what} belong to ${datacenter}`, {
+    reason: "differs",
+    extent: differing ?? 0,
+    detail: `${count} will be outdated after the restore, until ${datacenter} replicates them again. That can take 5 minutes, and for changed records until the leader restarts.${tokens}`,
+    todo: `Restart the leader of ${target} after the restore.`,
+    accept: `${target} may use outdated ${acls === "none" ? "config entries" : "ACLs"} for a while`,
+  });
+}

@@ -1,0 +1,167 @@
+import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
+import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/engine/consul/index.ts";
+import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
+
+/** Reached, led, healthy. */
+export function healthLines(now: DatacenterHealth): CheckResult[] {
+  const { datacenter, state, leader, problem, serversHealthy, serversTotal } = now;
+  const found = troubleOf(now) ?? state;
+  switch (found) {
+    case "no_leader":
+      return [
+        block("target", "The target has no leader", {
+          detail: `${problem ?? "No cluster leader"}. Consul can't restore without a leader.`,
+          todo: "Start the servers that are down, or follow the steps on the datacenter's page. Then run the checks again.",
+        }),
+      ];
+    case "unreachable":
+    case "unknown":
+      return [
+        block("target", `${datacenter} is unreachable`, {
+          detail: problem ?? "No response.",
+          todo: /no path to datacenter/i.test(problem ?? "")
+            ? "If the datacenter was renamed, choose its new name as the target."
+            : "Check the cluster's addresses, then run the checks again.",
+        }),
+      ];
+    case "ok":
+      return [
+        pass("target", "The target is reachable and has a leader", `Leader: ${leader}`),
+        serversLine(serversHealthy, serversTotal),
+      ];
+    default:
+      return found satisfies never;
+  }
+}
+
+function serversLine(healthy: number | null, total: number | null): CheckResult {
+  if (healthy === null || total === null)
+    return warning("servers", "Server health unknown", {
+      reason: "unknown",
+      detail: "Autopilot requires operator:read and isn't available right after an election.",
+      todo: "Check the servers manually, or use a token with operator:read.",
+      accept: "I have checked that the servers are healthy",
+    });
+  if (healthy === total)
+    return pass("servers", `All servers are healthy`, `${healthy} of ${total} according to autopilot`);
+  return warning("servers", `${formatCount(total - healthy)} of ${countOf(total, "server")} unhealthy`, {
+    reason: "unhealthy",
+    // How many more servers can fail according to autopilot if every server votes.
+    extent: Math.floor(total / 2) + 1 - healthy,
+    detail:
+      "During a restore, the leader is ahead of its followers. With fewer healthy servers, there is less redundancy if it fails.",
+    todo: "Fix the unhealthy servers first if you can.",
+    accept: "I accept restoring with unhealthy servers",
+  });
+}
+
+/** The reason of `same_cluster` if the restore replaces the CA of the service mesh by that of another cluster. */
+export const otherTrustDomain = "other trust domain";
+
+/** Whether the snapshot is from another datacenter or cluster, intentionally or not. */
+export async function sameClusterLine(about: {
+  client: ConsulClient;
+  datacenter: string;
+  clusterName: string;
+  isSameCluster: boolean;
+  facts: SnapshotFacts;
+  snapshot: { clusterName: string };
+  /** The datacenter of the snapshot. */
+  from: string | null;
+}): Promise<CheckResult> {
+  const { client, datacenter, facts, snapshot, from, isSameCluster } = about;
+  const liveId = await readClusterId(client, datacenter).catch(() => null);
+  const { clusterId } = facts.inspection;
+  const otherId = liveId !== null && clusterId !== null && liveId !== clusterId;
+  if (from === datacenter && isSameCluster && !otherId)
+    return pass(
+      "same_cluster",
+      "The snapshot is from this datacenter",
+      liveId === null ? "" : `cluster id ${liveId}`,
+    );
+  const what =
+    from !== datacenter
+      ? `The snapshot is from ${from ?? "an unknown datacenter"}, the target is ${datacenter}`
+      : otherId
+        ? "The snapshot is from a cluster with a different ID"
+        : `The snapshot is from ${snapshot.clusterName}, the target is ${about.clusterName}`;
+  return warning("same_cluster", "The snapshot is from another datacenter or cluster", {
+    reason: otherId ? otherTrustDomain : "other",
+    detail: `${what}. Its nodes, services, ACLs and certificates replace those of the target.`,
+    todo: "Continue only if you want to move the data to this datacenter.",
+    accept: `I want to replace ${datacenter} in ${about.clusterName} with ${from ?? "data"} from ${snapshot.clusterName}`,
+  });
+}
+
+/** Nodes of the snapshot whose agents are not members now. */
+export async function nodesLine(
+  client: ConsulClient,
+  datacenter: string,
+  facts: Pick<SnapshotFacts, "agentNodes">,
+  token: string | undefined,
+): Promise<CheckResult> {
+  const checks = await readChecks(client, datacenter, token).catch(() => null);
+  if (checks === null) return unseenLine("Could not read the catalog.");
+  const agents = checks.filter(({ checkId }) => checkId === "serfHealth");
+  // Consul ignores the case of node names.
+  const members = new Set(agents.map(({ node }) => node.toLowerCase()));
+  const missing = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
+  if (missing.length === 0)
+    return pass(
+      "nodes",
+      "All nodes in the snapshot are current members",
+      `${formatCount(facts.agentNodes.length)} of ${formatCount(facts.agentNodes.length)}`,
+    );
+  // Consul silently leaves out nodes that the token can't read.
+  const rights = await readRights(
+    client,
+    { datacenter, token },
+    missing.map((node) => ({ Resource: "node", Access: "read", Segment: node })),
+  ).catch(() => null);
+  const hidden = missing.filter((_, at) => rights?.[at] === false);
+  const gone = missing.filter((_, at) => rights?.[at] !== false);
+  const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;
+  if (gone.length === 0) return unseenLine(unseen);
+  return warning(
+    "nodes",
+    `${countOf(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
+    {
+      reason: "gone",
+      detail: `${someOf(gone)}. Consul reaps ${gone.length === 1 ? "it" : "them"} with all services after the restore.${hidden.length === 0 ? "" : ` ${unseen}`}`,
+      todo: "This is expected after replacing nodes. Agents register their services again.",
+      accept: `${gone.length === 1 ? "That node" : "Those nodes"} may be reaped`,
+    },
+  );
+}
+
+const unseenLine = (detail: string) =>
+  warning("nodes", "Current members unknown", {
+    reason: "unknown",
+    detail,
+    todo: "Compare the members with the snapshot manually, or use a token that can read all nodes.",
+    accept: "Nodes that no longer exist may be reaped",
+  });
+
+/** Other operations in the same datacenter. */
+export function othersLine(running: { restores: number; takes: number; partialRestores: number }): CheckResult {
+  if (running.restores > 0)
+    return block("others", "Another restore is running", {
+      detail: "With two restores at once, the result would be undefined.",
+      todo: "Wait until it finishes, then run the checks again.",
+    });
+  if (running.partialRestores > 0)
+    return block("others", "A partial restore is running", {
+      detail: "The restore would overwrite the keys it writes.",
+      todo: "Wait until it finishes, then run the checks again.",
+    });
+  if (running.takes > 0)
+    return warning("others", "A snapshot is being taken", {
+      reason: "taking",
+      detail: "It may contain the data from before or after the restore.",
+      todo: "Wait a moment, then run the checks again.",
+      accept: "The running snapshot may contain either state",
+    });
+  return pass("others", "No other jobs are running");
+}

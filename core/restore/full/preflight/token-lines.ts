@@ -1,0 +1,161 @@
+import { z } from "zod";
+import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
+import { type ConsulClient, type Primary, readRights } from "#core/engine/consul/index.ts";
+import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { countOf } from "#core/kernel/words.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
+
+/** The token according to the target. `accessorId` null: ACLs are disabled or Consul can't tell. */
+export type TokenInUse = {
+  acl: boolean;
+  accessorId: string | null;
+  /** To be looked for in the snapshot, and then forgotten. */
+  secretId: string | null;
+  /** Only this datacenter knows it, whatever the primary replicates. */
+  isLocal: boolean;
+  mayRestore: boolean | null;
+  problem: string | null;
+};
+
+const selfSchema = z.object({
+  AccessorID: z.string(),
+  SecretID: z.string().nullish(),
+  Local: z.boolean().nullish(),
+});
+
+export async function readTokenInUse(
+  client: ConsulClient,
+  datacenter: string,
+  token: string | undefined,
+): Promise<TokenInUse> {
+  const nobody = { accessorId: null, secretId: null, isLocal: false };
+  try {
+    const path = `/v1/acl/token/self?dc=${encodeURIComponent(datacenter)}`;
+    const self = selfSchema.parse(await client.getJson(path, { token }));
+    const rights = await readRights(client, { datacenter, token }, [
+      { Resource: "acl", Access: "write" },
+    ]).catch(() => null);
+    const mayRestore = rights?.[0] ?? null;
+    return {
+      acl: true,
+      accessorId: self.AccessorID,
+      secretId: self.SecretID ?? null,
+      isLocal: self.Local === true,
+      mayRestore,
+      problem: null,
+    };
+  } catch (error) {
+    const { userMessage: problem } = toAppError(error);
+    if (/ACL support disabled/i.test(problem))
+      return { acl: false, ...nobody, mayRestore: true, problem: null };
+    const isDenied = isAppError(error) && error.code === "consul_denied";
+    return { acl: true, ...nobody, mayRestore: isDenied ? false : null, problem };
+  }
+}
+
+const short = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;
+
+/** The facts about the snapshot that these checks need, and the version that will load its tokens. */
+type Tokens = Pick<SnapshotFacts, "tokens" | "administrators"> & {
+  targetVersion: string | null;
+  /** Whether the cluster or the user has given a token. Without one, Consul uses its anonymous token. */
+  hasToken: boolean;
+  /** The datacenter that replicates tokens to the target. null: none, or replication is currently failing. */
+  primary: Primary | null;
+};
+
+/**
+ * Whether the token can restore, whether it will still exist afterwards, and whether the snapshot has any management
+ * token.
+ * @param survivor the accessor of the token with the same secret in the snapshot; null: there is none.
+ */
+export function tokenLines(token: TokenInUse, survivor: string | null, facts: Tokens): CheckResult[] {
+  if (!token.acl) {
+    const brings = facts.tokens > 0 ? "the ACL tokens in the snapshot won't be used" : "";
+    return [pass("token", "ACLs are disabled in the target", brings)];
+  }
+  if (token.mayRestore === false && !facts.hasToken)
+    return [
+      block("token", "ACL token required", {
+        detail: "ACLs are enabled in the target, but no token is set.",
+        todo: "Set a management token for the cluster, or enter one for this restore. In a new cluster, create the first one with: consul acl bootstrap",
+      }),
+    ];
+  if (token.mayRestore === false)
+    return [
+      block("token", "The token can't restore snapshots", {
+        detail: token.problem ?? 'Consul requires acl = "write" (a management token) for a restore.',
+        todo: "Set a management token for the cluster, or enter one for this restore.",
+      }),
+    ];
+  return [tokenLine(token, survivor, facts.primary), administratorsLine(facts)];
+}
+
+function tokenLine(
+  { accessorId, mayRestore, problem, isLocal }: TokenInUse,
+  survivor: string | null,
+  primary: Primary | null,
+): CheckResult {
+  if (accessorId === null || mayRestore === null)
+    return warning("token", "Token permissions unknown", {
+      reason: "unknown",
+      detail: problem ?? "This Consul version doesn't report token permissions.",
+      todo: "Make sure that the token is a management token.",
+      accept: "The token is a management token, and is in the snapshot",
+    });
+  if (survivor === accessorId)
+    return pass(
+      "token",
+      "The current token is in the snapshot",
+      `Accessor ${short(accessorId)}, a management token`,
+    );
+  // Users and Consul identify a token by its secret.
+  if (survivor !== null)
+    return pass(
+      "token",
+      "The current token keeps working",
+      `The snapshot contains its SecretID with a different AccessorID: ${short(survivor)} instead of ${short(accessorId)}`,
+    );
+  if (primary?.acls === "policies" && !isLocal)
+    return pass("token", "The current token keeps working", `${primary.datacenter} checks it`);
+  if (primary?.acls === "tokens" && !isLocal)
+    return warning("token", "The current token stops working for some minutes", {
+      reason: "replicated",
+      detail: `Accessor ${short(accessorId)} isn't in the snapshot. Consul rejects it until it is replicated from ${primary.datacenter} again.`,
+      todo: "To compare right after the restore, enter a token that is in the snapshot.",
+      accept: "The token may be rejected for some minutes after the restore",
+    });
+  return warning("token", "The current token stops working after the restore", {
+    reason: "gone",
+    detail: `Accessor ${short(accessorId)} isn't in the snapshot. After the restore, Consul rejects it with "ACL not found".`,
+    todo: "Find a token that existed when the snapshot was taken, and check it here.",
+    accept: "I can still sign in to Consul with a token that is in this snapshot",
+  });
+}
+
+function administratorsLine({ administrators, tokens, targetVersion, primary }: Tokens): CheckResult {
+  const target = parseConsulVersion(targetVersion);
+  const countsType = target === null || isOlder(target, tokenRulesGone);
+  const able = administrators.filter(({ isByType }) => countsType || !isByType);
+  if (able.length > 0)
+    return pass(
+      "administrators",
+      "The snapshot contains a management token",
+      `${countOf(able.length, "management token")} of ${countOf(tokens, "token")} in the snapshot`,
+    );
+  if (primary !== null && primary.acls !== "none")
+    return pass("administrators", `Management tokens come from ${primary.datacenter}`);
+  const lapsed =
+    administrators.length === 0 ? "" : ` Tokens from before Consul 1.4 lost their management rights in 1.15.`;
+  return warning("administrators", "No management token after the restore", {
+    reason: "none",
+    detail:
+      tokens === 0
+        ? "The snapshot contains no ACL tokens."
+        : `None of the ${countOf(tokens, "token")} in the snapshot is a management token.${lapsed}`,
+    todo: "Servers with acl.tokens.initial_management recreate that token. Otherwise you have to bootstrap ACLs again.",
+    accept: "I know how to get a management token after the restore",
+  });
+}

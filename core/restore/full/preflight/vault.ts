@@ -1,0 +1,71 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { vaultMarks, vaultStorageOf } from "#core/engine/archive/index.ts";
+import { vaultWarning } from "#core/engine/consul/index.ts";
+import { formatCount } from "#core/kernel/words.ts";
+import { type CheckResult, warning } from "./line.ts";
+
+/** Matches both marks and few other keys, so that one search is enough. */
+const markPattern = "*core/?e*";
+/** Vault's default folder, and common variants: vault-prod/, vault2/. */
+const usualHead = "vault";
+const usualFoldersMax = 100;
+/** After this time, other requests get a turn, and an abort is noticed. */
+const pageMs = 250;
+const pageKeys = 200;
+
+export type VaultSearch = {
+  /** The path of the storage in KV with a trailing "/", empty for the root. null: not found. */
+  readonly path: string | null;
+  /** Whether all relevant keys were searched, so that null means that there is none. */
+  readonly isWhole: boolean;
+};
+
+/** Looks where Vault usually is, which is quick in any state, then at the name of every key. */
+export async function findVault(
+  { kv }: Pick<ContentsIndex, "kv">,
+  { budgetMs, signal }: { budgetMs: number; signal: AbortSignal },
+): Promise<VaultSearch> {
+  const usual = await findUsual(kv);
+  if (usual !== null) return { path: usual, isWhole: true };
+  const untilMs = performance.now() + budgetMs;
+  let after: string | undefined;
+  for (;;) {
+    signal.throwIfAborted();
+    const leftMs = Math.max(0, Math.min(pageMs, untilMs - performance.now()));
+    const page = await kv.search({ pattern: markPattern, limit: pageKeys, after, budgetMs: leftMs });
+    const path = page.items.map(({ text }) => vaultStorageOf(text)).find((each) => each !== null);
+    if (path !== undefined) return { path, isWhole: true };
+    if (page.next === null) return { path: null, isWhole: true };
+    if (performance.now() >= untilMs) return { path: null, isWhole: false };
+    after = page.next;
+  }
+}
+
+async function findUsual(kv: ContentsIndex["kv"]): Promise<string | null> {
+  const { items } = await kv.children(usualHead, { limit: usualFoldersMax });
+  for (const { path, isFolder } of items) {
+    if (!isFolder) continue;
+    for (const mark of vaultMarks) if ((await kv.find(path.text + mark)) !== null) return path.text;
+  }
+  return null;
+}
+
+/** @param isLocked whether an active Vault holds its lock now; null: not known. */
+export function vaultLines(
+  { path, isWhole }: VaultSearch,
+  keys: number,
+  isLocked: boolean | null,
+): CheckResult[] {
+  if (path === null) return isWhole ? [] : [notLookedThrough(keys)];
+  const { title, ...words } = vaultWarning(path, isLocked);
+  return [warning("vault", title, { reason: "found", ...words })];
+}
+
+function notLookedThrough(keys: number): CheckResult {
+  return warning("vault", "Vault storage not ruled out", {
+    reason: "not_looked_through",
+    detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,
+    todo: "Check whether Vault uses this Consul as storage under another path. If so, seal or stop it before the restore and start it again afterwards.",
+    accept: "Vault doesn't use this Consul as storage, or it is sealed or stopped",
+  });
+}

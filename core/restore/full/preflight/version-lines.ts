@@ -1,0 +1,143 @@
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  downgradeMode,
+  findUnknownRecords,
+  hasDowngradeMode,
+  isEnterpriseKind,
+  isEnterpriseType,
+  tokenRulesGone,
+} from "#core/engine/archive/loadable/index.ts";
+import {
+  type ConsulVersion,
+  isEnterprise,
+  isOlder,
+  parseConsulVersion,
+} from "#core/kernel/consul-version.ts";
+import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { droppedBy, tokensByRules } from "./fields.ts";
+import { block, type CheckResult, pass, warning } from "./line.ts";
+import type { SnapshotFacts } from "./snapshot-facts.ts";
+
+export type VersionQuestion = {
+  facts: Pick<SnapshotFacts, "types" | "configKinds" | "inspection">;
+  index: ContentsIndex;
+  /** The version that wrote it, according to the history. null: unknown. */
+  snapshotVersion: string | null;
+  targetVersion: string | null;
+};
+
+/** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
+export async function versionLines(question: VersionQuestion): Promise<CheckResult[]> {
+  return [editionLine(question), await versionLine(question)];
+}
+
+export function editionLine({ facts, targetVersion }: Omit<VersionQuestion, "index">): CheckResult {
+  const types = facts.types.filter(({ type }) => isEnterpriseType(type));
+  const kinds = facts.configKinds.filter(isEnterpriseKind);
+  if (facts.inspection.edition !== "enterprise" && kinds.length === 0)
+    return pass("edition", "Snapshot from Consul Community Edition", "");
+  if (targetVersion !== null && isEnterprise(targetVersion))
+    return pass("edition", "Enterprise snapshot and Enterprise target", targetVersion);
+  const seen = [...types.map(({ name }) => name), ...kinds];
+  const detail = `The snapshot contains Consul Enterprise records (${seen.length === 0 ? "namespaces or partitions" : someOf(seen)}).`;
+  const version = parseConsulVersion(targetVersion);
+  if (version === null)
+    return warning("edition", "The snapshot is from Consul Enterprise", {
+      reason: "unknown",
+      detail: `${detail} The target's edition is unknown.`,
+      todo: "Make sure that the target runs Consul Enterprise.",
+      accept: "The target runs Consul Enterprise",
+    });
+  if (hasDowngradeMode(version) && kinds.length === 0)
+    return warning("edition", "Enterprise snapshot, Community Edition target", {
+      reason: "downgrade mode",
+      detail: `${detail} ${targetVersion} skips them only if every server was started with ${downgradeMode}. Otherwise, the leader crashes. Data from other namespaces and partitions is merged into the default one, and only one of several records with the same name is kept.`,
+      todo: "Set it on every server and test it with a drill, or use a partial restore.",
+      accept: `Every server of the target was started with ${downgradeMode}`,
+    });
+  return block("edition", "Enterprise snapshot, Community Edition target", {
+    detail: `${detail} The target runs ${targetVersion}. Its leader crashes when it reads them.`,
+    todo: "Restore into Consul Enterprise, or use a partial restore.",
+  });
+}
+
+async function versionLine(question: VersionQuestion): Promise<CheckResult> {
+  const { snapshotVersion, targetVersion } = question;
+  const target = parseConsulVersion(targetVersion);
+  if (target === null)
+    return warning("version", "Target version unknown", {
+      reason: "unknown",
+      detail: "Consul reports server versions only to tokens with operator:read.",
+      todo: "Make sure that the servers run the same version that took the snapshot.",
+      accept: `The target can load a snapshot from Consul ${snapshotVersion ?? "of an unknown version"}`,
+    });
+  const { types, configKinds } = question.facts;
+  const { refused, doubtful, isOwn } = findUnknownRecords({
+    types,
+    configKinds,
+    snapshotVersion,
+    targetVersion: targetVersion ?? "",
+  });
+  if (refused.length > 0)
+    return block("version", `Consul ${targetVersion} can't load this snapshot`, {
+      detail: `Unknown record types: ${someOf(refused)}. The leader crashes when it reads one.`,
+      todo: `Restore into ${snapshotVersion ?? "the version that took it"}, or use a partial restore.`,
+    });
+  if (doubtful.length > 0)
+    return warning("version", `Consul ${targetVersion} may not be able to load this snapshot`, {
+      reason: "unheard of",
+      detail: `Snapkeep doesn't know ${someOf(doubtful)}. ${isOwn ? "The snapshot is from the same Consul version, which should be able to load them." : "If Consul doesn't know them either, the leader crashes."}`,
+      todo: "Run a drill with the target's Consul version first.",
+      accept: `Consul ${targetVersion} can load it`,
+    });
+  return compareVersions(question, target, parseConsulVersion(snapshotVersion));
+}
+
+async function compareVersions(
+  { facts, index, snapshotVersion, targetVersion }: VersionQuestion,
+  target: ConsulVersion,
+  source: ConsulVersion | null,
+): Promise<CheckResult> {
+  const known = `${formatCount(facts.types.length)} of ${formatCount(facts.types.length)}`;
+  const every = `Consul ${targetVersion} supports all record types`;
+  if (source === null) return pass("version", every, `${known}; the snapshot's Consul version is unknown`);
+  const todo = "Run a drill with the target's Consul version first.";
+  if (isOlder(target, source)) {
+    return warning("version", `Downgrade from Consul ${snapshotVersion} to ${targetVersion}`, {
+      reason: "downgrade",
+      detail: `${every} (${known}).${await lostWords(target, index)}`,
+      todo,
+      accept: `I want to downgrade to Consul ${targetVersion}`,
+    });
+  }
+  if (source[0] === target[0] && source[1] === target[1]) return pass("version", every, known);
+  const powerless =
+    isOlder(source, tokenRulesGone) && !isOlder(target, tokenRulesGone) ? await tokensByRules(index) : 0;
+  const tokens =
+    powerless === 0
+      ? ""
+      : ` ${countOf(powerless, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
+  return warning(
+    "version",
+    `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,
+    {
+      reason: "upgrade",
+      detail: `${every} (${known}). Consul only supports restoring into the version that took the snapshot.${tokens}`,
+      todo,
+      accept: `I want to restore a ${snapshotVersion} snapshot into Consul ${targetVersion}`,
+    },
+  );
+}
+
+/** Describes data that an older version silently drops. Empty if there is none. */
+async function lostWords(target: ConsulVersion, index: ContentsIndex): Promise<string> {
+  const { fields, portless, reversesMatch } = await droppedBy(target, index);
+  const ports =
+    portless.length === 0
+      ? ""
+      : ` This version supports only one port per service: ${countOf(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${someOf(portless, 10)}).`;
+  const reversed = reversesMatch
+    ? " Inverted header matches of HTTP routes turn into their opposite, so requests go to the wrong service."
+    : "";
+  return `${ports}${reversed}${fields.length === 0 ? "" : ` Consul drops these fields: ${someOf(fields, 10)}.`}`;
+}

@@ -1,0 +1,84 @@
+import { operation } from "#core/engine/db/index.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import {
+  nodeRepairPlan,
+  planNodeRepairInput,
+  previousToken,
+  repairedNodes,
+  repairNodesInput,
+  restoreRef,
+} from "../contract.ts";
+import { secretsFrom } from "../new-row.ts";
+import type { RestoreService } from "../service.ts";
+
+type Target = {
+  kind: string;
+  id: string;
+  label: string;
+  scopes: { clusterId: string | null; datacenter: string | null }[];
+};
+
+export function createRepairOperations(restores: RestoreService, targetOf: (id: string) => Promise<Target>) {
+  const { repairs, row } = restores;
+  const common = { uses: "answer", seenWith: "restore.read" } as const;
+  return {
+    "restores.planNodeRepair": operation({
+      api: [
+        "POST /restores/{id}/nodes/plan",
+        "List the nodes with old addresses and the sessions of their dead hosts",
+      ],
+      ...common,
+      input: planNodeRepairInput,
+      output: nodeRepairPlan,
+      permission: "restore.run",
+      audit: "read",
+      auditAction: "restore.plan_node_repair",
+      target: (_, input) => targetOf(input.id),
+      run: async (_, input) => repairs.planNodes(await row(input.id), secretsFrom(input).token),
+    }),
+    "restores.repairNodes": operation({
+      api: [
+        "POST /restores/{id}/nodes/repair",
+        "Give the nodes with old addresses their live IDs and addresses",
+      ],
+      ...common,
+      input: repairNodesInput,
+      output: repairedNodes,
+      permission: "restore.run",
+      audit: "act",
+      signIn: "recent",
+      auditAction: "restore.repair_nodes",
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      judge: ({ repaired, endedSessions }) => {
+        const names = repaired.length === 0 ? "" : ` (${someOf(repaired, 20)})`;
+        const detail = `Repaired ${countOf(repaired.length, "node")}${names}, ended ${countOf(endedSessions, "session")}`;
+        return { outcome: "ok", detail };
+      },
+      run: async (_, input) =>
+        repairs.repairNodes(await row(input.id), secretsFrom(input).token, input.endSessions),
+    }),
+    "restores.usePreviousToken": operation({
+      api: [
+        "POST /restores/{id}/previous-token",
+        "Give the cluster the ACL token back that took the restored snapshot",
+      ],
+      ...common,
+      input: restoreRef,
+      output: previousToken,
+      permission: "cluster.manage",
+      audit: "act",
+      auditAction: "restore.previous_token",
+      // The token belongs to the whole cluster, so a role for one datacenter isn't enough.
+      target: async (_, input) => {
+        const target = await targetOf(input.id);
+        return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
+      },
+      judge: ({ accessorId }) => ({
+        outcome: "ok",
+        detail: `The cluster now uses the token with AccessorID ${accessorId}`,
+      }),
+      run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await row(input.id)) }),
+    }),
+  };
+}

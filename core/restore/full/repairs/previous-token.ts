@@ -1,0 +1,31 @@
+import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { RestoreRecord } from "../store.ts";
+
+type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: ContentsService };
+
+/**
+ * The AccessorID of the token with which Snapkeep took the restored snapshot. Its secret may only go to a Consul that has
+ * received the whole archive, and therefore learns nothing new.
+ * @returns null if it is unknown or can't be used.
+ */
+export async function previousAccessorOf(
+  { clusters, snapshots }: Deps,
+  row: RestoreRecord,
+): Promise<string | null> {
+  if (row.allSentAt === null && row.consulStatus !== 200) return null;
+  const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
+  if (cluster === null || hasNewAddress(row.addressesJson, cluster.addresses)) return null;
+  return (await snapshots.openArchive(row.snapshotId).catch(() => null))?.tokenAccessorId ?? null;
+}
+
+/** Reads that token's secret from the archive. Snapkeep never uses any other token from an archive. */
+export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise<string | null> {
+  const accessorId = await previousAccessorOf(deps, row);
+  if (accessorId === null) return null;
+  // A secondary datacenter's snapshot may not contain the token.
+  const record = await deps.contents.revealRecord(row.snapshotId, "acl-token", accessorId).catch(() => null);
+  const secret = record?.fields.SecretID;
+  return typeof secret === "string" && secret !== "" ? secret : null;
+}

@@ -1,0 +1,215 @@
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { readTokenSelf } from "#core/engine/consul/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { conflict, isAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import {
+  findStaleNodes,
+  planRepair,
+  type ReplacedNode,
+  repairNodes,
+  type Where,
+} from "#core/restore/new-servers/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import {
+  type NodeRepairPlan,
+  type OpenRepairs,
+  openRepairs,
+  type RepairedNodes,
+  type RestoreDetail,
+} from "../contract.ts";
+import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import { readArchived } from "../preflight/new-servers-lines.ts";
+import type { RestoreRecord, RestoreStore } from "../store.ts";
+import { previousAccessorOf, readPreviousToken } from "./previous-token.ts";
+
+export type RepairsDeps = {
+  db: Database;
+  store: RestoreStore;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+  contents: ContentsService;
+  log: Logger;
+};
+
+export const openRepairsOf = ({
+  openRepairsJson,
+}: Pick<RestoreRecord, "openRepairsJson">): OpenRepairs | null =>
+  openRepairsJson === null ? null : openRepairs.parse(JSON.parse(openRepairsJson));
+
+/** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
+export function createRepairs(deps: RepairsDeps) {
+  const { db, store, clusters, snapshots, contents, log } = deps;
+  /** The last check of each restore, while it runs. */
+  const checking = new Map<string, Promise<unknown>>();
+  let round: Promise<void> | null = null;
+  let isStopped = false;
+
+  async function whereOf({ clusterId, datacenter }: RestoreRecord, token?: string): Promise<Where> {
+    return { client: await clusters.client(clusterId ?? ""), datacenter, token };
+  }
+
+  async function replacedOf(row: RestoreRecord): Promise<ReplacedNode[]> {
+    return (await store.linesOf(row)).flatMap(({ replaced }) => replaced ?? []);
+  }
+
+  /** @returns null if Consul can't tell now. */
+  async function isRejected({ client, datacenter, token }: Where): Promise<boolean | null> {
+    return readTokenSelf(client, token, datacenter).then(
+      () => false,
+      (error: unknown) => (isAppError(error) && error.code === "consul_denied" ? true : null),
+    );
+  }
+
+  /** Asks Consul what is open now. What it doesn't tell stays as it was last known. */
+  async function findOpen(row: RestoreRecord, token: string | undefined): Promise<OpenRepairs> {
+    const replaced = await replacedOf(row);
+    // Until a check has seen otherwise, the nodes that the preflight found count as stale.
+    const last = openRepairsOf(row) ?? {
+      staleNodes: row.state === "succeeded" ? 0 : replaced.length,
+      unsyncedNodes: 0,
+      isTokenRejected: false,
+    };
+    const saved = await whereOf(row);
+    const { hasToken } = await clusters.get(row.clusterId ?? "");
+    const isTokenRejected = hasToken && ((await isRejected(saved)) ?? last.isTokenRejected);
+    const working = isTokenRejected
+      ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
+      : undefined;
+    const read = (used: string | undefined) =>
+      findStaleNodes({ ...saved, token: used }, replaced).catch(() => null);
+    const nodes = (await read(working)) ?? (token === working ? null : await read(token));
+    if (nodes === null) return { ...last, isTokenRejected };
+    return { staleNodes: nodes.stale.length, unsyncedNodes: nodes.unsynced.length, isTokenRejected };
+  }
+
+  async function checkNow(id: string, token: string | undefined): Promise<void> {
+    const row = await store.find(id);
+    if (row === null) return;
+    const exists = (await clusters.list()).some((cluster) => cluster.id === row.clusterId);
+    const open = exists && !(await store.isSucceededSince(row)) ? await findOpen(row, token) : null;
+    const isOpen = open !== null && (open.staleNodes + open.unsyncedNodes > 0 || open.isTokenRejected);
+    const openRepairsJson = isOpen ? JSON.stringify(open) : null;
+    if (openRepairsJson !== row.openRepairsJson) await store.update(id, { openRepairsJson });
+  }
+
+  /** Saves what is open after this restore. One at a time, so that an older result can't replace a newer one. */
+  function check(id: string, token?: string): Promise<void> {
+    const done = (checking.get(id) ?? Promise.resolve()).then(() => checkNow(id, token));
+    const ended: Promise<unknown> = done
+      .catch(() => undefined)
+      .then(() => checking.get(id) === ended && checking.delete(id));
+    checking.set(id, ended);
+    return done;
+  }
+
+  /** @throws AppError `conflict` unless the datacenter may have this restore's data, and nothing else writes there. */
+  async function assertRepairable(row: RestoreRecord): Promise<void> {
+    if (row.state !== "succeeded" && row.state !== "unknown")
+      throw conflict("This restore hasn't replaced any data, so there is nothing to repair.");
+    if (await isOtherConsul(clusters, row)) throw conflict(`${otherConsulText}.`);
+    if ((await store.busyIn(row.clusterId ?? "", row.datacenter)) > 0)
+      throw conflict("A restore is running. Wait until it finishes.");
+  }
+
+  async function knownOf(row: RestoreRecord) {
+    await assertRepairable(row);
+    // Without the snapshot, nodes can still be repaired. Only its sessions are unknown.
+    const archive = await snapshots.stored(row.snapshotId).catch(() => null);
+    const archived =
+      archive === null
+        ? { nodes: new Map(), sessions: new Map() }
+        : await readArchived(await contents.indexOf(archive), { withLocks: true });
+    return { archived, replaced: await replacedOf(row) };
+  }
+
+  async function checkEachOpen(): Promise<void> {
+    for (const { id } of await store.withOpenRepairs()) if (!isStopped) await check(id);
+  }
+
+  /** Why the cluster can't get the token back that took the snapshot, or null. */
+  async function whyNoPreviousToken(row: RestoreRecord): Promise<string | null> {
+    const cluster = await clusters.get(row.clusterId ?? "").catch(() => null);
+    if (cluster?.source === "environment")
+      return "This cluster's token comes from CONSUL_HTTP_TOKEN or its file. Set a token from the snapshot there.";
+    if (cluster?.fixed != null) return cluster.fixed;
+    return (await previousAccessorOf(deps, row)) === null
+      ? "Snapkeep can't use the token that took this snapshot. Edit the cluster and enter a token from the snapshot."
+      : null;
+  }
+
+  return {
+    check,
+
+    /** Checks the restores that have open repairs in the background, also after their monitoring. */
+    checkOpen(): void {
+      round ??= checkEachOpen()
+        .catch((error: unknown) => log.warn({ err: error }, "open repairs could not be checked"))
+        .finally(() => {
+          round = null;
+        });
+    },
+    async stop(): Promise<void> {
+      isStopped = true;
+      await round;
+    },
+
+    /** For the page of a restore. */
+    async openOf(row: RestoreRecord): Promise<RestoreDetail["openRepairs"]> {
+      const open = row.state === "succeeded" ? openRepairsOf(row) : null;
+      return open && { ...open, whyNoPreviousToken: await whyNoPreviousToken(row) };
+    },
+
+    async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
+      const { stale, unsynced, members, sessions } = await planRepair(
+        await whereOf(row, token),
+        await knownOf(row),
+      );
+      return {
+        nodes: stale.map(({ listed, live }) => ({
+          name: live.name,
+          oldAddress: listed.Address,
+          address: live.address,
+        })),
+        unsynced,
+        source: members === null ? "preflight" : "members",
+        sessions,
+      };
+    },
+
+    async repairNodes(
+      row: RestoreRecord,
+      token: string | undefined,
+      endSessions: boolean,
+    ): Promise<RepairedNodes> {
+      const known = await knownOf(row);
+      try {
+        return await repairNodes(await whereOf(row, token), known, { endSessions });
+      } finally {
+        if (row.state === "succeeded") await check(row.id, token);
+      }
+    },
+
+    /** Replaces the cluster's rejected token by the one that took the snapshot. @returns its AccessorID. */
+    async usePreviousToken(row: RestoreRecord): Promise<string> {
+      await assertRepairable(row);
+      const whyNot = await whyNoPreviousToken(row);
+      if (whyNot !== null) throw conflict(whyNot);
+      const { client, datacenter } = await whereOf(row);
+      const rejected = await isRejected({ client, datacenter, token: undefined });
+      if (rejected === null)
+        throw conflict(
+          `Could not check the cluster's saved token. Try again when ${datacenter} responds and has a leader.`,
+        );
+      if (!rejected) throw conflict("Consul doesn't reject the cluster's saved token, so Snapkeep keeps it.");
+      const token = await readPreviousToken(deps, row);
+      const self = token === null ? null : await readTokenSelf(client, token, datacenter);
+      if (token === null || self === null)
+        throw conflict("Could not read the token from the snapshot. Edit the cluster and enter one.");
+      await db.transaction((tx) => clusters.replaceToken(row.clusterId ?? "", token, tx));
+      await check(row.id);
+      return self.accessorId;
+    },
+  };
+}

@@ -1,0 +1,295 @@
+import { evaluate } from "#core/platform/access/contract.ts";
+import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
+import { toJson } from "#core/engine/db/index.ts";
+import { identityView } from "#core/restore/drills/contract.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import {
+  type IdentityView,
+  type KeptAuthMethods,
+  type RestoreDetail,
+  type RestoreRow,
+  type RestoreSample,
+  type RestoreStep,
+  type RestoreStepView,
+  restoreRow,
+  restoreSample,
+  type WithoutSafety,
+} from "./contract.ts";
+import { nextStepsOf } from "./next-steps.ts";
+import { otherConsulText } from "./other-consul.ts";
+import { type CheckResult, warningsBut } from "./preflight/line.ts";
+import { nodeSourceOf } from "./preflight/new-servers-lines.ts";
+import type { RestoreProgress } from "./run/deps.ts";
+import { acceptedOf } from "./run/outcome-words.ts";
+import type { EventRecord, RestoreRecord, SampleRecord } from "./store.ts";
+
+const iso = (date: Date | null): string | null => date?.toISOString() ?? null;
+
+export function toRow(row: RestoreRecord, live: RestoreProgress | null): RestoreRow {
+  return toJson(restoreRow, {
+    ...row,
+    phase: live?.phase ?? row.phase,
+    bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
+    watchUntil: row.phase === "watching" ? row.watchUntil : null,
+    cancellable: row.state === "waiting" || (row.state === "running" && live !== null && !live.firstByteSent),
+  });
+}
+
+export type DetailParts = {
+  steps: readonly EventRecord[];
+  log: { lines: readonly EventRecord[]; total: number };
+  samples: readonly SampleRecord[];
+  safety: SnapshotDetail | null;
+  returns: readonly { id: string }[];
+  /** Another restore has sent data to the datacenter since, so its current data isn't from this one. */
+  isOverrun: boolean;
+  /** The cluster no longer has the addresses of this restore. */
+  isOtherConsul: boolean;
+  withoutSafety: WithoutSafety;
+  authMethods: KeptAuthMethods | null;
+  /** The checks of its preflight. */
+  lines: readonly CheckResult[];
+  /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
+  undoneLines: readonly CheckResult[] | null;
+  openRepairs: RestoreDetail["openRepairs"];
+  nowMs: number;
+};
+
+export function toDetail(
+  row: RestoreRecord,
+  live: RestoreProgress | null,
+  parts: DetailParts,
+  viewer: Caller,
+): RestoreDetail {
+  const shown = toRow(row, live);
+  const found = findingsOf(row);
+  const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
+  const whyNoReturn = noReturn(row, parts.safety, parts);
+  return {
+    ...shown,
+    steps: parts.steps.flatMap(toStep),
+    log: parts.log.lines.map(({ at, text }) => ({ at: at.toISOString(), text })),
+    logTotal: parts.log.total,
+    safetySnapshot: toSafety(parts.safety),
+    withoutSafetyReason: row.withoutSafetyReason,
+    withoutSafety: parts.withoutSafety,
+    approval: toApproval(row, viewer),
+    accepted: acceptedOf(row),
+    unaccepted: warningsBut(parts.lines, acceptedOf(row)).map(({ name, title }) => ({ name, title })),
+    nodeSource: nodeSourceOf(parts.lines),
+    openRepairs: parts.openRepairs,
+    preflightId: row.preflightId,
+    againstSnapshot: found.snapshot,
+    againstSafety: found.safety,
+    checkedAt: iso(row.checkedAt),
+    samples,
+    leaderChanges: leaderChanges(samples),
+    outages: outagesOf(samples.filter(({ at }) => at >= (shown.finishedAt ?? ""))),
+    watch: watchOf(row, samples),
+    nextSteps: nextStepsOf({ ...shown, openRepairs: parts.openRepairs }, parts.undoneLines ?? parts.lines),
+    canReturn: whyNoReturn === null,
+    whyNoReturn,
+    returnedBy: parts.returns.map(({ id }) => id),
+    canCheckAgain: noCheck(row, parts) === null,
+    authMethods: parts.authMethods,
+  };
+}
+
+function findingsOf(row: RestoreRecord): { snapshot: IdentityView | null; safety: IdentityView | null } {
+  if (row.verdictJson === null) return { snapshot: null, safety: null };
+  const { snapshot, safety } = JSON.parse(row.verdictJson) as Record<
+    "snapshot" | "safety",
+    IdentityReport | null
+  >;
+  const toView = (report: IdentityReport | null) => (report === null ? null : identityView.parse(report));
+  return { snapshot: toView(snapshot), safety: toView(safety) };
+}
+
+/** The titles of each step, by its state. */
+const titles: Record<RestoreStep, { running: string; done: string; failed: string; skipped: string }> = {
+  approval: {
+    running: "Waiting for approval",
+    done: "Approved",
+    failed: "Not approved",
+    skipped: "No approval required",
+  },
+  preflight: {
+    running: "Rechecking the target",
+    done: "Target rechecked",
+    failed: "The target has changed",
+    skipped: "Target not rechecked",
+  },
+  safety: {
+    running: "Taking the safety snapshot",
+    done: "Safety snapshot taken",
+    failed: "No safety snapshot",
+    skipped: "Without a safety snapshot",
+  },
+  sent: {
+    running: "Sending the archive",
+    done: "Archive sent",
+    failed: "Archive not sent",
+    skipped: "Archive not sent",
+  },
+  applied: {
+    running: "Consul is applying the snapshot",
+    done: "Consul applied the snapshot",
+    failed: "Consul did not apply the snapshot",
+    skipped: "Not applied",
+  },
+  leader: {
+    running: "Waiting for a leader",
+    done: "Leader elected",
+    failed: "No leader",
+    skipped: "Leader not checked",
+  },
+  compared: {
+    running: "Comparing the data with the snapshot",
+    done: "Data compared with the snapshot",
+    failed: "Data could not be compared",
+    skipped: "Data not compared",
+  },
+  token: {
+    running: "Checking the ACL token",
+    done: "ACL token replaced as expected",
+    failed: "No working ACL token",
+    skipped: "ACL token unchanged",
+  },
+  watch: {
+    running: "Monitoring leader, servers and checks",
+    done: "Monitoring finished",
+    failed: "Monitoring interrupted",
+    skipped: "Not monitored",
+  },
+};
+
+function toStep(event: EventRecord): RestoreStepView[] {
+  const { step, state } = event;
+  if (step === "") return [];
+  return [
+    {
+      step,
+      state,
+      title: titles[step][state],
+      text: event.text,
+      at: event.at.toISOString(),
+      tookMs: event.tookMs,
+    },
+  ];
+}
+
+function leaderChanges(samples: readonly RestoreSample[]): number {
+  const leaders = samples.map(({ leader }) => leader).filter((leader) => leader !== null);
+  return leaders.filter((leader, at) => at > 0 && leader !== leaders[at - 1]).length;
+}
+
+/** From the first check without a leader to the next one with a leader. */
+export function outagesOf(samples: readonly RestoreSample[]): RestoreDetail["outages"] {
+  const outages: RestoreDetail["outages"] = [];
+  for (const { at, problem } of samples) {
+    const last = outages.at(-1);
+    const isOpen = last !== undefined && last.until === null;
+    if (isOpen && problem === null) last.until = at;
+    if (!isOpen && problem !== null) outages.push({ from: at, until: null, problem });
+  }
+  return outages;
+}
+
+/**
+ * Steady if the latest check finds a leader, the same number of servers, all of them healthy, and an index that has not
+ * decreased, because Consul continues from the higher one. null: unknown.
+ */
+function watchOf(row: RestoreRecord, samples: readonly RestoreSample[]): RestoreDetail["watch"] {
+  const last = samples.at(-1);
+  if (row.state !== "succeeded" || last === undefined) return null;
+  if (last.problem !== null) return "unsettled";
+  if (last.serversTotal === null) return null;
+  const firstIndex = samples.find(({ raftIndex }) => raftIndex !== null)?.raftIndex ?? 0;
+  if (last.raftIndex !== null && last.raftIndex < firstIndex) return "unsettled";
+  const before = samples.find(({ serversTotal }) => serversTotal !== null)?.serversTotal ?? 0;
+  return last.serversHealthy === last.serversTotal && last.serversTotal >= before ? "steady" : "unsettled";
+}
+
+function toSafety(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"] {
+  if (safety === null) return null;
+  const { id, takenAt, archiveBytes, raftIndex, pinned, state } = safety;
+  return { id, takenAt, archiveBytes, raftIndex, pinned, state };
+}
+
+type SinceThen = Pick<DetailParts, "isOverrun" | "isOtherConsul" | "nowMs">;
+
+/** After this time, later changes hide the effects of a restore. */
+const checkForMs = 7 * 24 * 3_600_000;
+
+/** Why it can't be compared again, or null. A failed restore that had sent data can still have been applied later. */
+export function noCheck(row: RestoreRecord, { isOverrun, isOtherConsul, nowMs }: SinceThen): string | null {
+  const isOpen = row.state === "unknown" || (row.state === "failed" && row.firstByteSentAt !== null);
+  if (!isOpen || row.clusterId === null) return "There is nothing to compare.";
+  if (isOverrun)
+    return "Another restore has run since then, so the current data doesn't show the result of this one.";
+  if (isOtherConsul)
+    return `${otherConsulText}, so the current data doesn't show the result of this restore.`;
+  if (sinceSentMs(row, nowMs) > checkForMs)
+    return "This restore is more than a week old, so the current data no longer shows its result.";
+  return null;
+}
+
+/** Measured from the first byte, so that a later comparison doesn't make a restore look recent. */
+export function sinceSentMs({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
+  return firstByteSentAt === null ? 0 : Math.abs(nowMs - firstByteSentAt.getTime());
+}
+
+/** How long a restore can be rolled back directly. After that, a preflight must show the changes first. */
+const returnForMs = 24 * 3_600_000;
+
+/** Why a direct rollback isn't possible, or null. */
+export function noReturn(
+  row: RestoreRecord,
+  safety: SnapshotDetail | null,
+  { isOverrun, isOtherConsul, nowMs }: SinceThen,
+): string | null {
+  if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
+  if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
+    return "The restore is still running.";
+  if (row.withoutSafetyReason !== null) return "This restore has no safety snapshot.";
+  if (safety === null) return "The safety snapshot was deleted.";
+  if (safety.state !== "verified") return `The safety snapshot is ${safety.state}.`;
+  if (safety.loadProblem?.isCertain) return `Can't roll back: ${safety.loadProblem.title}.`;
+  if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
+  if (isOverrun)
+    return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
+  if (isOtherConsul)
+    return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
+  if (sinceSentMs(row, nowMs) <= returnForMs) return null;
+  return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
+}
+
+function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval"] {
+  if (row.approvalExpiresAt === null) return null;
+  const state =
+    row.state === "waiting"
+      ? "waiting"
+      : row.state === "declined" || row.state === "expired"
+        ? row.state
+        : "approved";
+  const whyNot =
+    row.state === "waiting" ? whyNotApprove(row, viewer) : "This request is no longer waiting for approval.";
+  return {
+    state: row.state === "cancelled" && row.approvedAt === null ? "declined" : state,
+    expiresAt: iso(row.approvalExpiresAt),
+    byName: row.approvedByName,
+    at: iso(row.approvedAt),
+    mayApprove: whyNot === null,
+    whyNot,
+  };
+}
+
+/** Why this caller can't approve the restore, or null. */
+export function whyNotApprove(row: RestoreRecord, viewer: Caller): string | null {
+  if (viewer.kind !== "person") return "Only a user can approve this, not an API token.";
+  if (row.byUserId === viewer.userId) return "You can't approve your own request.";
+  const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
+  const verdict = evaluate(viewer, "restore.approve", [dc]);
+  return verdict.allowed ? null : `${verdict.reason}.`;
+}

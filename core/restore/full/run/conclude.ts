@@ -1,0 +1,145 @@
+import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { type Examined, examine, type Found, holds, pause, type Unexamined } from "#core/restore/verdict/index.ts";
+import type { RestoreSample } from "../contract.ts";
+import { readPreviousToken } from "../repairs/previous-token.ts";
+import type { RestoreRecord } from "../store.ts";
+import type { Restoring, RunDeps, Secrets } from "./deps.ts";
+import { endRestore } from "./end.ts";
+import { createMonitoring } from "./monitoring.ts";
+import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
+import { createFresh, sideOf } from "./sides.ts";
+import { tellToken } from "./token-step.ts";
+import { sample } from "./watch.ts";
+
+/** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
+const leaderForMs = 30_000;
+
+/** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
+export function createConclusion(deps: RunDeps) {
+  const { store, snapshots, clusters, clock, log } = deps;
+  const watch = createMonitoring(deps, keepSample);
+
+  /** Compares the datacenter, saves the outcome, and monitors the datacenter if it has the restored data. */
+  async function conclude(restoring: Restoring): Promise<void> {
+    const { row, steps } = restoring;
+    await waitForLeader(restoring);
+    const { outcome, tokenAfter } = await compare(restoring);
+    // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
+    if (outcome.state === "succeeded") await restoring.job.write(() => deps.checkRepairs(row.id, tokenAfter));
+    if (outcome.state === "unknown")
+      await steps.skipped("watch", `The state of ${row.datacenter} is unknown. Compare it first.`);
+    await endRestore(deps, restoring, outcome);
+    const ended = await store.find(row.id);
+    if (ended?.phase === "watching")
+      await watch({ ...restoring, row: ended, secrets: { ...restoring.secrets, tokenAfter } });
+  }
+
+  /** Only informative: if no leader is found, the comparison decides. */
+  async function waitForLeader({ row, job: { signal }, secrets, steps }: Restoring): Promise<void> {
+    const untilMs = clock.monotonicMs() + leaderForMs;
+    const work = steps.take("leader", `Waiting for a leader of ${row.datacenter}`, async (say) => {
+      for (;;) {
+        const { problem, leader, serversHealthy, serversTotal } = await lookAt(row, secrets.tokenAfter);
+        const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
+        if (problem === null) return say(`Leader: ${leader}${servers}`);
+        say(problem);
+        if (clock.monotonicMs() > untilMs) throw new Error(problem);
+        await pause(500, signal);
+      }
+    });
+    await work.catch(() => signal.throwIfAborted());
+  }
+
+  /** @returns also the token for the monitoring. */
+  async function compare(
+    restoring: Restoring,
+  ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
+    const { row, job, secrets, steps } = restoring;
+    const tokens = tokensOf(secrets);
+    let previous: Promise<string | null> | null = null;
+    const lastToken = () => (previous ??= readPreviousToken(deps, row));
+    const about = { ...(await examinedOf(row)), tokens, lastToken };
+    const words = "Comparing a new snapshot with the restored one";
+    const { found, outcome } = await steps.take("compared", words, async (say) => {
+      const { signal } = job;
+      const found = await examine(about, { clock, signal, say: steps.log });
+      const outcome = await keepFinding(restoring, found);
+      say(outcome.text);
+      if (!("problem" in found) && found.tokenAt > 0)
+        await steps.log("the first token was denied; used another one");
+      return { found, outcome };
+    });
+    const told = { store, steps, client: () => clusters.client(row.clusterId ?? "") };
+    const isPrevious = !("problem" in found) && found.tokenAt === tokens.length;
+    const previousToken = isPrevious ? await lastToken() : null;
+    await tellToken(told, { row, secrets, tokens, previousToken }, found).catch((error: unknown) =>
+      log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
+    );
+    return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
+  }
+
+  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "tokens">> {
+    // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
+    const snapshot = await snapshots.openArchive(row.snapshotId).catch((error: unknown) => {
+      if (isAppError(error)) return null;
+      throw error;
+    });
+    return {
+      fresh: createFresh(deps, row),
+      readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
+      sent: sideOf(deps, row.snapshotId),
+      before: row.safetySnapshotId === null ? null : sideOf(deps, row.safetySnapshotId),
+      liveIndex: row.liveIndex === null ? null : Number(row.liveIndex),
+      sentIndex: snapshot?.raftIndex ?? null,
+      isAnswered: row.consulStatus === 200,
+      stateBytes: await stateBytesOf(row),
+      settleMs: deps.settleMs,
+    };
+  }
+
+  /** The unpacked size, as Consul writes it. For a deleted snapshot, only the archive's size is known. */
+  async function stateBytesOf(row: RestoreRecord): Promise<number> {
+    const snapshot = await snapshots.get(row.snapshotId).catch(() => null);
+    return snapshot?.stateBytes ?? Number(row.bytesTotal);
+  }
+
+  async function keepFinding({ row, job }: Restoring, found: Found | Unexamined): Promise<Outcome> {
+    if ("problem" in found) {
+      const seen = `could not be compared: ${found.problem}`;
+      return isProvenBefore(row) ? stillProven(row, seen) : notCompared(row, found);
+    }
+    const { verdict, snapshot, safety } = found;
+    if (isProvenBefore(row) && verdict === "neither") return stillProven(row, `has ${holds[verdict]}`);
+    const checkedAt = new Date(clock.nowMs());
+    const verdictJson = JSON.stringify({ snapshot, safety });
+    await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
+    return fromExamination(row, found);
+  }
+
+  async function lookAt(row: RestoreRecord, token: string | undefined) {
+    const client = await clusters.client(row.clusterId ?? "");
+    return sample(client, row.datacenter, token, clock.nowMs());
+  }
+
+  /** Checks the datacenter and saves the result for the chart. Returns the result even if saving fails. */
+  async function keepSample(row: RestoreRecord, token: string | undefined): Promise<RestoreSample> {
+    const seen = await lookAt(row, token);
+    const { at, raftIndex, ...rest } = seen;
+    const index = raftIndex === null ? null : BigInt(raftIndex);
+    await store
+      .addSample({ restoreId: row.id, at: new Date(at), raftIndex: index, ...rest })
+      .catch((error: unknown) =>
+        log.warn({ err: error, restoreId: row.id }, "comparison result could not be saved"),
+      );
+    return seen;
+  }
+
+  return { conclude, watch, keepSample };
+}
+
+/** In the order of use. undefined is the cluster's own token. */
+function tokensOf({ tokenAfter, token }: Secrets): (string | undefined)[] {
+  const all = [tokenAfter, undefined, token];
+  return [...new Set(all.filter((each, at) => each !== undefined || at === 1))];
+}

@@ -1,0 +1,63 @@
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { RestorePhase } from "../contract.ts";
+import type { Preflights } from "../preflights.ts";
+import type { RestoreRecord, RestoreStore } from "../store.ts";
+import type { Steps } from "./steps.ts";
+
+export type RunDeps = {
+  db: Database;
+  store: RestoreStore;
+  snapshots: SnapshotService;
+  contents: ContentsService;
+  clusters: ClusterService;
+  preflights: Preflights;
+  audit: AuditService;
+  clock: Clock;
+  log: Logger;
+  checks: RemovableStore;
+  idleTimeoutMs: number;
+  answerTimeoutMs: number;
+  /** How long a datacenter is monitored after a restore. */
+  watchMs: number;
+  /** How long Consul may still apply an archive after its response was lost. */
+  settleMs: number;
+  /**
+   * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
+   */
+  keepAuthMethods: (row: RestoreRecord, token: string | undefined) => Promise<string[]>;
+  /** Saves what is still wrong in the datacenter after this restore. */
+  checkRepairs: (restoreId: string, token: string | undefined) => Promise<void>;
+};
+
+/** The typed tokens of this operation. They only exist in memory, so those of an earlier process are lost. */
+export type Secrets = { token: string | undefined; tokenAfter: string | undefined; areLost?: boolean };
+
+/** The current state of a restore in its process, newer than the row. */
+export type RestoreProgress = {
+  phase: RestorePhase;
+  bytesSent: number;
+  firstByteSent: boolean;
+  /** The safety snapshot in progress. */
+  safetyId: string | null;
+  watching: AbortController;
+  /** The outcome is written. Later states of the row can belong to another comparison. */
+  isEnded: boolean;
+};
+
+/** A running restore, as passed to each of its steps. */
+export type Restoring = {
+  /** The row at the start of this part of the restore. */
+  row: RestoreRecord;
+  job: Job<RestoreProgress>;
+  secrets: Secrets;
+  subject: AuditSubject;
+  steps: Steps;
+};

@@ -1,0 +1,64 @@
+import type { Outcome } from "#core/engine/consul/index.ts";
+import { createSettle } from "#core/platform/jobs/index.ts";
+import { warningsBut, warningText } from "../preflight/line.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import { acceptedOf, auditOutcome, isProvenBefore } from "./outcome-words.ts";
+
+type Deps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
+
+/**
+ * Writes the outcome of a restore with its audit entry. After a success, the monitoring starts.
+ * @throws only when Snapkeep stops. The next start continues with the row.
+ */
+export async function endRestore(deps: Deps, restoring: Restoring, outcome: Outcome): Promise<void> {
+  const { row, job, subject } = restoring;
+  const { progress } = job;
+  const nowMs = deps.clock.nowMs();
+  // A later comparison doesn't change the end time or restart the monitoring.
+  const finishedAt = row.finishedAt ?? new Date(nowMs);
+  const watchUntil = new Date(finishedAt.getTime() + deps.watchMs);
+  const isWatched = outcome.state === "succeeded" && watchUntil.getTime() > nowMs;
+  const phase = isWatched ? "watching" : "done";
+  const ended = {
+    state: outcome.state,
+    phase,
+    // The log has the result of the later comparison. The row keeps what was proven.
+    ...(isProvenBefore(row) && outcome.state === "failed" ? {} : { outcomeText: outcome.text }),
+    ...(outcome.consulStatus === null ? {} : { consulStatus: outcome.consulStatus }),
+    ...(progress.bytesSent === 0 ? {} : { bytesSent: BigInt(progress.bytesSent) }),
+    finishedAt,
+    watchUntil: isWatched ? watchUntil : null,
+    ...(isWatched ? {} : { runner: null }),
+  } as const;
+  const settle = createSettle(deps);
+  await job.write(async () => {
+    const text = `${outcome.text}${await unacceptedText(deps, row)}`;
+    const before = progress.phase;
+    // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
+    progress.phase = phase;
+    const written = settle({
+      subject,
+      outcome: auditOutcome[outcome.state],
+      text,
+      row: async (tx) => {
+        await deps.store.update(row.id, ended, tx);
+        if (outcome.state === "succeeded")
+          await deps.snapshots.setRestored(row.snapshotId, row.id, finishedAt, tx);
+      },
+    });
+    await written.catch((error: unknown) => {
+      progress.phase = before;
+      throw error;
+    });
+  });
+  progress.isEnded = true;
+  deps.log.info({ restoreId: row.id, state: outcome.state, status: outcome.consulStatus }, "restore ended");
+}
+
+/** The warnings that the caller didn't have to accept, for the audit log. Empty if there are none. */
+async function unacceptedText({ store }: Deps, row: Restoring["row"]): Promise<string> {
+  const warnings = warningsBut(await store.linesOf(row), acceptedOf(row));
+  return warnings.length === 0
+    ? ""
+    : ` Warnings that weren't accepted: ${warnings.map(warningText).join("; ")}.`;
+}

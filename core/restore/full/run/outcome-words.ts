@@ -1,0 +1,86 @@
+import type { Outcome } from "#core/engine/consul/index.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import {
+  type Examination,
+  type Proof,
+  proofOf,
+  type Unexamined,
+  unexaminedText,
+} from "#core/restore/verdict/index.ts";
+import type { PreflightName } from "../contract.ts";
+import { moment } from "../preflight/line.ts";
+import type { RestoreRecord } from "../store.ts";
+
+export const auditOutcome: Record<Outcome["state"], "ok" | "failed" | "unknown"> = {
+  succeeded: "ok",
+  refused: "failed",
+  failed: "failed",
+  cancelled: "failed",
+  unknown: "unknown",
+};
+export function acceptedOf(row: RestoreRecord): PreflightName[] {
+  return JSON.parse(row.acceptedJson) as PreflightName[];
+}
+
+/** The datacenter could not be compared, so nothing new is known. */
+export function notCompared(row: RestoreRecord, found: Unexamined): Outcome {
+  const { datacenter, consulStatus, finishedAt, outcomeText } = row;
+  // For a repeated comparison, the text starts again, so that it doesn't grow each time.
+  const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
+  const text = unexaminedText(found, { datacenter, isAnswered: consulStatus === 200, before });
+  const next = found.code === "consul_denied" ? "" : " Compare again as soon as it responds.";
+  return { state: "unknown", text: `${text}${next}`, consulStatus };
+}
+
+const stateOf: Record<Proof["end"], Outcome["state"]> = {
+  restored: "succeeded",
+  unchanged: "failed",
+  unproven: "unknown",
+};
+
+/** The outcome according to the comparison. */
+export function fromExamination(row: RestoreRecord, examination: Examination): Outcome {
+  const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
+  const hasSafety = safetySnapshotId !== null;
+  const { end, text } = proofOf(examination, { datacenter, consulStatus, cutBy, hasSafety });
+  return { state: stateOf[end], text, consulStatus };
+}
+
+/** Whether an earlier comparison has proven that nothing was replaced. */
+export function isProvenBefore({ finishedAt, verdict, consulStatus }: RestoreRecord): boolean {
+  return finishedAt !== null && verdict === "safety" && consulStatus !== 200;
+}
+
+/**
+ * A later comparison without a result, or with newer changes, doesn't invalidate the proof.
+ * @param seen the result of this comparison: `holds neither of the two`.
+ */
+export function stillProven({ datacenter, checkedAt, consulStatus }: RestoreRecord, seen: string): Outcome {
+  const at = checkedAt === null ? "earlier" : `at ${moment(checkedAt.toISOString())}`;
+  const text = `Compared again: ${datacenter} ${seen.replace(/\.$/, "")}. The result found ${at} still applies: nothing was replaced.`;
+  return { state: "failed", text, consulStatus };
+}
+
+export function answered(outcome: Outcome): string {
+  return outcome.consulStatus === null ? "got no response" : `returned ${outcome.consulStatus}`;
+}
+
+/** @param isSent whether the first byte was sent. After that, a restore only counts as failed after a comparison. */
+export function fromThrown(error: unknown, isSent: boolean, isAborted: boolean): Outcome {
+  const failure = toAppError(error);
+  if (isSent) {
+    return {
+      state: "unknown",
+      text: `${sentence(failure.message)} Part of the archive had been sent, so the data may have been replaced.`,
+      consulStatus: null,
+    };
+  }
+  const text = failure.code === "internal" ? failure.message : failure.userMessage;
+  const why = text.replace(/ ?Nothing was sent to Consul\.$/, "");
+  return {
+    state: isAborted ? "cancelled" : "failed",
+    text: `${sentence(why)} Nothing was sent to Consul.`.trim(),
+    consulStatus: null,
+  };
+}

@@ -1,0 +1,82 @@
+import type { Outcome } from "#core/engine/consul/index.ts";
+import type { RestoreRecord } from "../store.ts";
+import { createConclusion } from "./conclude.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import { endRestore } from "./end.ts";
+import { assertSafetySnapshot, assertUnchangedSincePreflight } from "./final-checks.ts";
+import { fromThrown } from "./outcome-words.ts";
+import { createResume } from "./resume.ts";
+import { takeSafety } from "./safety.ts";
+import { checkInAdvance, send } from "./send.ts";
+
+/** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
+export function createRestoreRun(deps: RunDeps) {
+  const { store, clock } = deps;
+  const conclusion = createConclusion(deps);
+
+  async function run(restoring: Restoring): Promise<void> {
+    const { row, job, steps } = restoring;
+    const outcome = await sendWithSafety(restoring).catch((error: unknown) =>
+      fromThrown(error, job.progress.firstByteSent, job.signal.aborted),
+    );
+    if (outcome.state !== "succeeded" && outcome.state !== "unknown")
+      return endRestore(deps, restoring, outcome);
+    await keepAnswer(restoring, outcome);
+    await steps.log(outcome.text);
+    if (outcome.state === "succeeded")
+      await steps.done("applied", `PUT /v1/snapshot?dc=${row.datacenter} returned 200`);
+    job.progress.phase = "comparing";
+    const answered = await job.write(() => store.find(row.id));
+    await conclusion.conclude({ ...restoring, row: answered ?? row });
+  }
+
+  async function sendWithSafety(restoring: Restoring): Promise<Outcome> {
+    const { row, job, secrets, steps } = restoring;
+    await assertUnchangedSincePreflight(deps, restoring);
+    const kept = await deps.keepAuthMethods(row, secrets.token);
+    if (kept.length > 0) await steps.log(`Auth methods saved with the safety snapshot: ${kept.join(", ")}`);
+    const unneeded = new AbortController();
+    const [checkedVersion] = await Promise.all([
+      checkInAdvance(deps, row.snapshotId, AbortSignal.any([job.signal, unneeded.signal])),
+      takeSafety(deps, restoring),
+    ]).finally(() => unneeded.abort());
+    job.signal.throwIfAborted();
+    job.progress.phase = "sending";
+    await noteLiveIndex(row.id, await conclusion.keepSample(row, secrets.token));
+    await assertSafetySnapshot(deps, row.id);
+    return send(deps, restoring, checkedVersion);
+  }
+
+  /** Without a safety snapshot, the servers' own index must show which records were written later. */
+  async function noteLiveIndex(
+    id: RestoreRecord["id"],
+    { raftIndex }: { raftIndex: number | null },
+  ): Promise<void> {
+    const found = await store.find(id);
+    if (raftIndex === null || found === null || found.safetySnapshotId !== null) return;
+    await store.update(id, { liveIndex: BigInt(raftIndex) });
+  }
+
+  /** Until this write, only this process knows Consul's response. */
+  async function keepAnswer({ row, job }: Restoring, outcome: Outcome): Promise<void> {
+    const isAnswered = outcome.state === "succeeded";
+    const now = new Date(clock.nowMs());
+    const data = {
+      phase: "comparing",
+      state: isAnswered ? "running" : "interrupted",
+      bytesSent: BigInt(job.progress.bytesSent),
+      consulStatus: outcome.consulStatus,
+      cutBy: outcome.cutBy ?? null,
+      outcomeText: outcome.text,
+      ...(isAnswered ? { answeredAt: now } : { interruptedAt: now }),
+    } as const;
+    await job.write(() => store.update(row.id, data));
+  }
+
+  return {
+    run,
+    conclude: conclusion.conclude,
+    watch: conclusion.watch,
+    resume: createResume(deps, conclusion),
+  };
+}

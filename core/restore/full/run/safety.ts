@@ -1,0 +1,92 @@
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { newRequestId } from "#core/kernel/ids.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+
+import type { RestoreRecord } from "../store.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import { acceptedOf } from "./outcome-words.ts";
+
+/** A rollback after more than a month is unlikely. Until then, nothing deletes the snapshot. */
+const safetyPinnedMs = 30 * 24 * 3_600_000;
+
+type SafetyDeps = Pick<RunDeps, "db" | "store" | "snapshots" | "audit">;
+
+/**
+ * Takes the safety snapshot: consistent, verified, pinned. Only skipped if a user gave a reason.
+ * @throws AppError with the reason if there is none. Nothing may be sent then.
+ */
+export async function takeSafety(deps: SafetyDeps, restoring: Restoring): Promise<void> {
+  const { row, steps, job } = restoring;
+  if (row.withoutSafetyReason !== null)
+    return steps.skipped("safety", `No safety snapshot: ${row.withoutSafetyReason}`);
+  job.progress.phase = "safety";
+  await deps.store.update(row.id, { phase: "safety" });
+  await steps.take("safety", `Taking a consistent snapshot of ${row.datacenter}`, async (say) => {
+    const id = await startTake(deps, restoring);
+    const taken = await deps.snapshots.ended(id);
+    job.progress.safetyId = null;
+    job.signal.throwIfAborted();
+    if (taken.state !== "verified") {
+      const userMessage = `The safety snapshot failed: ${taken.failureText ?? taken.state}`;
+      throw new AppError({ code: "conflict", userMessage });
+    }
+    assertKnownProblem(row, taken);
+    await deps.store.update(row.id, { liveIndex: taken.raftIndex === null ? null : BigInt(taken.raftIndex) });
+    say(`${id}, ${bytesText(taken.archiveBytes ?? 0)} at index ${taken.raftIndex}, verified and pinned`);
+  });
+}
+
+/**
+ * A safety snapshot that its Consul can't load is useless for a rollback. The preflight checked that, so an unaccepted
+ * problem is new. A rollback itself has no preflight, and should replace the current data in any case.
+ */
+function assertKnownProblem(row: RestoreRecord, { loadProblem }: SnapshotDetail): void {
+  if (loadProblem === null || row.returnOf !== null || acceptedOf(row).includes("way_back")) return;
+  const userMessage = `The safety snapshot can't be used for a rollback: ${loadProblem.title}. ${loadProblem.detail}`;
+  throw new AppError({ code: "conflict", userMessage });
+}
+
+/** The restore's row knows of the snapshot in the same transaction in which that gets its own. */
+async function startTake(deps: SafetyDeps, { row, job, secrets, subject }: Restoring): Promise<string> {
+  const reason = `safety snapshot of ${row.id}`;
+  const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };
+  const { id, start } = await deps.db.transaction(async (tx) => {
+    const prepared = await prepareTake(deps, { row, secrets }, tx);
+    await deps.store.update(row.id, { safetySnapshotId: prepared.id }, tx);
+    await deps.audit.write(takeSubject, "intent", null, tx);
+    return prepared;
+  });
+  job.progress.safetyId = id;
+  start(takeSubject);
+  // Cancelling may have happened before there was a snapshot to cancel.
+  if (job.signal.aborted) await deps.snapshots.cancel(id, "the restore").catch(() => undefined);
+  return id;
+}
+
+function prepareTake(
+  { snapshots }: SafetyDeps,
+  { row, secrets }: Pick<Restoring, "row" | "secrets">,
+  tx: Tx,
+) {
+  const input = {
+    clusterId: row.clusterId ?? "",
+    datacenter: row.datacenter,
+    mode: "consistent" as const,
+    maxStaleMs: 0,
+    note: `before restore ${row.id}`,
+    pin: true,
+    token: secrets.token,
+  };
+  const by = {
+    userId: row.byUserId,
+    name: row.byName,
+    requestId: newRequestId(),
+    correlationId: row.correlationId,
+    source: "safety" as const,
+    pinnedMs: safetyPinnedMs,
+  };
+  return snapshots.prepareTake(input, by, tx);
+}

@@ -1,0 +1,87 @@
+import { assertUnchanged, type Outcome, sendArchive } from "#core/engine/consul/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import { answered } from "./outcome-words.ts";
+
+type Deps = Pick<
+  RunDeps,
+  "store" | "snapshots" | "clusters" | "clock" | "log" | "idleTimeoutMs" | "answerTimeoutMs"
+>;
+
+/**
+ * Checks the archive while Consul writes the safety snapshot.
+ * @returns when the file was last changed, or null if it didn't pass. `send` then checks again and says why.
+ */
+export async function checkInAdvance(deps: Deps, id: string, signal: AbortSignal): Promise<number | null> {
+  try {
+    const archive = await deps.snapshots.openArchive(id);
+    await assertUnchanged(archive, signal);
+    return archive.changedAtMs;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Sends the archive once. Records the first byte in the row before it is sent.
+ * @param checkedVersion the result of `checkInAdvance`. A file that has changed since then is checked again.
+ */
+export async function send(
+  deps: Deps,
+  { row, job, secrets, steps }: Restoring,
+  checkedVersion: number | null,
+): Promise<Outcome> {
+  const { store, clock } = deps;
+  const { signal, progress } = job;
+  const archive = await deps.snapshots.openArchive(row.snapshotId);
+  let unwritten: unknown = null;
+  return steps.take("sent", `Sending ${bytesText(archive.bytes)}`, async (say) => {
+    if (archive.changedAtMs !== checkedVersion)
+      await assertUnchanged(archive, signal).catch(async (error: unknown) => {
+        if (isAppError(error) && error.code === "archive_invalid")
+          await deps.snapshots.recheckArchive(row.snapshotId);
+        throw error;
+      });
+    const outcome = await sendArchive({
+      client: await deps.clusters.client(row.clusterId ?? ""),
+      datacenter: row.datacenter,
+      token: secrets.token,
+      archive,
+      idleTimeoutMs: deps.idleTimeoutMs,
+      answerTimeoutMs: deps.answerTimeoutMs,
+      signal,
+      beforeFirstByte: async () => {
+        // From here on, cancelling is too late, even while the row is being written.
+        progress.firstByteSent = true;
+        await store.markSending(row.id, new Date(clock.nowMs())).catch((error: unknown) => {
+          progress.firstByteSent = false;
+          unwritten = error;
+          throw error;
+        });
+        // If there are two addresses, the first one's write may have failed during this one's.
+        progress.firstByteSent = true;
+      },
+      onBytes: (bytes) => {
+        progress.bytesSent += bytes;
+      },
+      onAllSent: () => {
+        progress.phase = "applying";
+        const allSentAt = new Date(clock.nowMs());
+        const sent = { phase: "applying", allSentAt, bytesSent: BigInt(progress.bytesSent) } as const;
+        // If the response came first, the row already has a later state.
+        void store
+          .updateIf(row.id, "running", sent)
+          .catch((error: unknown) => deps.log.warn({ err: error }, "progress was not written"));
+      },
+    });
+    // The error would describe a failed connection, although the row could not be written.
+    if (unwritten !== null && !progress.firstByteSent) throw unwritable(unwritten);
+    const sent = `${bytesText(progress.bytesSent)} of ${bytesText(archive.bytes)}`;
+    say(`${sent}; PUT /v1/snapshot?dc=${row.datacenter} ${answered(outcome)}`);
+    return outcome;
+  });
+}
+
+const unwritable = (cause: unknown): AppError =>
+  new AppError({ code: "storage_failed", userMessage: "Snapkeep can't write to its database.", cause });

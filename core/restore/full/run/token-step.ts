@@ -1,0 +1,68 @@
+import { type ConsulClient, readTokenSelf } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Found, Unexamined } from "#core/restore/verdict/index.ts";
+import type { RestoreRecord, RestoreStore } from "../store.ts";
+import type { Secrets } from "./deps.ts";
+import { acceptedOf } from "./outcome-words.ts";
+import type { Steps } from "./steps.ts";
+
+export type Looked = {
+  row: RestoreRecord;
+  secrets: Secrets;
+  tokens: readonly (string | undefined)[];
+  /** The token that took the snapshot, if the comparison had to use it. */
+  previousToken: string | null;
+};
+
+/**
+ * Reports whether the current token still works, if the preflight warned about it. Only uses Consul's current response.
+ * Without one, there is no such step.
+ */
+export async function tellToken(
+  deps: { store: RestoreStore; client: () => Promise<ConsulClient>; steps: Steps },
+  { row, secrets, tokens, previousToken }: Looked,
+  found: Found | Unexamined,
+): Promise<void> {
+  const { steps, store } = deps;
+  if (!acceptedOf(row).includes("token")) return;
+  if ("problem" in found) {
+    if (found.code === "consul_denied")
+      await steps.failed("token", `Consul rejects all tokens that Snapkeep has: ${found.problem}`);
+    return;
+  }
+  if (found.verdict !== "snapshot" && found.verdict !== "both") return;
+  const client = await deps.client();
+  const look = (token: string | undefined) => selfOf(client, row.datacenter, token);
+  const before = await look(secrets.token);
+  if (before === "denied") {
+    const was = await nameBefore(store, row);
+    const used = previousToken ?? tokens[found.tokenAt];
+    const now = await look(used);
+    const typed = used === undefined ? "the stored token" : "the token entered for this restore";
+    const whose = previousToken === null ? typed : "the token that took the snapshot";
+    if (now !== null && now !== "denied")
+      await steps.done("token", `${was} no longer exists. Snapkeep used ${whose}: accessor ${short(now)}.`);
+    return;
+  }
+  // In a later comparison or after a restart, it is unknown whether another token was typed for the restore itself.
+  const isOwn = row.finishedAt === null && secrets.areLost !== true;
+  if (before !== null && isOwn) await steps.skipped("token", `Accessor ${short(before)} still works.`);
+}
+
+/** The accessor of a token. null: ACLs are disabled or Consul can't tell. */
+async function selfOf(client: ConsulClient, datacenter: string, token: string | undefined) {
+  try {
+    return (await readTokenSelf(client, token, datacenter))?.accessorId ?? null;
+  } catch (error) {
+    return isAppError(error) && error.code === "consul_denied" ? ("denied" as const) : null;
+  }
+}
+
+/** The name from the preflight. */
+async function nameBefore(store: RestoreStore, { preflightId }: RestoreRecord): Promise<string> {
+  const found = preflightId === null ? null : await store.findPreflight(preflightId);
+  const [, name] = /"(Accessor [^ "]+) (?:isn't|is not) in the snapshot/.exec(found?.linesJson ?? "") ?? [];
+  return name ?? "The previous token";
+}
+
+const short = (accessorId: string): string => `${accessorId.slice(0, 4)}…${accessorId.slice(-4)}`;

@@ -1,0 +1,122 @@
+import { type ConsulClient, readAutopilot, readChecks, readLeader } from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { formatCount } from "#core/kernel/words.ts";
+import { pause } from "#core/restore/verdict/index.ts";
+import type { RestoreSample } from "../contract.ts";
+
+const sampleEveryMs = 5_000;
+
+/** Checks a datacenter's leader, servers and health checks. Unreadable values are null. */
+export async function sample(
+  client: ConsulClient,
+  datacenter: string,
+  token: string | undefined,
+  nowMs: number,
+): Promise<RestoreSample> {
+  const at = new Date(nowMs).toISOString();
+  const empty = {
+    serversTotal: null,
+    serversHealthy: null,
+    checksTotal: null,
+    checksPassing: null,
+    raftIndex: null,
+  };
+  let leader: string | null;
+  try {
+    leader = await readLeader(client, datacenter);
+  } catch (error) {
+    return { at, leader: null, ...empty, problem: toAppError(error).userMessage };
+  }
+  const answer = await readAutopilot(client, datacenter, token).catch(() => null);
+  // A newly elected leader has no data about the servers yet.
+  const health = answer?.Servers.length === 0 ? null : answer;
+  const checks = await readChecks(client, datacenter, token).catch(() => null);
+  const index = Math.max(0, ...(health?.Servers ?? []).map((server) => server.LastIndex ?? 0));
+  return {
+    at,
+    leader,
+    serversTotal: health?.Servers.length ?? null,
+    serversHealthy: health?.Servers.filter((server) => server.Healthy).length ?? null,
+    checksTotal: checks?.length ?? null,
+    checksPassing: checks?.filter(({ status }) => status === "passing").length ?? null,
+    raftIndex: index === 0 ? null : index,
+    problem: leader === null ? "No cluster leader" : null,
+  };
+}
+
+export type WatchOptions = {
+  /** Checks the datacenter and saves the result. */
+  look: () => Promise<RestoreSample>;
+  /** An error of Snapkeep itself says nothing about the datacenter, and the next check may succeed. */
+  onFailure: (error: unknown) => void;
+  log: (text: string) => Promise<void>;
+  clock: Clock;
+  forMs: number;
+  signal: AbortSignal;
+};
+
+/**
+ * Checks the datacenter every few seconds until the time is over or it is aborted. Logs every change.
+ * @returns the last result, or null.
+ */
+export async function watch(options: WatchOptions): Promise<RestoreSample | null> {
+  const { clock, signal, onFailure } = options;
+  const untilMs = clock.monotonicMs() + options.forMs;
+  let before: RestoreSample | null = null;
+  let index: number | null = null;
+  while (clock.monotonicMs() < untilMs && !signal.aborted) {
+    try {
+      const now: RestoreSample = await options.look();
+      for (const line of [changeLine(before, now), indexLine(index, now)])
+        if (line !== null) await options.log(line);
+      before = now;
+      // The new base after a decrease, so that it is only reported once.
+      index = now.raftIndex ?? index;
+    } catch (error) {
+      onFailure(error);
+    }
+    await pause(Math.max(0, Math.min(sampleEveryMs, untilMs - clock.monotonicMs())), signal).catch(
+      () => undefined,
+    );
+  }
+  return before;
+}
+
+/**
+ * Reports a decreased raft index, which never happens in a healthy Consul, because it continues from the higher one.
+ * Autopilot has the servers' last index, so after the loss of a leader the others can be a few entries behind for a
+ * moment.
+ * @param before the last known index; null: none.
+ */
+export function indexLine(before: number | null, now: RestoreSample): string | null {
+  if (before === null || now.raftIndex === null || now.raftIndex >= before) return null;
+  return `the raft index dropped from ${formatCount(before)} to ${formatCount(now.raftIndex)}`;
+}
+
+/** Describes the changes since the last check as a log line, or returns null. */
+export function changeLine(before: RestoreSample | null, now: RestoreSample): string | null {
+  if (now.problem !== null) return before?.problem === now.problem ? null : now.problem;
+  const isSame =
+    before !== null &&
+    before.problem === null &&
+    before.leader === now.leader &&
+    before.serversHealthy === now.serversHealthy &&
+    before.checksPassing === now.checksPassing &&
+    before.checksTotal === now.checksTotal;
+  return isSame ? null : stateLine(now);
+}
+
+/** Checks, servers and leader, or why none could be seen. */
+export function stateLine(now: RestoreSample): string {
+  if (now.problem !== null) return now.problem;
+  const servers =
+    now.serversTotal === null
+      ? "server health unknown"
+      : `${now.serversHealthy} of ${now.serversTotal} servers healthy`;
+  const checks =
+    now.checksTotal === null
+      ? "service checks unknown"
+      : `checks passing ${now.checksPassing} of ${now.checksTotal}`;
+  return `${checks}, ${servers}, leader ${now.leader}`;
+}

@@ -1,0 +1,284 @@
+import type { z } from "zod";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { cancelledBy, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
+import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { createRestoreApprovals } from "./approvals.ts";
+import { createKeptMethods } from "./auth-methods/kept.ts";
+import {
+  approvalValidMs,
+  type RestoreDetail,
+  type RestorePage,
+  type restoreListInput,
+  type returnInput,
+  type startRestoreInput,
+  type WrittenAuthMethods,
+} from "./contract.ts";
+import { resumeInterrupted } from "./interrupted.ts";
+import { createRestoreJobs } from "./jobs.ts";
+import { createNewRows, type NewRowDeps, secretsFrom } from "./new-row.ts";
+import { isOtherConsul } from "./other-consul.ts";
+import { createRepairs } from "./repairs/service.ts";
+import { noCheck, noReturn, toDetail, toRow } from "./rows.ts";
+import type { RunDeps } from "./run/deps.ts";
+import type { RestoreRecord } from "./store.ts";
+import { assertMayGoWithout, mayGoWithout } from "./without-safety.ts";
+
+export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "checkRepairs"> &
+  Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox; health: HealthMonitor };
+export type RestoreService = ReturnType<typeof createRestoreService>;
+
+const logLines = 200;
+const lookEveryMs = 30_000;
+/** How long the safety snapshot is protected if the outcome is unknown. */
+const unknownHoldsMs = 24 * 3_600_000;
+
+/**
+ * Manages restores: one at a time per datacenter, with a row before the first byte and a comparison before any outcome.
+ */
+export function createRestoreService(deps: RestoreServiceDeps) {
+  const { store, snapshots, clusters, preflights, clock, log } = deps;
+  const authMethods = createKeptMethods(deps);
+  const repairs = createRepairs(deps);
+  const jobs = createRestoreJobs({ ...deps, keepAuthMethods: authMethods.keep, checkRepairs: repairs.check });
+  const newRows = createNewRows(deps);
+  const approvals = createRestoreApprovals({ ...deps, jobs, newRows });
+  let timer: NodeJS.Timeout | null = null;
+
+  clusters.addChangeGuard(async (clusterId) =>
+    (await store.busyInCluster(clusterId)) > 0
+      ? "A restore is running in this cluster. Wait until it finishes before you change the cluster."
+      : null,
+  );
+  snapshots.addChangeGuard(async (snapshotId) => {
+    const [user] = await store.usersOf(snapshotId, new Date(clock.nowMs() - unknownHoldsMs));
+    if (user === undefined) return null;
+    const what = user.snapshotId === snapshotId ? "the source" : "the safety snapshot";
+    return `This snapshot is ${what} of restore ${user.id}, which hasn't finished yet.`;
+  });
+
+  async function row(id: string): Promise<RestoreRecord> {
+    const found = await store.find(id);
+    if (found === null) throw noSuch("restore");
+    return found;
+  }
+
+  /** Whether another restore has sent data to the datacenter since this one. */
+  const isOverrun = async (found: RestoreRecord, tx?: Tx) =>
+    found.sendNumber !== null && (await store.sentSince(found, found.sendNumber, { ...(tx && { tx }) })) > 0;
+  const safetyOf = async ({ safetySnapshotId }: RestoreRecord) =>
+    safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(() => null);
+  const needsApproval = async (clusterId: string) =>
+    (await clusters.get(clusterId)).restoreApproval === "second-person";
+
+  /** Accepts the datacenter's name, alone or as `staging/dc1`, because two clusters can have a dc1. */
+  async function assertConfirmed(
+    typed: string,
+    target: { clusterId: string | null; clusterName?: string; datacenter: string },
+  ): Promise<void> {
+    const { clusterId, clusterName, datacenter } = target;
+    if (typed === datacenter || typed === `${clusterName}/${datacenter}`) return;
+    const name = clusterId === null ? null : (await clusters.get(clusterId)).name;
+    if (typed === `${name}/${datacenter}`) return;
+    const userMessage = "This doesn't match the datacenter name";
+    throw new AppError({ code: "invalid_input", field: "confirmDatacenter", userMessage });
+  }
+
+  /** @param isRequest whether it waits for approval. */
+  async function prepare(
+    input: z.output<typeof startRestoreInput>,
+    by: StartedBy,
+    isRequest: boolean,
+    tx: Tx,
+  ): Promise<Prepared> {
+    jobs.assertNotStopping();
+    await assertConfirmed(input.confirmDatacenter, input);
+    const isNeeded = await needsApproval(input.clusterId);
+    if (isNeeded && !isRequest)
+      throw conflict("Restores in this cluster require approval. Request approval instead.");
+    if (!isNeeded && isRequest)
+      throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
+    const { liveIndex, accepted } = await newRows.bound(input);
+    await newRows.assertAlone(input.clusterId, input.datacenter, tx);
+    const secrets = secretsFrom(input);
+    const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
+    const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
+    const wanted = { ...input, liveIndex, accepted, returnOf: null, approvalExpiresAt, hasTypedToken };
+    const created = await newRows.create(wanted, by, tx);
+    if (isRequest) jobs.typedSecrets.set(created.id, secrets);
+    return { id: created.id, start: jobs.startOf(created, secrets) };
+  }
+
+  /** Whether a rollback needs no further approval: during the monitoring, and for as long if the outcome is unknown. */
+  async function isReturnFree(found: RestoreRecord, clusterId: string): Promise<boolean> {
+    const isWatched = found.phase === "watching" && (found.watchUntil?.getTime() ?? 0) > clock.nowMs();
+    const sinceEndMs = Math.abs(clock.nowMs() - (found.finishedAt?.getTime() ?? 0));
+    const isOpen = found.state === "unknown" && sinceEndMs <= deps.watchMs;
+    return isWatched || isOpen || !(await needsApproval(clusterId));
+  }
+
+  return {
+    row,
+    repairs,
+
+    async page(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
+      const found = await store.page(readTimeCursor(input.cursor), input.limit, reach);
+      const { rows, nextCursor } = toTimePage(found, input.limit, ({ startedAt }) => startedAt);
+      return { rows: rows.map((each) => toRow(each, jobs.get(each.id)?.progress ?? null)), nextCursor };
+    },
+
+    async get(id: string, viewer: Caller): Promise<RestoreDetail> {
+      const found = await row(id);
+      const parts = {
+        steps: await store.steps(id),
+        log: await store.log(id, logLines),
+        samples: await store.samples(id),
+        safety: await safetyOf(found),
+        returns: await store.returnsOf(id),
+        isOverrun: await isOverrun(found),
+        isOtherConsul: await isOtherConsul(clusters, found),
+        withoutSafety: await mayGoWithout(deps, found, []),
+        authMethods: await authMethods.of(found),
+        lines: await store.linesOf(found),
+        undoneLines: found.returnOf === null ? null : await store.linesOf(await row(found.returnOf)),
+        openRepairs: await repairs.openOf(found),
+        nowMs: clock.nowMs(),
+      };
+      return toDetail(found, jobs.get(id)?.progress ?? null, parts, viewer);
+    },
+
+    /** Takes too long for a transaction. @throws AppError `invalid_input`. */
+    assertTokenAfter: newRows.assertTokenAfter,
+    /** Writes the row. Call `start` after the commit. */
+    prepare: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+      prepare(input, by, false, tx),
+    request: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+      prepare(input, by, true, tx),
+
+    async approve(id: string, approver: Caller, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      return approvals.approve(await row(id), approver, tx);
+    },
+    decline: approvals.decline,
+
+    /**
+     * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
+     * covers its rollback during the monitoring.
+     */
+    async prepareReturn(input: z.output<typeof returnInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      const found = await row(input.id);
+      const { safetySnapshotId, clusterId, datacenter } = found;
+      await assertConfirmed(input.confirmDatacenter, found);
+      const parts = {
+        isOverrun: await isOverrun(found, tx),
+        isOtherConsul: await isOtherConsul(clusters, found),
+        nowMs: clock.nowMs(),
+      };
+      const whyNot = noReturn(found, await safetyOf(found), parts);
+      if (whyNot !== null || safetySnapshotId === null || clusterId === null)
+        throw conflict(whyNot ?? "This restore can't be rolled back.");
+      if (!(await isReturnFree(found, clusterId)))
+        throw conflict(
+          "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
+        );
+      await newRows.assertAlone(clusterId, datacenter, tx);
+      const { reason, withoutSafetyReason } = input;
+      assertMayGoWithout(withoutSafetyReason, await mayGoWithout(deps, found, []));
+      const created = await newRows.create(
+        {
+          snapshotId: safetySnapshotId,
+          clusterId,
+          datacenter,
+          reason,
+          withoutSafetyReason,
+          preflightId: null,
+          accepted: [],
+          liveIndex: null,
+          returnOf: found.id,
+          approvalExpiresAt: null,
+          hasTypedToken: false,
+        },
+        by,
+        tx,
+      );
+      return { id: created.id, start: jobs.startOf(created, secretsFrom(input)) };
+    },
+
+    /** Compares once more, where the outcome is not known. */
+    async prepareCheck(id: string, token: string | undefined, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      const found = await row(id);
+      const whyNot = noCheck(found, {
+        isOverrun: await isOverrun(found, tx),
+        isOtherConsul: await isOtherConsul(clusters, found),
+        nowMs: clock.nowMs(),
+      });
+      if (whyNot !== null) throw conflict(whyNot);
+      await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
+      const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
+      if (!(await store.updateIf(id, found.state, data, tx)))
+        throw conflict("A comparison is already running.");
+      const secrets = secretsFrom({ tokenAfter: token });
+      const claimed = { ...found, ...data };
+      const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
+      return { id, start };
+    },
+
+    /** @throws AppError `conflict` after the first byte was sent to Consul. */
+    async cancel(id: string, byName: string): Promise<void> {
+      if ((await row(id)).state === "waiting") return approvals.cancel(id, byName);
+      const job = jobs.get(id);
+      if (job === null) throw conflict("This restore has already finished.");
+      const { firstByteSent, safetyId } = job.progress;
+      if (firstByteSent)
+        throw conflict("Data has already been sent to Consul, so the restore can't be cancelled.");
+      job.abort(cancelledBy(byName));
+      if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(() => undefined);
+      await job.done;
+    },
+
+    /** Creates auth methods from before the restore that neither snapshot may contain. */
+    writeAuthMethods: async (id: string, token: string | undefined): Promise<WrittenAuthMethods> =>
+      authMethods.writeBack(await row(id), secretsFrom({ token }).token),
+
+    /** Ends the monitoring early. */
+    async finishWatch(id: string): Promise<void> {
+      const job = jobs.get(id);
+      if ((await row(id)).phase !== "watching" || job === null)
+        throw conflict("This restore isn't being monitored.");
+      job.progress.watching.abort();
+      await job.done;
+    },
+
+    /** Runs once at start. */
+    async cleanUpAfterCrash(): Promise<{ settled: number; openActs: Set<string> }> {
+      const left = await resumeInterrupted({ ...deps, jobs });
+      return { ...left, settled: left.settled + (await preflights.cleanUpAfterCrash()) };
+    },
+
+    start(): void {
+      const look = () => {
+        approvals
+          .expire()
+          .catch((error: unknown) => log.warn({ err: error }, "restore requests could not be checked"));
+        repairs.checkOpen();
+      };
+      timer ??= setInterval(look, lookEveryMs);
+      timer.unref();
+      look();
+    },
+
+    async stop(graceMs: number): Promise<void> {
+      if (timer !== null) clearInterval(timer);
+      // First, so that a restore without sent data doesn't start sending while others end.
+      await Promise.all([jobs.stop(graceMs), preflights.stop()]);
+      await repairs.stop();
+    },
+  };
+}

@@ -1,0 +1,235 @@
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import type {
+  Prisma,
+  Restore,
+  RestoreEvent,
+  RestorePreflight,
+  RestoreSample,
+} from "#core/engine/db/generated/client.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { RestoreState } from "./names.ts";
+import { type CheckResult, storedLines } from "./preflight/line.ts";
+
+export type RestoreRecord = Omit<Restore, keyof typeof omit>;
+export type EventRecord = RestoreEvent;
+export type SampleRecord = RestoreSample;
+export type PreflightRecord = RestorePreflight;
+export type RestoreStore = ReturnType<typeof createRestoreStore>;
+
+/** States in which data may be being sent, or the result is being verified. */
+const busy = { in: ["running", "interrupted"] } as const;
+/** Only `sealedAuthMethods` of this store reads the encrypted column. */
+const omit = { sealedAuthMethods: true } as const;
+
+export function createRestoreStore(db: Database) {
+  const { prisma } = db;
+  const sentSince = (
+    { clusterId, datacenter }: { clusterId: string | null; datacenter: string },
+    sendNumber: number,
+    { tx = prisma }: { tx?: Tx } = {},
+  ) => tx.restore.count({ where: { clusterId, datacenter, sendNumber: { gt: sendNumber } } });
+  return {
+    create: (row: Prisma.RestoreUncheckedCreateInput, tx: Tx = prisma) =>
+      tx.restore.create({ data: row, omit }),
+    find: (id: string, tx: Tx = prisma) => tx.restore.findUnique({ where: { id }, omit }),
+    sealedAuthMethods: async (id: string): Promise<string | null> =>
+      (await prisma.restore.findUnique({ where: { id } }))?.sealedAuthMethods ?? null,
+    update: (id: string, data: Prisma.RestoreUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.restore.update({ where: { id }, data, omit }),
+    /** Changes the row only in this state. @returns whether it was changed */
+    async updateIf(
+      id: string,
+      state: RestoreState,
+      data: Prisma.RestoreUncheckedUpdateInput,
+      tx: Tx = prisma,
+    ): Promise<boolean> {
+      const { count } = await tx.restore.updateMany({ where: { id, state }, data });
+      return count > 0;
+    },
+    /** The restore whose safety snapshot this is. */
+    bySafety: (snapshotId: string) =>
+      prisma.restore.findFirst({
+        where: { safetySnapshotId: snapshotId },
+        orderBy: { startedAt: "desc" },
+        omit,
+      }),
+    busy: () => prisma.restore.findMany({ where: { state: busy }, omit }),
+    waiting: async () => prisma.restore.findMany({ where: { state: "waiting" }, omit }),
+    watching: () => prisma.restore.findMany({ where: { phase: "watching", state: "succeeded" }, omit }),
+    /**
+     * Restores since then with an unknown result. Excludes those followed by a later restore, and those where the data
+     * was the same before.
+     */
+    async unsettled(since: Date): Promise<RestoreRecord[]> {
+      const where = { startedAt: { gt: since }, state: { in: ["interrupted", "unknown"] } } as const;
+      const found = (await prisma.restore.findMany({ where, omit })).filter(
+        ({ verdict }) => verdict !== "both",
+      );
+      const isLast = await Promise.all(
+        found.map(async (row) => row.sendNumber === null || (await sentSince(row, row.sendNumber)) === 0),
+      );
+      return found.filter((_, index) => isLast[index]);
+    },
+    withOpenRepairs: async () => prisma.restore.findMany({ where: { openRepairsJson: { not: null } }, omit }),
+    /** Whether a later restore has replaced the data of the same datacenter. */
+    async isSucceededSince({ clusterId, datacenter, sendNumber }: RestoreRecord): Promise<boolean> {
+      const later = { clusterId, datacenter, sendNumber: { gt: sendNumber ?? 0 } };
+      return (await prisma.restore.count({ where: { ...later, state: "succeeded" } })) > 0;
+    },
+    /** The checks of a restore's preflight. A rollback has none. */
+    async linesOf({ preflightId }: Pick<RestoreRecord, "preflightId">): Promise<CheckResult[]> {
+      if (preflightId === null) return [];
+      return storedLines(await prisma.restorePreflight.findUnique({ where: { id: preflightId } }));
+    },
+    busyIn: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
+      tx.restore.count({ where: { clusterId, datacenter, state: busy } }),
+    /** Every datacenter with a restore in progress, by `keyOf`. */
+    async busyDatacenters(): Promise<string[]> {
+      const found = await prisma.restore.findMany({
+        where: { state: busy },
+        select: { clusterId: true, datacenter: true },
+      });
+      return found.map(keyOf);
+    },
+    busyInCluster: (clusterId: string) => prisma.restore.count({ where: { clusterId, state: busy } }),
+    /** The snapshots restored by rollbacks. Old audit entries name the previous restore instead. */
+    async restoredByRollbacks(correlationIds: readonly string[]): Promise<Map<string, string>> {
+      const where = { correlationId: { in: [...correlationIds] }, NOT: { returnOf: null } };
+      const found = await prisma.restore.findMany({
+        where,
+        select: { correlationId: true, snapshotId: true },
+      });
+      return new Map(found.map(({ correlationId, snapshotId }) => [correlationId, snapshotId]));
+    },
+    /** The correlation IDs of the rollbacks to this safety snapshot. */
+    async rollbacksTo(snapshotId: string): Promise<string[]> {
+      const where = { snapshotId, NOT: { returnOf: null } };
+      const found = await prisma.restore.findMany({ where, select: { correlationId: true } });
+      return found.map(({ correlationId }) => correlationId);
+    },
+    busyAnywhere: () => prisma.restore.count({ where: { state: busy } }),
+    /** Data is being sent from now on. Numbered, because a changed clock could mix up the order. */
+    markSending: (id: string, at: Date) =>
+      db.transaction(async (tx) => {
+        const sendNumber = (await lastSend(tx)) + 1;
+        await tx.restore.update({
+          where: { id },
+          data: { phase: "sending", firstByteSentAt: at, sendNumber },
+        });
+      }),
+    /** The number of the latest restore that has sent data to any datacenter; 0: none. */
+    sendsSoFar: (tx: Tx = prisma) => lastSend(tx),
+    /** Later restores of a datacenter that have sent data, which makes earlier knowledge about it invalid. */
+    sentSince,
+    /** Restores that still need this snapshot, as source or for a rollback. */
+    usersOf: (snapshotId: string, since: Date) =>
+      prisma.restore.findMany({
+        where: {
+          AND: [
+            { OR: [{ snapshotId }, { safetySnapshotId: snapshotId }] },
+            {
+              OR: [
+                { state: { in: ["waiting", "running", "interrupted"] } },
+                { state: "succeeded", phase: "watching" },
+                { state: "unknown", startedAt: { gt: since } },
+              ],
+            },
+          ],
+        },
+        select: { id: true, snapshotId: true },
+      }),
+    /** The latest restore of a datacenter in this period that replaced its data, or may have. */
+    lastReplacing: (dc: Datacenter, since: Date, until: Date) =>
+      prisma.restore.findFirst({
+        where: {
+          ...{ clusterId: dc.clusterId, datacenter: dc.datacenter },
+          firstByteSentAt: { gte: since, lte: until },
+          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
+        },
+        orderBy: { sendNumber: { sort: "desc", nulls: "last" } },
+        select: { id: true, snapshotId: true, firstByteSentAt: true },
+      }),
+    /** The latest successful restore of a datacenter with the time of its first sent byte. */
+    lastSucceeded: (clusterId: string, datacenter: string) =>
+      prisma.restore.findFirst({
+        where: { clusterId, datacenter, state: "succeeded", firstByteSentAt: { not: null } },
+        orderBy: { startedAt: "desc" },
+        select: { firstByteSentAt: true, finishedAt: true, bytesTotal: true },
+      }),
+    /** Restores of a datacenter since then that reached their safety snapshot, newest first. */
+    safetiesSince: (
+      { clusterId, datacenter }: { clusterId: string | null; datacenter: string },
+      { since, until }: { since: Date; until: Date },
+    ) =>
+      prisma.restore.findMany({
+        where: {
+          clusterId,
+          datacenter,
+          startedAt: { gt: since, lte: until },
+          safetySnapshotId: { not: null },
+        },
+        orderBy: [{ startedAt: "desc" }, { id: "desc" }],
+        select: { id: true, safetySnapshotId: true },
+      }),
+    watchingIn: (clusterId: string, datacenter: string) =>
+      prisma.restore.findMany({
+        where: { clusterId, datacenter, phase: "watching", state: "succeeded" },
+        omit,
+      }),
+    returnsOf: (id: string) =>
+      prisma.restore.findMany({
+        where: { returnOf: id },
+        orderBy: { startedAt: "asc" },
+        select: { id: true },
+      }),
+    /** Newest first; `before` is the start time of the last row on the previous page. */
+    page: (before: TimeCursor | null, limit: number, reach: Reach) =>
+      prisma.restore.findMany({
+        where: { AND: [behind("startedAt", before), withinReach(reach)] },
+        orderBy: [{ startedAt: "desc" }, { id: "desc" }],
+        take: limit + 1,
+        omit,
+      }),
+
+    addEvent: (event: Prisma.RestoreEventUncheckedCreateInput, tx: Tx = prisma) =>
+      tx.restoreEvent.create({ data: event }),
+    updateEvent: (id: number, data: Prisma.RestoreEventUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.restoreEvent.update({ where: { id }, data }),
+    /** Ends the steps of a process that has stopped. */
+    endOpenSteps: (restoreId: string) =>
+      prisma.restoreEvent.updateMany({
+        where: { restoreId, kind: "step", state: "running" },
+        data: { state: "failed", text: "Interrupted: Snapkeep stopped." },
+      }),
+    steps: (restoreId: string) =>
+      prisma.restoreEvent.findMany({ where: { restoreId, kind: "step" }, orderBy: { id: "asc" } }),
+    /** The latest lines, oldest first. */
+    async log(restoreId: string, limit: number) {
+      const where = { restoreId, kind: "log" } as const;
+      const lines = await prisma.restoreEvent.findMany({ where, orderBy: { id: "desc" }, take: limit });
+      return { lines: lines.reverse(), total: await prisma.restoreEvent.count({ where }) };
+    },
+    addSample: (sample: Prisma.RestoreSampleUncheckedCreateInput) =>
+      prisma.restoreSample.upsert({
+        where: { restoreId_at: { restoreId: sample.restoreId, at: sample.at } },
+        create: sample,
+        update: sample,
+      }),
+    samples: (restoreId: string) =>
+      prisma.restoreSample.findMany({ where: { restoreId }, orderBy: { at: "asc" } }),
+
+    createPreflight: (row: Prisma.RestorePreflightUncheckedCreateInput, tx: Tx = prisma) =>
+      tx.restorePreflight.create({ data: row }),
+    findPreflight: (id: string, tx: Tx = prisma) => tx.restorePreflight.findUnique({ where: { id } }),
+    updatePreflight: (id: string, data: Prisma.RestorePreflightUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.restorePreflight.update({ where: { id }, data }),
+    runningPreflights: () => prisma.restorePreflight.findMany({ where: { state: "running" } }),
+  };
+}
+
+async function lastSend(tx: Tx): Promise<number> {
+  const { _max } = await tx.restore.aggregate({ _max: { sendNumber: true } });
+  return _max.sendNumber ?? 0;
+}

@@ -1,0 +1,21 @@
+import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { PreflightRecord, RestoreRecord } from "./store.ts";
+
+type Own = Pick<
+  RestoreRecord | PreflightRecord,
+  "id" | "clusterId" | "clusterName" | "datacenter" | "snapshotId" | "correlationId"
+>;
+type Act = {
+  action: "restore.run" | "restore.check" | "restore.request" | "restore.preflight";
+  /** The part of Snapkeep that acts: `restart`, `expiry`. */
+  by: string;
+  correlationId?: string;
+};
+
+/** The audit subject of a restore or preflight that Snapkeep itself continues or ends. */
+export function restoreSubject(row: Own & { reason?: string }, act: Act): AuditSubject {
+  const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
+  const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
+  const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
+  return systemSubject({ target, reason, correlationId, ...act });
+}

@@ -1,0 +1,70 @@
+import type { FieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
+
+/** The record types that `take` needs. */
+export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;
+
+export type ArchivedNode = {
+  name: string;
+  id: string;
+  address: string;
+  /** One of its services has the node's address as its own. Only the agent can change that. */
+  hasServiceAddress: boolean;
+};
+/** An ACL record that grants some of its permissions only in these datacenters. */
+export type BoundRecord = { kind: "policy" | "role" | "token"; name: string; datacenters: string[] };
+
+export type Archived = {
+  /** Nodes with an ID, by their name in lower case: Consul ignores the case. */
+  nodes: ReadonlyMap<string, ArchivedNode>;
+  /** Sessions without a TTL by their ID, each with the keys that it locks. */
+  sessions: ReadonlyMap<string, string[]>;
+  bound: readonly BoundRecord[];
+};
+
+/** Collects the facts from records in the order of an archive, where nodes and sessions come before what refers to them. */
+export function createArchived() {
+  const nodes = new Map<string, ArchivedNode>();
+  const sessions = new Map<string, string[]>();
+  const bound: BoundRecord[] = [];
+
+  function bind(kind: BoundRecord["kind"], name: FieldValue | undefined, lists: string[][]): void {
+    for (const datacenters of lists)
+      if (datacenters.length > 0) bound.push({ kind, name: text(name), datacenters });
+  }
+
+  return {
+    take(kind: RecordKind, { identity, fields }: { identity: string; fields: RecordFields }): void {
+      // Records of a peer or of another partition start with brackets.
+      if (identity.startsWith("[")) return;
+      const name = text(fields.Node);
+      if (kind === "node" && text(fields.ID) !== "") {
+        const node = { name, id: text(fields.ID), address: text(fields.Address), hasServiceAddress: false };
+        nodes.set(name.toLowerCase(), node);
+      }
+      const node = kind === "service" ? nodes.get(name.toLowerCase()) : undefined;
+      if (node !== undefined && mapOf(fields.Service).Address === node.address) node.hasServiceAddress = true;
+      if (kind === "session" && ["", "0s"].includes(text(fields.TTL))) sessions.set(text(fields.ID), []);
+      if (kind === "acl-policy") bind("policy", fields.Name, [listOf(fields.Datacenters).map(text)]);
+      if (kind === "acl-role") bind("role", fields.Name, datacentersOfIdentities(fields));
+      if (kind === "acl-token") bind("token", fields.AccessorID, datacentersOfIdentities(fields));
+    },
+    lock({ key, session }: { key: Uint8Array; session: string }): void {
+      sessions.get(session)?.push(Buffer.from(key).toString("utf8"));
+    },
+    result: (): Archived => ({ nodes, sessions, bound }),
+  };
+}
+
+function datacentersOfIdentities(fields: RecordFields): string[][] {
+  const withLists = [...listOf(fields.ServiceIdentities), ...listOf(fields.TemplatedPolicies)];
+  return [
+    ...withLists.map((one) => listOf(mapOf(one).Datacenters).map(text)),
+    ...listOf(fields.NodeIdentities).map((one) => [text(mapOf(one).Datacenter)]),
+  ];
+}
+
+const text = (value: FieldValue | undefined): string => (typeof value === "string" ? value : "");
+const listOf = (value: FieldValue | undefined): readonly FieldValue[] => (Array.isArray(value) ? value : []);
+const isMap = (value: FieldValue | undefined): value is RecordFields =>
+  typeof value === "object" && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array);
+const mapOf = (value: FieldValue | undefined): RecordFields => (isMap(value) ? value : {});

@@ -1,0 +1,129 @@
+import { z } from "zod";
+import { fromAnswer, parseAs, readRights } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { Archived } from "./archived.ts";
+import { inDatacenter, readSessions, type Where } from "./consul-nodes.ts";
+import { type ReplacedNode, replacedAmong } from "./replaced.ts";
+import { findStaleNodes, type StaleNode, type StaleNodes } from "./stale-nodes.ts";
+
+/** Consul before 1.13 accepts 64 operations in a transaction, and each node needs two. */
+const nodesAtOnce = 32;
+/** A node that agents or the leader change this often during the repair is left to the next one. */
+const triesMax = 3;
+
+type Known = { archived: Pick<Archived, "nodes" | "sessions">; replaced: readonly ReplacedNode[] };
+/** A session of a host that no longer exists. Without a TTL, it keeps its locks for ever. */
+export type DeadSession = { id: string; name: string; node: string; deletesKeys: boolean; locks: string[] };
+export type RepairPlan = StaleNodes & { sessions: DeadSession[] };
+export type Repaired = { repaired: string[]; endedSessions: number };
+
+/** Reads what a repair would change. @throws AppError `consul_denied` if the token can't read the nodes. */
+export async function planRepair(where: Where, { archived, replaced }: Known): Promise<RepairPlan> {
+  const found = await readStale(where, replaced);
+  const gone = found.members === null ? replaced : replacedAmong(found.members, archived);
+  const names = new Set(gone.map(({ name }) => name.toLowerCase()));
+  const live = names.size === 0 || archived.sessions.size === 0 ? [] : await readSessions(where);
+  const sessions = live.flatMap(({ ID: id, Name: name, Node: node, Behavior }) => {
+    const locks = archived.sessions.get(id);
+    if (locks === undefined || !names.has(node.toLowerCase())) return [];
+    return [{ id, name, node, deletesKeys: Behavior === "delete", locks }];
+  });
+  return { ...found, sessions };
+}
+
+/**
+ * Gives the stale nodes their live IDs and addresses. Changes nothing if there are none.
+ * @throws AppError before the first write if a permission is missing, or afterwards with the nodes that Consul refused.
+ */
+export async function repairNodes(
+  where: Where,
+  known: Known,
+  { endSessions }: { endSessions: boolean },
+): Promise<Repaired> {
+  const plan = await planRepair(where, known);
+  const sessions = endSessions ? plan.sessions : [];
+  await assertMayWrite(where, {
+    node: plan.stale.map(({ live }) => live.name),
+    session: [...new Set(sessions.map(({ node }) => node))],
+  });
+  const repaired: string[] = [];
+  const refused = new Map<string, string>();
+  const tries = new Map<string, number>();
+  for (let left = plan.stale; left.length > 0; ) {
+    const some = left.slice(0, nodesAtOnce);
+    const errors = await writeNodes(where, some);
+    if (errors.size === 0) {
+      repaired.push(...some.map(({ live }) => live.name));
+      left = left.slice(nodesAtOnce);
+      continue;
+    }
+    for (const [name, why] of errors) {
+      tries.set(name, (tries.get(name) ?? 0) + 1);
+      if (tries.get(name) === triesMax) refused.set(name, why);
+    }
+    // Nothing of this transaction was written. A node may have changed, or may be right by now.
+    const { stale } = await readStale(where, known.replaced);
+    const wanted = new Set(left.map(({ live }) => live.name));
+    left = stale.filter(({ live }) => wanted.has(live.name) && !refused.has(live.name));
+  }
+  for (const { id } of sessions) await endSession(where, id);
+  if (refused.size === 0) return { repaired, endedSessions: sessions.length };
+  const reasons = someOf([...refused].map(([name, why]) => `${name} (${why})`));
+  const userMessage = `Consul refused to change ${reasons}. Snapkeep repaired ${countOf(repaired.length, "other node")}.`;
+  throw new AppError({ code: "conflict", userMessage });
+}
+
+async function readStale(where: Where, replaced: readonly ReplacedNode[]): Promise<StaleNodes> {
+  const found = await findStaleNodes(where, replaced);
+  if (found !== null) return found;
+  const userMessage = `The ACL token can't read the nodes of ${where.datacenter}. Use a token with node:write.`;
+  throw new AppError({ code: "consul_denied", userMessage });
+}
+
+async function assertMayWrite(where: Where, wanted: { node: string[]; session: string[] }): Promise<void> {
+  const missing: string[] = [];
+  for (const Resource of ["node", "session"] as const) {
+    const rights = wanted[Resource].map((Segment) => ({ Resource, Access: "write" as const, Segment }));
+    const allowed = await readRights(where.client, where, rights);
+    const denied = wanted[Resource].filter((_, at) => allowed?.[at] === false);
+    if (denied.length > 0) missing.push(`${Resource}:write for ${someOf(denied)}`);
+  }
+  if (missing.length === 0) return;
+  const userMessage = `The ACL token lacks ${missing.join(", and ")}. Nothing was changed. Use a token that has it, such as a management token from the snapshot.`;
+  throw new AppError({ code: "consul_denied", userMessage });
+}
+
+const errorsSchema = z.object({
+  Errors: z.array(z.object({ OpIndex: z.number(), What: z.string() })).min(1),
+});
+
+/** Writes all nodes or none. @returns Consul's reason for each node that has prevented it. */
+async function writeNodes(where: Where, nodes: readonly StaleNode[]): Promise<Map<string, string>> {
+  const body = JSON.stringify(nodes.flatMap((node) => operationsOf(node, where.datacenter)));
+  const answer = await where.client.change(`/v1/txn?${inDatacenter(where)}`, {
+    method: "PUT",
+    body,
+    token: where.token,
+  });
+  if (answer.status === 200) return new Map();
+  if (answer.status !== 409 || !answer.text.startsWith("{")) throw fromAnswer(answer);
+  const { Errors: errors } = parseAs(errorsSchema, JSON.parse(answer.text), "/v1/txn");
+  return new Map(errors.map(({ OpIndex, What }) => [nodes[Math.floor(OpIndex / 2)]?.live.name ?? "", What]));
+}
+
+function operationsOf({ listed, live }: StaleNode, Datacenter: string): object[] {
+  // The other addresses of a dead host are dead, too. Consul uses the main one until the agent has sent its own.
+  const TaggedAddresses = listed.Address === live.address ? listed.TaggedAddresses : null;
+  const renewed = { ID: live.id, Node: live.name, Address: live.address, TaggedAddresses, Meta: listed.Meta };
+  return [
+    { Node: { Verb: "cas", Node: { ...listed, ID: "", Datacenter } } },
+    { Node: { Verb: "set", Node: { ...renewed, Datacenter } } },
+  ];
+}
+
+async function endSession(where: Where, id: string): Promise<void> {
+  const path = `/v1/session/destroy/${encodeURIComponent(id)}?${inDatacenter(where)}`;
+  const answer = await where.client.change(path, { method: "PUT", token: where.token });
+  if (answer.status !== 200) throw fromAnswer(answer);
+}

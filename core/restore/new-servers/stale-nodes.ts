@@ -1,0 +1,91 @@
+import { readChecks } from "#core/engine/consul/index.ts";
+import {
+  type CatalogNode,
+  type LiveNode,
+  type Member,
+  readCatalog,
+  readMembers,
+  readServiceAddresses,
+  type Where,
+} from "./consul-nodes.ts";
+import type { ReplacedNode } from "./replaced.ts";
+
+export type StaleNode = { listed: CatalogNode; live: LiveNode };
+export type StaleNodes = {
+  /** Nodes that the catalog lists with another ID or address than they have. */
+  stale: StaleNode[];
+  /**
+   * The names of nodes that wait for their agent: it hasn't joined yet, has failed, or hasn't corrected a service with the
+   * old address.
+   */
+  unsynced: string[];
+  /** null: no agent of this datacenter could be asked, so the nodes are those from before the restore. */
+  members: Member[] | null;
+};
+
+/**
+ * Compares the catalog with the live members.
+ * @param replaced what was found before the restore.
+ * @returns null if the token can't read the nodes. Consul then responds with an empty list instead of an error.
+ */
+export async function findStaleNodes(
+  where: Where,
+  replaced: readonly ReplacedNode[],
+): Promise<StaleNodes | null> {
+  const [catalog, members] = await Promise.all([readCatalog(where), readMembers(where)]);
+  if (catalog.length === 0) return null;
+  const stale = staleAmong(catalog, members, replaced);
+  // The leader can't mark such a member as failed, because its name is reserved. So the old host stays healthy.
+  const failed = (members ?? []).flatMap((member) => (member.isAlive ? [] : [{ ...member, isAlive: true }]));
+  const unsynced = staleAmong(catalog, failed, []).map(({ live }) => live.name);
+  if (members !== null && replaced.length > 0) unsynced.push(...(await findAbsent(where, catalog, members)));
+  const names = new Set([...stale.map(({ live }) => live.name), ...unsynced]);
+  for (const { name, oldAddress, address, hasServiceAddress } of replaced) {
+    if (!hasServiceAddress || oldAddress === address || names.has(name)) continue;
+    if ((await readServiceAddresses(where, name)).includes(oldAddress)) unsynced.push(name);
+  }
+  return { stale, unsynced, members };
+}
+
+/**
+ * Nodes that count as healthy although no member has their name. The leader removes them within a minute, but an agent
+ * that joins before that finds its name reserved.
+ */
+async function findAbsent(
+  where: Where,
+  catalog: readonly CatalogNode[],
+  members: readonly Member[],
+): Promise<string[]> {
+  const names = new Set(members.map(({ name }) => name.toLowerCase()));
+  const absent = catalog
+    .filter(({ Meta }) => (Meta?.["consul-network-segment"] ?? "") === members[0]?.segment)
+    .map(({ Node }) => Node)
+    .filter((name) => !names.has(name.toLowerCase()));
+  if (absent.length === 0) return [];
+  // External nodes have no agent, and therefore no such check.
+  const passing = new Set(
+    (await readChecks(where.client, where.datacenter, where.token))
+      .filter(({ checkId, status }) => checkId === "serfHealth" && status === "passing")
+      .map(({ node }) => node),
+  );
+  return absent.filter((name) => passing.has(name));
+}
+
+export function staleAmong(
+  catalog: readonly CatalogNode[],
+  members: readonly Member[] | null,
+  replaced: readonly ReplacedNode[],
+): StaleNode[] {
+  const byName = new Map(catalog.map((node) => [node.Node.toLowerCase(), node]));
+  const listedAs = ({ name }: LiveNode) => byName.get(name.toLowerCase());
+  // Older knowledge only counts while the catalog has exactly the node of the archive.
+  const known =
+    members?.filter(({ isAlive }) => isAlive) ?? replaced.filter((node) => listedAs(node)?.ID === node.oldId);
+  const stale = known.flatMap((live) => {
+    const listed = listedAs(live);
+    // Consul itself gives the name of a node without an ID to a member.
+    if (listed === undefined || listed.ID === "" || live.id === "") return [];
+    return listed.ID === live.id && listed.Address === live.address ? [] : [{ listed, live }];
+  });
+  return stale.sort((a, b) => a.live.name.localeCompare(b.live.name, "en", { numeric: true }));
+}

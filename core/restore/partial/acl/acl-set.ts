@@ -1,0 +1,36 @@
+import { allowsAclWrite, globalManagementId } from "#core/engine/archive/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { RestorableKind } from "../contract.ts";
+import type { WantedRecord } from "../plan-archive.ts";
+import { type PlainFields, textIn } from "../records/kind.ts";
+
+export type AclSet = ReturnType<typeof toAclSet>;
+
+/** Records of another namespace or partition start with brackets. */
+export const isEnterprise = ({ identity }: WantedRecord): boolean => identity.startsWith("[");
+
+export const nameOf = ({ fields }: { fields: PlainFields }): string => textIn(fields, "Name");
+
+/** Looks up the ACL records of a snapshot. */
+export function toAclSet(records: readonly WantedRecord[]) {
+  const own = records.filter((one) => !isEnterprise(one));
+  const byKind = groupBy(own, ({ kind }) => kind);
+  const of = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
+  const linkable = [...of("acl-policy"), ...of("acl-role")];
+  const byId = new Map(own.map((one) => [`${one.kind}:${one.identity}`, one]));
+  const byName = new Map(
+    [...linkable, ...of("acl-auth-method")].map((one) => [`${one.kind}:${nameOf(one)}`, one]),
+  );
+  return {
+    of,
+    /** The records that can have links. */
+    holders: [...of("acl-role"), ...of("acl-token")],
+    /** The names of policies and roles by their ID. */
+    names: new Map(linkable.map((one) => [one.identity, nameOf(one)])),
+    get: (kind: RestorableKind, identity: string) => byId.get(`${kind}:${identity}`),
+    named: (kind: RestorableKind, name: string) => byName.get(`${kind}:${name}`),
+  };
+}
+
+export const isManagementPolicy = ({ identity, fields }: WantedRecord): boolean =>
+  identity === globalManagementId || allowsAclWrite(textIn(fields, "Rules"));

@@ -1,0 +1,65 @@
+import { createArchiveVerifier, type OtherRecord } from "#core/engine/archive/index.ts";
+import { createTransfer } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { isAclKind } from "../contract.ts";
+import { toWantedRecord, type WantedRecord } from "../plan-archive.ts";
+import type { Reading } from "../read-keys.ts";
+import { linkIds } from "../records/acl.ts";
+import { indexOf } from "../records/ask.ts";
+import { textIn } from "../records/kind.ts";
+import { toAclSet } from "./acl-set.ts";
+import type { EarlierPlans } from "./earlier-plans.ts";
+
+export type SnapshotTimeouts = { firstByteMs: number; idleMs: number };
+export type LiveAcls = Awaited<ReturnType<typeof readLiveAcls>>;
+
+/**
+ * Reads the current ACL records from a snapshot that is never stored. Consul keeps the link to a deleted policy or role
+ * in each token and role, but its API hides it.
+ * @throws AppError with Consul's words.
+ */
+export async function readLiveAcls(reading: Reading, timeouts: SnapshotTimeouts, earlier: EarlierPlans) {
+  const acls = toAclSet(await readRecords(reading, timeouts));
+  const tokens = acls.of("acl-token");
+  const withOldIds = (id: string): string[] => {
+    const all = new Set([id]);
+    for (const one of all) all.add(earlier.oldIds.get(one) ?? one);
+    return [...all];
+  };
+  return {
+    ...acls,
+    /** The AccessorID of the token with each secret. */
+    accessors: new Map(tokens.map(({ identity, fields }) => [textIn(fields, "SecretID"), identity])),
+
+    /** Its links to deleted policies and roles. Each has its ID, and those that it had before Snapkeep restored it. */
+    deadLinksOf({ identity, fields }: WantedRecord): string[][] {
+      const own = linkIds(fields).map(withOldIds);
+      const erased = earlier.erased.get(identity);
+      const remembered = erased?.index === indexOf(fields) ? erased.ids : [];
+      const all = [...own, ...remembered.filter((id) => !own.flat().includes(id)).map(withOldIds)];
+      return all.filter(([id = ""]) => !acls.names.has(id));
+    },
+  };
+}
+
+async function readRecords(reading: Reading, timeouts: SnapshotTimeouts): Promise<WantedRecord[]> {
+  const { client, datacenter, token, signal } = reading;
+  const records: WantedRecord[] = [];
+  const other = (record: OtherRecord): void => {
+    const found = isAclKind(record.kind) ? toWantedRecord(record) : null;
+    if (found !== null) records.push(found);
+  };
+  const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
+  const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
+  const verifier = createArchiveVerifier({ visitor: { other } });
+  try {
+    for await (const chunk of createTransfer(client, answer, token).bytes()) await verifier.write(chunk);
+    const { ok, findings } = await verifier.end();
+    if (ok) return records;
+    const text = client.withoutSecrets(findings[0]?.text ?? "It is incomplete.", token);
+    const userMessage = `Consul's snapshot of the live data is damaged: ${text}`;
+    throw new AppError({ code: "consul_broken_stream", userMessage });
+  } finally {
+    verifier.abort();
+  }
+}

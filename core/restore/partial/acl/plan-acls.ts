@@ -1,0 +1,143 @@
+import { readDatacenters } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import type { Wanted, WantedRecord } from "../plan-archive.ts";
+import type { NewItem } from "../plan-item.ts";
+import { because, type Compared, isWritten, type LeftOut } from "../plan-record.ts";
+import type { Reading } from "../read-keys.ts";
+import { effectOf } from "../records/acl-binding-rule.ts";
+import type { PlainFields } from "../records/kind.ts";
+import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
+import { type Choice, recordKey } from "../selection.ts";
+import { isEnterprise, nameOf, toAclSet } from "./acl-set.ts";
+import { losingLinks, planLinks, unlinkedNotes } from "./links.ts";
+import type { LiveAcls } from "./live-acls.ts";
+import { isManagement, permissionWords, whyNotToken } from "./tokens.ts";
+
+export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
+export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
+
+const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
+
+const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
+
+/** What the plan of ACL records needs to know beyond a single record. */
+export async function createAclPlanner(sources: AclSources, choice: Choice, wanted: Wanted) {
+  const { reading, nowMs } = sources;
+  const snapshot = toAclSet(wanted.acls);
+  // A token that can only read may create the plan, so the rest is planned without the live records.
+  const read = wanted.records.some((one) => snapshot.get(one.kind, one.identity) !== undefined)
+    ? await sources.readLiveAcls().catch((error: unknown) => {
+        if (!isAppError(error) || !error.code.startsWith("consul_") || reading.signal.aborted) throw error;
+        return error.userMessage;
+      })
+    : null;
+  const live = typeof read === "string" ? null : read;
+  const sets = live === null ? [snapshot] : [snapshot, live];
+  // A policy or role that was renamed keeps its links.
+  const names = new Map(snapshot.names);
+  for (const [id, name] of live?.names ?? [])
+    if (names.has(id) && !["acl-policy", "acl-role"].some((kind) => choice.mayChangeRecord(kind, id)))
+      names.set(id, name);
+  const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await localAgentOf(reading)) !== null;
+  const effects = new Set<string>();
+
+  function whyNot(record: WantedRecord, body: PlainFields): string | null {
+    const { kind, identity } = record;
+    if (isEnterprise(record)) return "it is in an Enterprise namespace or partition";
+    if (kind === "acl-binding-rule" && effects.size === effects.add(effectOf(body)).size)
+      return "another binding rule of the snapshot does the same";
+    if (kind !== "acl-token") return null;
+    if (live === null) return `the live tokens can't be read: ${read}`;
+    if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
+    const isSelected = choice.records.has(recordKey(kind, identity));
+    return (
+      whyNotToken(record, live, nowMs) ??
+      (isSelected || !isManagement(body, sets) ? null : "it is a management token. Select it individually")
+    );
+  }
+
+  return {
+    snapshot,
+    live,
+    /** Why the live records can't be read, or null. */
+    problem: typeof read === "string" ? read : null,
+    names,
+
+    /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
+    exists({ kind, identity, fields }: WantedRecord): boolean | null {
+      if (live === null || (kind !== "acl-token" && !isLinkable({ kind }))) return null;
+      const hasId = live.get(kind, identity) !== undefined;
+      if (kind === "acl-token") return hasId;
+      // A renamed one isn't missing. Selected individually, it comes back under its old name.
+      return (
+        live.named(kind, nameOf({ fields })) !== undefined ||
+        (hasId && !choice.mayChangeRecord(kind, identity))
+      );
+    },
+
+    leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
+      const reason = whyNot(record, body);
+      return reason === null ? null : because(reason);
+    },
+
+    /** The parts of an item that only ACL records have. */
+    describe({ kind, wanted: { body }, live: now }: Compared): Pick<NewItem, "detail" | "deadLinks"> {
+      const holder = now === null ? undefined : live?.get(kind, now.ref);
+      const ids =
+        holder === undefined ? [] : (live?.deadLinksOf(holder) ?? []).flatMap((all) => all.slice(0, 1));
+      return {
+        ...(kind === "acl-token" ? { detail: permissionWords(body, isManagement(body, sets)) } : {}),
+        ...(holder === undefined || ids.length === 0 ? {} : { deadLinks: { of: holder.identity, ids } }),
+      };
+    },
+
+    /**
+     * @param records all that were selected or added, also if they exist or belong to the primary datacenter.
+     * @param isSecondary only its local tokens can be changed.
+     */
+    async links(records: readonly WantedRecord[], compared: readonly Compared[], isSecondary: boolean) {
+      if (live === null) return { links: [], losing: [], notes: [] };
+      const written = compared.filter(isWritten);
+      const created = new Set(
+        written.filter((one) => one.live === null && isLinkable(one)).map(({ identity }) => identity),
+      );
+      const targets = records.filter(
+        (one) =>
+          isLinkable(one) &&
+          !isEnterprise(one) &&
+          (created.has(one.identity) || live.named(one.kind, nameOf(one)) !== undefined),
+      );
+      const linking = { live, targets: new Map(targets.map((one) => [one.identity, one])) };
+      // Each token and role is written once. A selected one gets the links that it has in the snapshot.
+      const reset = new Set(written.flatMap(({ kind, live: now }) => (now && live.get(kind, now.ref)) ?? []));
+      const holders = live.holders.filter((one) => !reset.has(one) && (!isSecondary || isLocal(one)));
+      const needed = planLinks(holders, linking, nowMs);
+      const links = needed.filter(({ holder }) => hasAgent || !isLocal(holder));
+      const leftOut = countOf(
+        needed.length - links.length,
+        "local token doesn't get its",
+        "local tokens don't get their",
+      );
+      return {
+        links,
+        losing: losingLinks([...reset, ...links.map(({ holder }) => holder)], linking),
+        notes: [
+          ...(links.length < needed.length
+            ? [`${leftOut} links back, because ${noLocalAgentText(reading)}.`]
+            : []),
+          ...unlinkedNotes(holders, snapshot, linking),
+          ...(created.size === 0 ? [] : await otherDatacenterNotes(reading)),
+        ],
+      };
+    },
+  };
+}
+
+async function otherDatacenterNotes({ client, datacenter }: Reading): Promise<string[]> {
+  const others = (await readDatacenters(client).catch(() => [])).filter((name) => name !== datacenter);
+  if (others.length === 0) return [];
+  return [
+    `Local tokens of ${someOf(others)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
+  ];
+}

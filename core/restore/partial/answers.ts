@@ -1,0 +1,52 @@
+import { faultWords, isBeforeWork, isNeverConnected } from "#core/engine/consul/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { KeyChange } from "./key-changes.ts";
+import { isNameRefused } from "./keys.ts";
+import { isRateLimited } from "./rate-limits.ts";
+
+export type ChangeOutcome = {
+  change: KeyChange;
+  kind: "done" | "stale" | "refused" | "unknown";
+  /** The ModifyIndex of the write. 0: unknown or deleted. */
+  index: number;
+  text: string;
+};
+/** The result of one request: the outcome of every change, or an error of Consul or the network. */
+export type Answer =
+  | { kind: "answered"; outcomes: ChangeOutcome[] }
+  /** Nothing was written, and all further requests would fail in the same way. */
+  | { kind: "refused"; text: string }
+  /** The changes may have been written. */
+  | { kind: "lost"; text: string }
+  /** The request was never sent or was rejected at once. */
+  | { kind: "unsent"; text: string }
+  /** Nothing was written because of the total size or a single name. Each change may succeed alone. */
+  | { kind: "apart"; text: string };
+
+export function toOutcome(
+  change: KeyChange,
+  kind: ChangeOutcome["kind"],
+  text: string,
+  index = 0,
+): ChangeOutcome {
+  return { change, kind, index, text };
+}
+
+export function toLost(error: unknown): Answer {
+  const text = isAppError(error)
+    ? error.userMessage
+    : `Consul's response was interrupted: ${faultWords(error)}.`;
+  return isNeverConnected(error) ? { kind: "unsent", text } : { kind: "lost", text };
+}
+
+/** Interprets all statuses except 200 and 409. */
+export function toOtherAnswer({ status, text }: { status: number; text: string }): Answer {
+  const said = cleanText(text) || `Consul responded with ${status} and no message`;
+  if (status === 413 || isNameRefused(said)) return { kind: "apart", text: said };
+  const isRefusal = (status >= 400 && status < 500 && status !== 429) || /no path to datacenter/i.test(said);
+  // Without a leader, nothing can have been written.
+  if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
+    return { kind: "unsent", text: said };
+  return { kind: isRefusal ? "refused" : "lost", text: said };
+}

@@ -1,0 +1,59 @@
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { shareWithoutApproval } from "./contract.ts";
+import { parseFacts, parseSelections } from "./rows.ts";
+import { selectsAcls } from "./selection.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+
+/** Whether a partial restore needs approval like a full one: if it changes permissions or many keys. */
+export function createApprovalCheck(deps: {
+  store: PartialRestoreStore;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+  clock: Clock;
+}) {
+  const { store, clusters, snapshots, clock } = deps;
+
+  /** The number of keys in the datacenter's latest snapshot. */
+  async function keysIn(clusterId: string, datacenter: string): Promise<number | null> {
+    const newest = await snapshots.newestVerified(clusterId, datacenter);
+    if (newest === null) return null;
+    return (await snapshots.get(newest)).records.find(({ name }) => name === "KVS")?.count ?? 0;
+  }
+
+  /**
+   * Counts what the plan writes, not what was selected, because any prefix can contain all keys.
+   * @param userId includes this user's other partial restores.
+   * @returns why someone else must approve it, or null.
+   */
+  async function neededFor(found: PartialRestoreRecord, userId = found.byUserId): Promise<string | null> {
+    const { clusterId, datacenter } = found;
+    if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
+      return null;
+    if (selectsAcls(parseSelections(found)))
+      return "This plan can change ACL records, so someone else must approve it.";
+    const { keys } = parseFacts(found);
+    if (keys === null) return "This plan was made by an older version, so someone else must approve it.";
+    if (keys.written === 0) return null;
+    const since = new Date(clock.nowMs() - dayMs);
+    const others = await store.appliedBy({ clusterId, datacenter, userId, since });
+    const before = others.reduce((sum, one) => sum + (parseFacts(one).keys?.written ?? 0), 0);
+    const all = Math.min(keys.all, (await keysIn(clusterId, datacenter)) ?? keys.all);
+    if (keys.written + before <= all * shareWithoutApproval) return null;
+    const together = before === 0 ? "" : ", together with what you restored there in the last 24 hours";
+    const percent = shareWithoutApproval * 100;
+    return `This plan changes more than ${percent}% of the keys in ${datacenter}${together}, so someone else must approve it.`;
+  }
+
+  return {
+    neededFor,
+    /** @throws AppError `conflict` if someone else must approve it. */
+    async assertNone(found: PartialRestoreRecord, userId: string | null): Promise<void> {
+      const text = await neededFor(found, userId);
+      if (text !== null) throw conflict(text);
+    },
+  };
+}

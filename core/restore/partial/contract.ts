@@ -1,0 +1,170 @@
+import { z } from "zod";
+import { keyName } from "#core/inspect/contents/contract.ts";
+import {
+  consulsOwn,
+  restorableKinds,
+  partialRestoreActions,
+  partialRestoreResults,
+  partialRestoreStates,
+  selectionsMax,
+} from "./names.ts";
+
+export * from "./names.ts";
+
+// Partial restores: selected parts of a snapshot are compared with a live datacenter, applied without overwriting other
+// changes, and can be undone.
+
+export function isConsulsOwn(kind: string, identity: string): boolean {
+  if (kind === "config-entry") return consulsOwn.configEntries.some((own) => identity.startsWith(`${own}/`));
+  return kind === "acl-policy" && consulsOwn.policies.some((own) => own === identity);
+}
+
+/** Existing keys and records stay unchanged, whatever their values. */
+const onlyMissing = z.boolean().optional();
+export const selection = z.union([
+  /** A key's bytes in base64url, as the contents pages name keys. */
+  z.object({ keyId: z.string().min(1).max(200_000), onlyMissing }),
+  /** All keys with this prefix. An empty prefix means every key. */
+  z.object({ prefix: z.string().max(2_000), onlyMissing }),
+  z.object({ kind: z.enum(restorableKinds), identity: z.string().min(1).max(20_000), onlyMissing }),
+  /** All missing records of a kind. Strict, so that an invalid identity doesn't select them all. */
+  z.strictObject({ kind: z.enum(restorableKinds), onlyMissing: z.literal(true) }),
+]);
+export type Selection = z.infer<typeof selection>;
+
+const token = z.string().trim().max(4096).optional();
+export const planInput = z.object({
+  snapshotId: z.string().min(1).max(60),
+  clusterId: z.string().min(1).max(60),
+  datacenter: z.string().trim().min(1).max(200),
+  selections: z.array(selection).min(1, "Select at least one key or record").max(selectionsMax),
+  /** A token for this operation only. Never stored. */
+  token,
+});
+export type PlanInput = z.input<typeof planInput>;
+
+export const partialRestoreItem = z.object({
+  /** `kv:<keyId>` or `<kind>:<identity>`. */
+  key: z.string(),
+  kind: z.enum(["kv", ...restorableKinds]),
+  label: z.string(),
+  /** Only for keys. */
+  name: keyName.nullable(),
+  action: z.enum(partialRestoreActions),
+  /** The size of the value in the datacenter and in the snapshot; for other kinds, that of the record as JSON. */
+  liveBytes: z.number().nullable(),
+  snapshotBytes: z.number().nullable(),
+  /** The pattern that keeps the value closed on screens. */
+  closed: z.string().nullable(),
+  /** The differences: value, flags, or field names for other kinds. */
+  parts: z.array(z.string()),
+  /** The permissions of an ACL token. Otherwise empty. */
+  detail: z.string(),
+  /** null until the plan was applied. */
+  result: z.enum(partialRestoreResults).nullable(),
+  /** Consul's own words, or a note about another change. Otherwise empty. */
+  resultText: z.string(),
+});
+export type PartialRestoreItem = z.infer<typeof partialRestoreItem>;
+
+/** Checks that the preflight of a full restore has, too, have its names. Never rename one: programs accept them by name. */
+const planWarning = z.object({
+  name: z.enum([
+    "vault",
+    "sessions",
+    "same_cluster",
+    "datacenter_name",
+    "auth_methods",
+    "token",
+    "deleted_tokens",
+    "links",
+  ]),
+  title: z.string(),
+  detail: z.string(),
+  todo: z.string(),
+  /** The text of its checkbox. */
+  accept: z.string(),
+});
+export type PlanWarning = z.infer<typeof planWarning>;
+
+const counts = z.object({
+  create: z.number(),
+  update: z.number(),
+  unchanged: z.number(),
+  applied: z.number(),
+  conflict: z.number(),
+  refused: z.number(),
+  unknown: z.number(),
+  undone: z.number(),
+  undoConflict: z.number(),
+});
+export type PartialRestoreCounts = z.infer<typeof counts>;
+export const partialRestore = z.object({
+  id: z.string(),
+  state: z.enum(partialRestoreStates),
+  /** From 0 to 1 while it is running, if known. */
+  progress: z.number().nullable(),
+  /** Why it is currently waiting: Consul asks to slow down. */
+  waitingText: z.string().nullable(),
+  snapshotId: z.string(),
+  snapshotTakenAt: z.string().nullable(),
+  snapshotDatacenter: z.string().nullable(),
+  clusterId: z.string().nullable(),
+  clusterName: z.string(),
+  datacenter: z.string(),
+  selections: z.array(selection),
+  reason: z.string(),
+  byName: z.string(),
+  plannedAt: z.string(),
+  appliedAt: z.string().nullable(),
+  undoneAt: z.string().nullable(),
+  counts,
+  /** What the plan leaves out, and why: locks, sessions, kinds that this Consul doesn't support. */
+  notes: z.array(z.string()),
+  /** As they were when the plan was created. */
+  warnings: z.array(planWarning),
+  outcomeText: z.string().nullable(),
+  canApply: z.boolean(),
+  canUndo: z.boolean(),
+  /** Why it can't be undone, if users would expect that. */
+  withoutUndoText: z.string().nullable(),
+  /** Until then the values are kept. */
+  valuesKeptUntil: z.string(),
+  correlationId: z.string(),
+});
+export type PartialRestore = z.infer<typeof partialRestore>;
+export const onePartialRestore = partialRestore.extend({
+  /** Why someone else must approve the plan before it can be applied, or null. */
+  approvalText: z.string().nullable(),
+});
+export type OnePartialRestore = z.infer<typeof onePartialRestore>;
+export const partialRestorePage = z.object({ rows: z.array(partialRestore), nextCursor: z.string().nullable() });
+export type PartialRestorePage = z.infer<typeof partialRestorePage>;
+export const partialRestoreListInput = z.object({
+  snapshotId: z.string().max(60).optional(),
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50),
+});
+export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
+
+export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
+export const partialRestoreItemsInput = partialRestoreRef.extend({
+  /** A list with commas of create, update, unchanged, conflict, refused, applied, undone, undo_conflict, unknown. */
+  show: z.string().max(120).optional(),
+  cursor: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(500).default(100),
+});
+export const partialRestoreItemsPage = z.object({ rows: z.array(partialRestoreItem), nextCursor: z.string().nullable() });
+export type PartialRestoreItemsPage = z.infer<typeof partialRestoreItemsPage>;
+
+const reason = z.string().trim().min(3, "Enter a reason").max(500);
+/** Without a token, because waiting requests are stored. */
+export const requestInput = partialRestoreRef.extend({
+  reason,
+  /** The names of the plan's warnings. */
+  accepted: z.array(z.string().max(40)).max(100).default([]),
+  /** Whether `accepted` must contain all of them. Otherwise, the audit log only records the others. */
+  strict: z.boolean().default(false),
+});
+export const applyInput = requestInput.extend({ token });
+export const undoInput = partialRestoreRef.extend({ reason, token });

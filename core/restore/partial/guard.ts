@@ -1,0 +1,56 @@
+import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import type { PartialRestoreRecord } from "./store.ts";
+
+/** What partial restores need to know about full restores. */
+export type RestoresThere = {
+  /** The number of running or interrupted restores in a datacenter. */
+  busyIn: (clusterId: string, datacenter: string, tx: Tx) => Promise<number>;
+  /** The number of the latest restore that has sent data. */
+  sendsSoFar: (tx: Tx) => Promise<number>;
+  /** How many restores have sent data to the datacenter since then. */
+  sentSince: (
+    dc: { clusterId: string | null; datacenter: string },
+    sendNumber: number,
+    more: { tx: Tx },
+  ) => Promise<number>;
+};
+type Found = Pick<
+  PartialRestoreRecord,
+  "clusterId" | "datacenter" | "clusterUpdatedAt" | "addressesJson" | "sendsBefore"
+>;
+
+/** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
+export function createGuard({ clusters, restores }: { clusters: ClusterService; restores: RestoresThere }) {
+  async function assertNoRestore({ clusterId, datacenter }: Found, tx: Tx): Promise<void> {
+    if (clusterId !== null && (await restores.busyIn(clusterId, datacenter, tx)) > 0)
+      throw conflict(`A restore of ${datacenter} is running. Wait until it finishes.`);
+  }
+
+  return {
+    async mayApply(found: Found, tx: Tx): Promise<void> {
+      const { datacenter, sendsBefore } = found;
+      await assertNoRestore(found, tx);
+      const cluster = await clusters.get(found.clusterId ?? "");
+      // The cluster may now be another Consul.
+      if (Date.parse(cluster.updatedAt) !== found.clusterUpdatedAt?.getTime())
+        throw conflict("The cluster settings have changed since this plan was created. Create a new plan.");
+      if ((await restores.sentSince(found, sendsBefore, { tx })) > 0)
+        throw conflict(`${datacenter} has been restored since this plan was created. Create a new plan.`);
+    },
+
+    async mayUndo(found: Found, tx: Tx): Promise<void> {
+      const { datacenter, sendsBefore } = found;
+      const { addresses } = await clusters.get(found.clusterId ?? "");
+      if (hasOtherAddresses(found.addressesJson, addresses))
+        throw conflict(
+          "The cluster's addresses have all changed since then, so the changes can't be undone there.",
+        );
+      await assertNoRestore(found, tx);
+      // A restore resets Raft's index, so an old index can belong to a newer write.
+      if ((await restores.sentSince(found, sendsBefore, { tx })) > 0)
+        throw conflict(`${datacenter} has been fully restored since then, so there is nothing to undo.`);
+    },
+  };
+}

@@ -1,0 +1,184 @@
+import type { z } from "zod";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
+import { createJobs, type Job, type JobEnd } from "#core/platform/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { readEarlierPlans } from "./acl/earlier-plans.ts";
+import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
+import { applyPlan } from "./apply.ts";
+import type { planInput } from "./contract.ts";
+import { endOf } from "./end.ts";
+import type { PartialRestoreFiles } from "./files.ts";
+import {
+  activeStates,
+  outcomeOfInterrupted,
+  type ReadingFor,
+  readTransactionResult,
+  subjectOfInterrupted,
+} from "./interrupted.ts";
+import { updateOlderPlan } from "./older-plan.ts";
+import { type How, toApplyOutcome, toUndoOutcome } from "./outcome.ts";
+import { makePlan } from "./plan.ts";
+import type { PlanCleanup } from "./plan-cleanup.ts";
+import { createRetryingClient } from "./rate-limits.ts";
+import { firstRefusalIn, type Journal } from "./results.ts";
+import { parseFacts, parseSelections, type PartialRestoreProgress, toFactsJson } from "./rows.ts";
+import { countResults, noCounts } from "./run.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+import { undoPlan } from "./undo.ts";
+
+type Deps = {
+  db: Database;
+  store: PartialRestoreStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  audit: AuditService;
+  log: Logger;
+  files: PartialRestoreFiles;
+  planCleanup: PlanCleanup;
+  clock: Clock;
+  timeouts: SnapshotTimeouts;
+};
+type PartialRestoreJob = Job<PartialRestoreProgress>;
+/** A running operation with its typed token, which stays in memory. */
+type Act = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+
+/** Plans, writes and ways back that this process works on. */
+export function createPartialRestoreJobs(deps: Deps) {
+  const { store, snapshots, clusters, log, files, planCleanup } = deps;
+  const jobs = createJobs<PartialRestoreProgress>({ ...deps, noun: "recovery" });
+
+  const readingFor: ReadingFor = async (row, { token, signal, stopping, progress }) => {
+    const client = createRetryingClient(await clusters.client(row.clusterId ?? ""), {
+      stopped: stopping,
+      onWait: (text) => {
+        if (progress !== undefined) progress.waitingText = text;
+      },
+    });
+    return { client, datacenter: row.datacenter, token, signal };
+  };
+  const interruptedDeps = { ...deps, readingFor };
+
+  /** If the run fails, its results show how far it came. */
+  function begin(act: Act, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
+    const { id } = act.row;
+    const progress = { progress: null, waitingText: null, counts: null };
+    const resume = async (job: PartialRestoreJob): Promise<void> => {
+      const row = await store.find(id);
+      // The row may already have its outcome.
+      if (row === null || !activeStates.includes(row.state)) return;
+      await job.end(
+        await outcomeOfInterrupted(
+          interruptedDeps,
+          { ...act, row },
+          { isStop: false, stopping: job.stopping },
+        ),
+      );
+    };
+    return jobs.start(id, { progress, run, resume }).done;
+  }
+
+  async function plan(
+    { row, token, subject }: Act,
+    selections: z.output<typeof planInput>["selections"],
+    job: PartialRestoreJob,
+  ): Promise<void> {
+    const facts = parseFacts(row);
+    const { signal, stopping, progress } = job;
+    const planned = async (): Promise<JobEnd> => {
+      const reading = await readingFor(row, { token, signal, stopping, progress });
+      const archive = await snapshots.stored(row.snapshotId);
+      const origin = await snapshots.get(row.snapshotId);
+      const sources = {
+        nowMs: deps.clock.nowMs(),
+        readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
+      };
+      const about = { files, id: row.id, archive, reading, origin: { ...origin, target: row } };
+      const made = await makePlan({ ...about, ...sources }, selections);
+      const { create, update, unchanged } = made.counts;
+      const counts = { ...noCounts, ...made.counts };
+      const text = `${create} to create, ${update} to update, ${unchanged} unchanged`;
+      const outcome = { state: "planned", text, audit: "ok" } as const;
+      return endOf(deps, { row, outcome, facts: { ...facts, ...made, counts }, subject });
+    };
+    const end = await planned().catch(async (error: unknown) => {
+      const { code, message, userMessage } = toAppError(error);
+      const text = `${sentence(code === "internal" ? message : userMessage)} No data was changed.`;
+      if (code === "internal") log.error({ err: error, recoveryId: row.id }, "a plan failed");
+      await files.remove(row.id);
+      return endOf(deps, { row, outcome: { state: "failed", text, audit: "failed" }, facts, subject });
+    });
+    await job.end(end);
+  }
+
+  async function write(act: Act, isUndo: boolean, job: PartialRestoreJob): Promise<void> {
+    const { row, token, subject } = act;
+    const { progress, stopping } = job;
+    let facts = parseFacts(row);
+    const isStopping = () => stopping.aborted;
+    progress.counts = facts.counts;
+    progress.progress = 0;
+    let firstRefusal: string | null = null;
+    const count = async ({ results }: Journal) => {
+      progress.counts = countResults(facts.counts, results.of.values());
+      firstRefusal ??= firstRefusalIn(results);
+    };
+    const sent = async (): Promise<How> => {
+      // Sent requests aren't aborted, so that their responses arrive.
+      const { signal } = new AbortController();
+      const reading = await readingFor(row, { token, signal, stopping, progress });
+      if (!isUndo && facts.created === null) {
+        const older = { files, id: row.id, reading, archive: () => snapshots.stored(row.snapshotId) };
+        facts = await updateOlderPlan(older, parseSelections(row), facts);
+        await store.update(row.id, { countsJson: toFactsJson(facts) });
+      }
+      const total = isUndo ? facts.counts.applied : facts.counts.create + facts.counts.update;
+      const onProgress = (done: number) => {
+        progress.progress = total === 0 ? null : Math.min(1, done / total);
+      };
+      const run = { files, id: row.id, reading, isStopping, onProgress };
+      const ended = isUndo ? await undoPlan(run, count) : await applyPlan(run, count);
+      return { ...ended, stopped: isStopping(), firstRefusal };
+    };
+    const how = await sent().catch(async (error: unknown): Promise<How> => {
+      const { code, message, userMessage } = toAppError(error);
+      log.error({ err: error, recoveryId: row.id }, "partial restore ended early");
+      await readTransactionResult(interruptedDeps, { row, token }, stopping);
+      return { stoppedBy: code === "internal" ? message : userMessage, stopped: false };
+    });
+    const counts = await planCleanup.count(row.id, facts.counts);
+    const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how);
+    log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
+    await job.end(await endOf(deps, { row, outcome, facts: { ...facts, counts }, subject }));
+  }
+
+  return {
+    get: jobs.get,
+    assertNotStopping: jobs.assertNotStopping,
+    plan: (act: Act, selections: z.output<typeof planInput>["selections"]) =>
+      begin(act, (job) => plan(act, selections, job)),
+    apply: (act: Act) => begin(act, (job) => write(act, false, job)),
+    undo: (act: Act) => begin(act, (job) => write(act, true, job)),
+
+    /**
+     * Runs once at start: finishes the partial restores of an earlier process. For requests without a response, it
+     * reads the keys with the stored token, because typed tokens are not kept.
+     * @returns how many there were.
+     */
+    async resumeInterrupted(): Promise<number> {
+      const left = await store.inStates(activeStates);
+      const how = { isStop: true, stopping: new AbortController().signal };
+      for (const row of left) {
+        const act = { row, token: undefined, subject: subjectOfInterrupted(row) };
+        await jobs.settle(await outcomeOfInterrupted(interruptedDeps, act, how));
+      }
+      return left.length;
+    },
+    stop: () => jobs.stop(),
+  };
+}

@@ -1,0 +1,166 @@
+import { savedRef } from "#core/platform/approvals/contract.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { conflict, isAppError } from "#core/kernel/errors.ts";
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { checkAccepted } from "./accepted.ts";
+import {
+  applyInput,
+  onePartialRestore,
+  planInput,
+  partialRestoreItemsInput,
+  partialRestoreItemsPage,
+  partialRestoreListInput,
+  partialRestorePage,
+  partialRestoreRef,
+  requestInput,
+  undoInput,
+} from "./contract.ts";
+import { selectsAcls } from "./selection.ts";
+import { labelOf } from "./selection-names.ts";
+import type { PartialRestoreService } from "./service.ts";
+
+const all = { kind: "recovery", id: null, label: "recoveries" };
+
+export function createPartialRestoreOperations(deps: {
+  partialRestores: PartialRestoreService;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+  approvals: Pick<ApprovalService, "hold">;
+}) {
+  const { partialRestores, clusters, snapshots, approvals } = deps;
+  const targetOf = async (id: string) => {
+    const row = await partialRestores.get(id);
+    const { snapshotId, clusterId, datacenter } = row;
+    return { kind: "recovery", id, label: labelOf(row), snapshotId, scopes: [{ clusterId, datacenter }] };
+  };
+  /** A plan contains data of two datacenters: that of the snapshot and the target. Users need access to both. */
+  const bothTarget = async (id: string) => {
+    const target = await targetOf(id);
+    const from = await snapshots.scopeOf(target.snapshotId).catch((error: unknown) => {
+      if (isAppError(error) && error.code === "not_found") return null;
+      throw error;
+    });
+    return from === null ? target : { ...target, scopes: [...target.scopes, from] };
+  };
+  const seen = {
+    permission: "restore.read" as const,
+    seenWith: "restore.read" as const,
+    audit: "none" as const,
+    target: (_: ActContext, input: { id: string }) => bothTarget(input.id),
+  };
+
+  return {
+    "recoveries.list": operation({
+      api: ["GET /recoveries", "List partial restores, newest first"],
+      input: partialRestoreListInput,
+      output: partialRestorePage,
+      permission: "restore.read",
+      audit: "none",
+      auditAction: "recovery.list",
+      target: () => all,
+      run: (context, input) => partialRestores.page(input, context.reach),
+    }),
+    "recoveries.get": operation({
+      api: ["GET /recoveries/{id}", "Get a partial restore"],
+      ...seen,
+      input: partialRestoreRef,
+      output: onePartialRestore,
+      auditAction: "recovery.get",
+      run: (_, input) => partialRestores.get(input.id),
+    }),
+    "recoveries.items": operation({
+      api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],
+      ...seen,
+      input: partialRestoreItemsInput,
+      output: partialRestoreItemsPage,
+      auditAction: "recovery.items",
+      run: (_, input) => partialRestores.items(input),
+    }),
+    "recoveries.plan": operation({
+      api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
+      uses: "restore",
+      input: planInput,
+      output: partialRestoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "recovery.plan",
+      seenWith: "cluster.read",
+      target: (context, input) =>
+        createRestoreTarget({ clusters, snapshots }, (aim) => labelOf({ ...input, ...aim }))(context, input),
+      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
+      run: async (context, input) =>
+        beginAfterCommit(context, await partialRestores.preparePlan(input, startedBy(context), context.tx)),
+    }),
+    "recoveries.apply": operation({
+      api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
+      uses: "restore",
+      input: applyInput,
+      output: partialRestoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      signIn: "recent",
+      auditAction: "recovery.apply",
+      seenWith: "restore.read",
+      target: (_, input) => bothTarget(input.id),
+      reason: (input) => input.reason,
+      run: async (context, input) => {
+        const { cause } = context.request;
+        const isApproved = cause?.kind === "approval" && cause.state === input.id;
+        const by = { ...startedBy(context), isApproved };
+        return beginAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
+      },
+    }),
+    "recoveries.request": operation({
+      api: ["POST /recoveries/{id}/request", "Ask for approval of a partial restore"],
+      input: requestInput,
+      output: savedRef,
+      permission: "restore.run",
+      audit: "change",
+      signIn: "recent",
+      auditAction: "recovery.apply",
+      seenWith: "restore.read",
+      target: (_, input) => bothTarget(input.id),
+      reason: (input) => input.reason,
+      run: async (context, input) => {
+        const found = await partialRestores.get(input.id);
+        const { clusterId, datacenter, counts, snapshotId } = found;
+        if (clusterId === null || !found.canApply)
+          throw conflict("This plan can no longer be applied. Create a new one.");
+        checkAccepted(found.warnings, input);
+        const written = counts.create + counts.update;
+        const changes = written === 1 ? "1 key or record" : `${written} keys and records`;
+        // The approver may only see this sentence.
+        const acls = selectsAcls(found.selections) ? ", including ACL records" : "";
+        const titles = found.warnings.map(({ title }) => `"${title}"`).join(" and ");
+        const text = `restore ${changes} from ${snapshotId}${acls}${titles === "" ? "" : `, despite ${titles}`}`;
+        const waiting = await approvals.hold(context, {
+          operation: "recoveries.apply",
+          input,
+          clusterId,
+          datacenter,
+          text: found.approvalText === null ? null : text,
+          state: input.id,
+        });
+        if (waiting === null) throw conflict("This partial restore needs no approval.");
+        return { id: waiting, waiting: true };
+      },
+    }),
+    "recoveries.undo": operation({
+      api: ["POST /recoveries/{id}/undo", "Undo a partial restore", { status: 202 }],
+      uses: "restore",
+      input: undoInput,
+      output: partialRestoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "recovery.undo",
+      seenWith: "restore.read",
+      target: (_, input) => targetOf(input.id),
+      reason: (input) => input.reason,
+      run: async (context, input) =>
+        beginAfterCommit(context, await partialRestores.prepareUndo(input, startedBy(context), context.tx)),
+    }),
+  };
+}

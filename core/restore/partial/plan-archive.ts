@@ -1,0 +1,144 @@
+import { createHash } from "node:crypto";
+import {
+  createArchiveVerifier,
+  createVaultFinder,
+  type KvRecord,
+  type OtherRecord,
+  toPlainFields,
+} from "#core/engine/archive/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import {
+  isAclKind,
+  plannedBytesMax,
+  plannedKeysMax,
+  type RestorableKind,
+  restorableKinds,
+} from "./contract.ts";
+import type { ValueSink } from "./files.ts";
+import { isLock } from "./locks.ts";
+import type { StoredValue } from "./plan-item.ts";
+import type { PlainFields } from "./records/kind.ts";
+import { type Choice, nameOfKey } from "./selection.ts";
+
+export type WantedKey = { value: StoredValue; bytes: number; digest: string; isLock: boolean };
+export type WantedRecord = { kind: RestorableKind; identity: string; fields: PlainFields };
+export type Wanted = {
+  keys: Map<string, WantedKey>;
+  /** All keys that a partial restore could write, selected or not. 0 if no key was selected. */
+  allKeys: number;
+  records: WantedRecord[];
+  /** All ACL records, selected or not. Empty if none was selected. */
+  acls: WantedRecord[];
+  /** The paths under which Vault stores its data. Empty if no key was selected. */
+  vaults: string[];
+  /** Keys of Enterprise's namespaces and partitions, which are left out. */
+  elsewhere: ReadonlySet<string>;
+  /**
+   * Keys that also exist in the default namespace. They are left out there, too, because it is unknown which one was
+   * meant.
+   */
+  ambiguous: ReadonlySet<string>;
+};
+
+export const digestOf = (value: Uint8Array): string => createHash("sha256").update(value).digest("base64");
+
+/**
+ * Reads the selected data from an archive and verifies it in the same pass. Values go into the plan's file, so memory
+ * only holds a few words per key.
+ * @throws AppError `archive_invalid`, `too_large`.
+ */
+export async function readWanted(
+  archive: StoredArchive,
+  choice: Choice,
+  plan: ValueSink,
+  signal: AbortSignal,
+): Promise<Wanted> {
+  const [elsewhere, ambiguous] = [new Set<string>(), new Set<string>()];
+  const wanted: Wanted = {
+    keys: new Map(),
+    allKeys: 0,
+    records: [],
+    acls: [],
+    vaults: [],
+    elsewhere,
+    ambiguous,
+  };
+  const vaults = createVaultFinder();
+  let plannedBytes = 0;
+  const kv = (record: KvRecord): void => {
+    const name = nameOfKey(record.key);
+    const isHere = !isEnterpriseOnly(record);
+    if (isHere) wanted.allKeys += 1;
+    vaults.take(record.key);
+    if (!choice.wantsKey(name)) return;
+    if (isHere ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
+    if (!isHere) {
+      if (elsewhere.size >= plannedKeysMax) throw tooMuch();
+      elsewhere.add(name);
+    }
+    if (!isHere || ambiguous.has(name)) return;
+    plannedBytes += record.valueBytes;
+    if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax) throw tooMuch();
+    // The record's bytes are only there during this call.
+    const bytes = Buffer.from(record.value ?? new Uint8Array());
+    const value = { at: plan.add(bytes), flags: String(record.flags) };
+    wanted.keys.set(name, {
+      value,
+      bytes: bytes.length,
+      digest: digestOf(bytes),
+      isLock: isLock({ session: record.session, flags: value.flags }),
+    });
+  };
+  const other = (record: OtherRecord): void => {
+    const isWanted = choice.wantsRecord(record.kind, record.identity);
+    const isAcl = choice.hasAcls && isAclKind(record.kind);
+    const found = isWanted || isAcl ? toWantedRecord(record) : null;
+    if (found !== null && isWanted) wanted.records.push(found);
+    if (found !== null && isAcl) wanted.acls.push(found);
+  };
+  await pass(archive, choice.hasKeys ? { kv, other } : { other }, plan, signal);
+  return { ...wanted, vaults: vaults.result() };
+}
+
+/** Returns null for the kinds that can't be restored. */
+export function toWantedRecord({ kind, identity, fields }: OtherRecord): WantedRecord | null {
+  const known = restorableKinds.find((one) => one === kind);
+  return known === undefined ? null : { kind: known, identity, fields: toPlainFields(fields) };
+}
+
+type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) => void };
+
+async function pass(
+  archive: StoredArchive,
+  visitor: Visitor,
+  plan: ValueSink,
+  signal: AbortSignal,
+): Promise<void> {
+  const verifier = createArchiveVerifier({ visitor, values: visitor.kv !== undefined });
+  try {
+    for await (const chunk of await archive.store.open(archive.id)) {
+      signal.throwIfAborted();
+      await verifier.write(chunk);
+      if (plan.isFull()) await plan.flush();
+      if (verifier.isBroken()) break;
+    }
+    const report = await verifier.end();
+    if (report.ok && report.digests.stateSha256 === archive.stateSha256) return;
+    const text = report.findings[0]?.text ?? "Its contents are different.";
+    const userMessage = `The stored archive has changed since it was verified: ${text}`;
+    throw new AppError({ code: "archive_invalid", userMessage });
+  } finally {
+    verifier.abort();
+  }
+}
+
+function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
+  return [namespace, partition].some((ns) => ns !== "" && ns !== "default");
+}
+
+export function tooMuch(): AppError {
+  const keys = plannedKeysMax.toLocaleString("en-US");
+  const userMessage = `The selection exceeds ${keys} keys or 512 MB. Select less, or restore the whole snapshot.`;
+  return new AppError({ code: "too_large", userMessage });
+}

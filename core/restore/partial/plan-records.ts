@@ -1,0 +1,140 @@
+import { readPrimary } from "#core/engine/consul/index.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { countOf, someOf } from "#core/kernel/words.ts";
+import { lostPoliciesOf, needsOf } from "./acl/needs.ts";
+import { type AclPlanner, type AclSources, createAclPlanner } from "./acl/plan-acls.ts";
+import { isAclKind, isConsulsOwn } from "./contract.ts";
+import type { Appender } from "./files.ts";
+import type { Wanted, WantedRecord } from "./plan-archive.ts";
+import type { NewItem } from "./plan-item.ts";
+import {
+  because,
+  type Compared,
+  compareRecord,
+  isWritten,
+  type LeftOut,
+  toRecordItem,
+} from "./plan-record.ts";
+import type { Reading } from "./read-keys.ts";
+import { endpointOf, orderOf } from "./records/index.ts";
+import type { PlainFields } from "./records/kind.ts";
+import { type Choice, recordKey } from "./selection.ts";
+
+export type RecordSources = AclSources;
+export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
+type Planning = { reading: Reading; choice: Choice; acls: AclPlanner; primary: string | null };
+/** `why`: the rest of a sentence that starts with the label. */
+type Remark = { label: string; why: string };
+
+/** Compares the selected records other than keys with the current ones, and adds what they need to work. */
+export async function planRecords(sources: RecordSources, choice: Choice, wanted: Wanted, plan: Appender) {
+  const { reading } = sources;
+  const acls = await createAclPlanner(sources, choice, wanted);
+  const primary = wanted.records.length === 0 ? null : await primaryOf(reading);
+  const { records, compared, remarks, existing } = await compareAll(
+    { reading, choice, acls, primary },
+    wanted,
+  );
+  const { links, losing, notes } = await acls.links(records, compared, primary !== null);
+  const linked = new Set(links.map(({ kind, identity }) => recordKey(kind, identity)));
+  const own = compared.filter(({ kind, live }) => !linked.has(recordKey(kind, live?.ref ?? "")));
+  const items: NewItem[] = [];
+  for (const one of [...own, ...links]) {
+    items.push({ ...toRecordItem(one, plan), ...acls.describe(one) });
+    if (plan.isFull()) await plan.flush();
+  }
+  const found = wanted.records.filter(({ kind, identity }) => choice.records.has(recordKey(kind, identity)));
+  const counted = [
+    [
+      choice.records.size - found.length,
+      "you selected isn't in the snapshot",
+      "you selected aren't in the snapshot",
+    ],
+    [existing, "isn't missing in the live data", "aren't missing in the live data"],
+  ] as const;
+  return {
+    items,
+    /** The records that are written as they are in the snapshot. */
+    restored: own.filter(isWritten),
+    acls,
+    losingLinks: losing,
+    notes: [
+      ...counted.flatMap(([count, one, many]) =>
+        count > 0 ? `${countOf(count, `record ${one}`, `records ${many}`)}.` : [],
+      ),
+      ...toSentences(remarks),
+      ...notes,
+    ],
+  };
+}
+
+async function compareAll(planning: Planning, wanted: Wanted) {
+  const { acls, reading } = planning;
+  const compared: Compared[] = [];
+  const remarks: Remark[] = [];
+  let existing = 0;
+  // Grows in the loop. The value names the record that needs it.
+  const queue = new Map<WantedRecord, string | null>(inOrder(wanted.records).map((one) => [one, null]));
+  const lost = new Set<WantedRecord>();
+  for (const [record, neededBy] of queue) {
+    reading.signal.throwIfAborted();
+    const endpoint = endpointOf(record.kind);
+    const body = endpoint.toBody(record.fields, acls.names);
+    const label = endpoint.label(body);
+    const found = await compare(planning, record, body);
+    if (found === null) {
+      existing += neededBy === null ? 1 : 0;
+      // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
+      if (neededBy !== null && !lost.has(record)) queue.delete(record);
+    } else if ("why" in found) remarks.push({ label, why: ` is not included${found.why}` });
+    else {
+      compared.push(found);
+      if (neededBy !== null)
+        remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
+      const needs = needsOf(record.kind, body, acls.snapshot);
+      const ofRoles = needs.flatMap((one) => lostPoliciesOf(one, acls.snapshot, acls.live));
+      for (const policy of ofRoles) lost.add(policy);
+      for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
+    }
+  }
+  return { records: [...queue.keys()], compared: inOrder(compared), remarks, existing };
+}
+
+async function compare(
+  { reading, choice, acls, primary }: Planning,
+  record: WantedRecord,
+  body: PlainFields,
+): Promise<Compared | LeftOut | null> {
+  const { kind, identity } = record;
+  const mayChange = choice.mayChangeRecord(kind, identity);
+  const exists = acls.exists(record);
+  if (!mayChange && (exists === true || isConsulsOwn(kind, identity))) return null;
+  if (primary !== null && !isLocal(record)) return because(`it belongs to ${primary}. Restore it there`);
+  if (isConsulsOwn(kind, identity)) return because("Consul creates it automatically");
+  const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
+  return leftOut ?? compareRecord(reading, record, body, { mayChange, isMissing: exists === false });
+}
+
+const inOrder = <One extends Pick<WantedRecord, "kind" | "identity">>(all: readonly One[]): One[] =>
+  all.toSorted((a, b) => orderOf(a.kind, a.identity) - orderOf(b.kind, b.identity));
+
+/** The records that a secondary datacenter owns itself. */
+const isLocal = ({ kind, fields }: WantedRecord): boolean =>
+  ["prepared-query", "acl-auth-method", "acl-binding-rule"].includes(kind) || fields.Local === true;
+
+/**
+ * The datacenter that Consul forwards the other writes to, for all datacenters at once. Only users with access to it can
+ * make them. null: there is none.
+ */
+async function primaryOf({ client, datacenter }: Reading): Promise<string | null> {
+  return (await readPrimary(client, datacenter).catch(() => null))?.datacenter ?? null;
+}
+
+/** A sentence for each record, or one for many with the same reason. */
+function toSentences(remarks: readonly Remark[]): string[] {
+  return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, all]) => {
+    const [first, ...others] = all.map(({ label }) => label);
+    if (others.length < 10) return all.map(({ label }) => `${label}${why}`);
+    return `${first}${why} The same applies to ${someOf(others, 10)}.`;
+  });
+}

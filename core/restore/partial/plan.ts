@@ -1,0 +1,160 @@
+import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import { credentialRule } from "#core/engine/archive/redaction/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import { isAclKind, type PlanWarning, type Selection } from "./contract.ts";
+import type { PartialRestoreFiles } from "./files.ts";
+import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
+import { readWanted, type Wanted } from "./plan-archive.ts";
+import type { NewItem } from "./plan-item.ts";
+import { type LiveKeys, readLive } from "./plan-live.ts";
+import { toNotes } from "./plan-notes.ts";
+import { planRecords, type RecordSources } from "./plan-records.ts";
+import { findWarnings, type Origin } from "./plan-warnings.ts";
+import type { Reading } from "./read-keys.ts";
+import type { Facts } from "./rows.ts";
+import { type Choice, keyOfName, listedName, toChoice } from "./selection.ts";
+
+type Planned = Pick<Facts, "notes" | "keys" | "created"> & {
+  counts: Record<NewItem["action"], number>;
+  warnings: PlanWarning[];
+};
+type PlanDeps = RecordSources & {
+  files: PartialRestoreFiles;
+  id: string;
+  archive: StoredArchive;
+  origin: Origin;
+  reading: Reading;
+};
+
+/**
+ * Compares the selection with the datacenter and saves the plan: items in the order of applying, and values in a
+ * separate file. Writes nothing to Consul.
+ * @throws AppError with the reason. There is no plan then.
+ */
+export async function makePlan(deps: PlanDeps, selections: readonly Selection[]): Promise<Planned> {
+  const { files, id, archive, reading } = deps;
+  const choice = toChoice(selections);
+  const plan = await files.append(id, "plan");
+  const items = await files.append(id, "items");
+  const counts = { create: 0, update: 0, unchanged: 0 };
+  const add = async (item: NewItem): Promise<void> => {
+    items.addLine({ n: counts.create + counts.update + counts.unchanged, ...item });
+    counts[item.action] += 1;
+    if (items.isFull()) await items.flush();
+  };
+  try {
+    const wanted = await readWanted(archive, choice, plan, reading.signal);
+    const keys = await planKeys(choice, wanted, await readLive(reading, choice, wanted, plan), add);
+    const records = await planRecords(deps, choice, wanted, plan);
+    for (const item of records.items) await add(item);
+    const warnings = await findWarnings({ ...deps, choice, wanted, keys, records });
+    await plan.close();
+    await items.close();
+    const written = records.items.filter(({ want }) => want !== null);
+    const created = written.filter(({ action }) => action === "create").map(({ kind }) => kind);
+    const withoutCas = written.filter(({ kind }) => kind !== "config-entry").length;
+    return {
+      counts,
+      notes: toNotes({ ...keys.notes, withoutCas, records: records.notes }),
+      warnings,
+      keys: { written: keys.written.length, all: wanted.allKeys },
+      created: {
+        acl: created.filter(isAclKind).length,
+        config: created.filter((kind) => kind === "config-entry" || kind === "intention").length,
+      },
+    };
+  } catch (error) {
+    await plan.abandon();
+    await items.abandon();
+    throw isAppError(reading.signal.reason) ? reading.signal.reason : error;
+  }
+}
+
+/**
+ * Locks are only included if they were selected by their full name. Applying checks that again: taking a lock changes
+ * the key's index, so its check-and-set fails.
+ */
+async function planKeys(
+  choice: Choice,
+  wanted: Wanted,
+  live: LiveKeys,
+  add: (item: NewItem) => Promise<void>,
+) {
+  const written: string[] = [];
+  const writtenLocks: string[] = [];
+  const locks: string[] = [];
+  const refused: string[] = [];
+  const unreachable: string[] = [];
+  for (const name of [...wanted.keys.keys()].sort(byBytes)) {
+    if (live.hidden.has(name) || live.left.has(name)) continue;
+    const isLock = isLockIn(name, wanted, live);
+    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
+    if (isLock && !choice.isNamed(name)) locks.push(labelOf(name));
+    else if (item === null) (isPathKey(keyOfName(name)) ? refused : unreachable).push(labelOf(name));
+    else {
+      await add(item);
+      if (item.want !== null) written.push(item.label);
+      if (item.want !== null && isLock) writtenLocks.push(item.label);
+    }
+  }
+  const notes = {
+    locks,
+    liveOnly: live.liveOnly,
+    left: live.left.size,
+    elsewhere: wanted.elsewhere.size - wanted.ambiguous.size,
+    ambiguous: [...wanted.ambiguous].map(labelOf),
+    hidden: [...live.hidden].map(labelOf),
+    refused,
+    unreachable,
+    missing: missingKeys(choice, wanted),
+    emptyPrefixes: choice.prefixes.filter((prefix) => !hasKeyBelow(wanted, prefix)).map(labelOf),
+  };
+  return { written, writtenLocks, notes };
+}
+
+export const isLockIn = (name: string, wanted: Wanted, live: LiveKeys): boolean =>
+  wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
+
+const labelOf = (name: string): string => toKeyName(shortKey(keyOfName(name))).text;
+
+/** Null for a key that neither of Consul's ways can carry. */
+function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null {
+  const want = wanted.keys.get(name);
+  const key = keyOfName(name);
+  if (want === undefined) return null;
+  const fits = isTransactionKey(key) && want.bytes <= transactionValueBytesMax;
+  if (!fits && !isPathKey(key)) return null;
+  const match = live.matches.get(name);
+  const text = labelOf(name);
+  const common = {
+    kind: "kv" as const,
+    id: key.toString("base64url"),
+    label: text,
+    closed: credentialRule(text),
+  };
+  const snapshotBytes = want.bytes;
+  if (match === undefined) {
+    const none = { index: 0, liveBytes: null, parts: [], before: null };
+    return { ...common, action: "create", snapshotBytes, want: want.value, ...none };
+  }
+  const { index, bytes: liveBytes, parts, before } = match;
+  const action = before === null ? "unchanged" : "update";
+  return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
+}
+
+/** How many of the keys that were selected one by one the snapshot doesn't have. */
+function missingKeys(choice: Choice, wanted: Wanted): number {
+  const missing = new Set(choice.keys);
+  for (const names of [wanted.keys, wanted.elsewhere])
+    for (const name of names.keys()) missing.delete(listedName(name));
+  return missing.size;
+}
+
+const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+function hasKeyBelow(wanted: Wanted, prefix: string): boolean {
+  for (const names of [wanted.keys, wanted.elsewhere])
+    for (const name of names.keys()) if (name.startsWith(prefix)) return true;
+  return false;
+}

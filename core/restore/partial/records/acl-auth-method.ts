@@ -1,0 +1,43 @@
+import { sendAuthMethod } from "#core/engine/consul/index.ts";
+import { aclRights, getIfExists, unknownFields } from "./acl.ts";
+import { rulesOf } from "./acl-binding-rule.ts";
+import { indexOf, send } from "./ask.ts";
+import { accepted, isFields, type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
+
+const own = ["Name", "Type", "DisplayName", "Description", "MaxTokenTTL", "TokenLocality", "TokenNameFormat"];
+/** The versions that have this field fill it in, and the others reject it. */
+// biome-ignore lint/suspicious/noTemplateCurlyInString: these are Consul's placeholders.
+const defaultNameFormat = "${auth_method_type}-${auth_method_name}";
+
+function toBody(fields: PlainFields): PlainFields {
+  const body = pick(fields, own);
+  if (body.TokenNameFormat === defaultNameFormat) delete body.TokenNameFormat;
+  return { ...body, Config: isFields(fields.Config) ? fields.Config : {} };
+}
+const pathOf = (name: string): string => `/v1/acl/auth-method/${encodeURIComponent(name)}`;
+
+/** Auth methods, by name. Their Config can contain secrets. */
+export const aclAuthMethod: KindEndpoint = {
+  kind: "acl-auth-method",
+  toBody,
+  label: (body) => `Auth method ${textIn(body, "Name")}`,
+  rights: aclRights,
+  find: async (reading, body) => {
+    const ref = textIn(body, "Name");
+    const found = await getIfExists(reading, pathOf(ref));
+    if (found === null) return null;
+    const unknown = unknownFields(found, [...own, "Config"]);
+    return { body: toBody(found), index: indexOf(found), ref, unknown };
+  },
+  // Consul checks the fields before the name, and creates no method without one.
+  tryOut: async (reading, body) => {
+    const said = await sendAuthMethod(reading.client, reading, { ...body, Name: "", Config: {} });
+    return /no Name is set/i.test(said.text) ? accepted : said;
+  },
+  put: (reading, body, live) => sendAuthMethod(reading.client, reading, { ...live?.unknown, ...body }),
+  remove: async (reading, live) =>
+    (await rulesOf(reading, live.ref)).length === 0
+      ? send(reading, "DELETE", pathOf(live.ref))
+      : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
+  newIdText: "",
+};

@@ -1,0 +1,69 @@
+import { globalManagementId } from "#core/engine/archive/index.ts";
+import type { Right } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Reading } from "../read-keys.ts";
+import { getOne } from "./ask.ts";
+import { isFields, listIn, type PlainFields, pick, textIn, without } from "./kind.ts";
+
+// What the endpoints of ACL records have in common.
+
+export const aclRights = (): Right[] => [{ Resource: "acl", Access: "write" }];
+
+export const linkFields = ["Policies", "Roles"] as const;
+export const permissionFields = [...linkFields, "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];
+
+/** The IDs that a token or role of a snapshot links to, also those of deleted policies and roles. */
+export const linkIds = (fields: PlainFields): string[] =>
+  linkFields.flatMap((field) => listIn(fields, field).map((link) => textIn(link, "ID")));
+
+export const linkNames = (body: PlainFields, field: (typeof linkFields)[number]): string[] =>
+  listIn(body, field).map((link) => textIn(link, "Name"));
+
+export const toLinks = (names: readonly string[]): PlainFields[] =>
+  [...new Set(names)].sort().map((Name) => ({ Name }));
+
+/**
+ * The permissions of a token or role. A recreated policy or role has a new ID, so links are by name.
+ * @param names for a record of a snapshot. Its links can have an outdated name, or point to a deleted record.
+ */
+export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields {
+  const links = linkFields.map((field) => {
+    const found = listIn(fields, field).flatMap((link) =>
+      names === undefined ? textIn(link, "Name") : (names.get(textIn(link, "ID")) ?? []),
+    );
+    return [field, toLinks(found)];
+  });
+  const TemplatedPolicies = listIn(fields, "TemplatedPolicies").map(toTemplated);
+  return pick({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);
+}
+
+/** The API writes the variable as `name`, a snapshot as `Name`. */
+export function toVariables(fields: PlainFields, field: string): PlainFields {
+  const given = fields[field];
+  const name = isFields(given) ? textIn(given, "Name") || textIn(given, "name") : "";
+  return name === "" ? {} : { [field]: { name } };
+}
+
+function toTemplated(fields: PlainFields): PlainFields {
+  const { TemplateVariables: _, ...rest } = pick(fields, Object.keys(fields));
+  return { ...rest, ...toVariables(fields, "TemplateVariables") };
+}
+
+const ofConsul = ["ID", "Hash", "CreateTime", "CreateIndex", "ModifyIndex"];
+
+export const unknownFields = (found: PlainFields, known: readonly string[]): PlainFields =>
+  without(found, new Set([...known, ...ofConsul]));
+
+/**
+ * Reads one record, or returns null if it doesn't exist. Consul has the same words for a missing record and for a
+ * rejected token, so a record that always exists tells them apart.
+ */
+export async function getIfExists(reading: Reading, path: string): Promise<PlainFields | null> {
+  try {
+    return await getOne(reading, path);
+  } catch (error) {
+    if (!isAppError(error) || !/ACL not found|responded with 404/i.test(error.userMessage)) throw error;
+    await getOne(reading, `/v1/acl/policy/${globalManagementId}`);
+    return null;
+  }
+}

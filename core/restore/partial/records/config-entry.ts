@@ -1,0 +1,100 @@
+import type { Right } from "#core/engine/consul/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import type { Reading } from "../read-keys.ts";
+import { getOne, indexOf, send } from "./ask.ts";
+import {
+  isFields,
+  isZero,
+  type Json,
+  type KindEndpoint,
+  listIn,
+  markOf,
+  type PlainFields,
+  type Said,
+  textIn,
+  without,
+  withoutNulls,
+} from "./kind.ts";
+
+/** Set by Consul, and refused or pointless when sent. */
+const ofConsul = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "EnterpriseMeta", "Hash", "Status"]);
+/** Embedded in structures of Consul, which its API doesn't show. */
+const inside = new Set(["EnterpriseMeta", "RaftIndex"]);
+const ofConsulInSources = new Set([
+  "LegacyID",
+  "LegacyMeta",
+  "LegacyCreateTime",
+  "LegacyUpdateTime",
+  "Precedence",
+]);
+
+function toEntry(kind: string, fields: PlainFields): PlainFields {
+  const entry = withoutNulls(without(fields, ofConsul), inside);
+  const body: PlainFields = isFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
+  if (kind === "service-intentions") {
+    const sources = listIn(body, "Sources");
+    body.Sources = sources.map((source) => without(source, ofConsulInSources));
+    // An intention of the old API has its own Meta, which only that API can write. Usually there is one per entry.
+    const [legacy = {}, ...others] = sources.flatMap(({ LegacyMeta }) =>
+      isFields(LegacyMeta) ? [LegacyMeta] : [],
+    );
+    if (isZero(body.Meta ?? null) && others.length === 0) body.Meta = legacy;
+  }
+  if (kind === "mesh") body.Name = "mesh";
+  // Consul reads it from Config, and its API doesn't accept it.
+  if (kind === "proxy-defaults") delete body.Protocol;
+  return body;
+}
+
+const pathOf = (body: PlainFields): string =>
+  `/v1/config/${encodeURIComponent(textIn(body, "Kind"))}/${encodeURIComponent(textIn(body, "Name"))}`;
+
+const highestIndex = "18446744073709551615";
+
+function put(reading: Reading, body: PlainFields, cas: string): Promise<Said> {
+  // The `mesh` entry is sent without its name, which Consul rejects.
+  const sent = textIn(body, "Kind") === "mesh" ? without(body, new Set(["Name"])) : body;
+  return send(reading, "PUT", `/v1/config?cas=${cas}`, sent);
+}
+
+const servicesIn = (value: Json): string[] =>
+  typeof value === "object" && value !== null
+    ? Object.entries(value).flatMap(([name, inner]) =>
+        name === "Service" && typeof inner === "string" && inner !== "" ? [inner] : servicesIn(inner),
+      )
+    : [];
+
+/** As of Consul 1.11. Later versions name the missing permission themselves. */
+function rights(body: PlainFields): Right[] {
+  const [kind, Segment] = [textIn(body, "Kind"), textIn(body, "Name")];
+  if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
+  const toRead = (name: string): Right => ({ Resource: "service", Segment: name, Access: "read" });
+  if (kind.startsWith("service-"))
+    return [{ Resource: "service", Segment, Access: "write" }, ...servicesIn(body).map(toRead)];
+  return [{ Resource: "operator", Access: "write" }, ...(kind.endsWith("-gateway") ? [toRead(Segment)] : [])];
+}
+
+/** Config entries, identified by kind and name. They support check-and-set. */
+export const configEntry: KindEndpoint = {
+  kind: "config-entry",
+  toBody: (fields) => toEntry(textIn(fields, "Kind"), isFields(fields.Entry) ? fields.Entry : {}),
+  label: (body) => `Config entry ${textIn(body, "Kind")}/${textIn(body, "Name")}`,
+  rights,
+  find: async (reading, body) => {
+    try {
+      const found = await getOne(reading, pathOf(body));
+      const entry = toEntry(textIn(body, "Kind"), found);
+      const live = { body: entry, index: indexOf(found), ref: pathOf(body) };
+      // Consul updates the status of gateways and routes whenever another one changes.
+      return "Status" in found ? { ...live, mark: markOf(entry) } : live;
+    } catch (error) {
+      if (isAppError(error) && /^config entry not found/i.test(error.userMessage)) return null;
+      throw error;
+    }
+  },
+  tryOut: (reading, body) => put(reading, body, highestIndex),
+  put: (reading, body, live) => put(reading, body, String(live?.index ?? 0)),
+  // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.
+  remove: (reading, live) => send(reading, "DELETE", `${live.ref}?cas=${live.index}`),
+  newIdText: "",
+};

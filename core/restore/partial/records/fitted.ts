@@ -1,0 +1,64 @@
+import { fromAnswer } from "#core/engine/consul/index.ts";
+import { cleanText } from "#core/kernel/clean-text.ts";
+import type { Reading } from "../read-keys.ts";
+import { isFields, isZero, type Json, type KindEndpoint, type PlainFields, type Said } from "./kind.ts";
+
+/**
+ * Adapts a record to this Consul version, or returns the reason for a refusal. Unknown fields are removed if they are
+ * empty. If they have a value, the record is refused, because it would be incomplete.
+ */
+export async function fitted(
+  endpoint: KindEndpoint,
+  reading: Reading,
+  body: PlainFields,
+): Promise<{ body: PlainFields } | { refusal: string }> {
+  const said = await endpoint.tryOut(reading, body);
+  const smaller = structuredClone(body);
+  const paths = [...said.text.matchAll(/invalid config key "([^"]+)"/g)].map(([, path = ""]) => path);
+  const [, name] = /json: unknown field "([^"]+)"/.exec(said.text) ?? [];
+  const gone = paths.filter((path) => removeAt(smaller, path.split(/[.[\]]+/)));
+  if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
+    return fitted(endpoint, reading, smaller);
+  if (isTaken(said)) return { body };
+  const unknown = name === undefined ? paths : [name];
+  return {
+    refusal:
+      unknown.length > 0
+        ? `this Consul version doesn't support ${unknown.sort().join(", ")}`
+        : `this Consul rejects it: ${cleanText(said.text)}`,
+  };
+}
+
+/** @throws AppError if the response isn't about the record. */
+function isTaken(said: Said): boolean {
+  if (said.status === 200 || /^cannot (find|modify non-existent)/i.test(said.text)) return true;
+  const error = fromAnswer(said);
+  // Another token may be used for applying the plan.
+  if (error.code === "consul_denied") return true;
+  if (error.code !== "consul_error") throw error;
+  return false;
+}
+
+/** @returns whether the field existed and was empty. */
+function removeAt(from: Json, [name = "", ...rest]: readonly string[]): boolean {
+  if (Array.isArray(from)) return removeAt(from[Number(name)] ?? null, rest);
+  if (!isFields(from) || !(name in from)) return false;
+  const inner = from[name] ?? null;
+  if (rest.some((one) => one !== "")) return removeAt(inner, rest);
+  if (!isZero(inner)) return false;
+  delete from[name];
+  return true;
+}
+
+/** In these maps, users choose the names. */
+const maps = new Set(["Meta", "NodeMeta", "ServiceMeta"]);
+
+/** Consul may only report the name. Removes all empty fields with it. */
+function removeNamed(from: Json, name: string): boolean {
+  if (Array.isArray(from)) return from.filter((one) => removeNamed(one, name)).length > 0;
+  if (!isFields(from)) return false;
+  const isGone = name in from && isZero(from[name] ?? null);
+  if (isGone) delete from[name];
+  const inner = Object.entries(from).filter(([key, value]) => !maps.has(key) && removeNamed(value, name));
+  return isGone || inner.length > 0;
+}

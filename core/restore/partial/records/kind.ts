@@ -1,0 +1,110 @@
+import { createHash } from "node:crypto";
+import type { Right } from "#core/engine/consul/index.ts";
+import type { RestorableKind } from "../contract.ts";
+import type { Reading } from "../read-keys.ts";
+
+export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
+export type PlainFields = { [name: string]: Json };
+
+/** A current or previous record of a datacenter. */
+export type LiveRecord = {
+  /** As its endpoint accepts it, without indexes and ID. */
+  body: PlainFields;
+  index: number;
+  /** A negative number from its contents, for records whose ModifyIndex also changes for other reasons. */
+  mark?: number;
+  /** Its ID, or the kind and name of a config entry. */
+  ref: string;
+  /** Its fields that Snapkeep doesn't know. A write replaces the whole record, so they are sent back. */
+  unknown?: PlainFields;
+};
+export type Said = { status: number; text: string };
+export const accepted: Said = { status: 200, text: "" };
+
+/** How to find and write one kind of record. These endpoints don't support transactions. */
+export type KindEndpoint = {
+  kind: RestorableKind;
+  /**
+   * Converts a snapshot's record for its endpoint.
+   * @param names of the policies and roles, by ID.
+   */
+  toBody: (fields: PlainFields, names: ReadonlyMap<string, string>) => PlainFields;
+  /** The fields that are only sent to create it. They can't change, and aren't compared. */
+  atCreation?: (fields: PlainFields) => PlainFields;
+  label: (body: PlainFields) => string;
+  /** The permissions for writing it. */
+  rights: (body: PlainFields) => Right[];
+  /**
+   * Finds the current record with the same identity, or null.
+   * @param ref its probable ID.
+   */
+  find: (reading: Reading, body: PlainFields, ref: string) => Promise<LiveRecord | null>;
+  /** For kinds that are found by name: whether the record exists under any name. */
+  hasId?: (reading: Reading, id: string) => Promise<boolean>;
+  /**
+   * Tests whether Consul would accept the record, with a change that can't happen: for an unused ID or an impossible
+   * index.
+   */
+  tryOut: (reading: Reading, body: PlainFields) => Promise<Said>;
+  /** Creates the record or changes the existing one. */
+  put: (reading: Reading, body: PlainFields, live: LiveRecord | null) => Promise<Said>;
+  remove: (reading: Reading, live: LiveRecord) => Promise<Said>;
+  /** What to tell users if Consul assigned a new ID. Empty if IDs don't matter. */
+  newIdText: string;
+};
+
+export const markOf = (body: PlainFields): number =>
+  -1 - createHash("sha256").update(JSON.stringify(body)).digest().readUIntBE(0, 6);
+
+/** The value that shows later whether a record has changed. */
+export const standOf = ({ index, mark }: LiveRecord): number => mark ?? index;
+
+/** 0: the record didn't exist. */
+export function standsAt(live: LiveRecord | null, stand: number): boolean {
+  if (live === null) return stand === 0;
+  return stand === (stand < 0 ? live.mark : live.index);
+}
+
+export function textIn(fields: PlainFields, name: string): string {
+  const value = fields[name];
+  return typeof value === "string" ? value : "";
+}
+
+export function listIn(fields: PlainFields, name: string): PlainFields[] {
+  const value = fields[name];
+  return Array.isArray(value) ? value.filter(isFields) : [];
+}
+
+export function isFields(value: Json | undefined): value is PlainFields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Copies the named fields of a record if they are set. */
+export function pick(fields: PlainFields, names: readonly string[]): PlainFields {
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const value = withoutNulls(fields[name] ?? null);
+      return isZero(value) ? [] : [[name, value]];
+    }),
+  );
+}
+
+export const without = (fields: PlainFields, names: ReadonlySet<string>): PlainFields =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => !names.has(name)));
+
+/** In Go, null means that a field is unset, and some endpoints reject it. */
+export function withoutNulls(value: Json, leftOut: ReadonlySet<string> = new Set()): Json {
+  if (Array.isArray(value)) return value.map((one) => withoutNulls(one, leftOut));
+  if (!isFields(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([name, inner]) =>
+      inner === null || leftOut.has(name) ? [] : [[name, withoutNulls(inner, leftOut)]],
+    ),
+  );
+}
+
+export function isZero(value: Json): boolean {
+  if (value === null || value === false || value === 0 || value === "") return true;
+  if (Array.isArray(value)) return value.length === 0;
+  return isFields(value) && Object.values(value).every(isZero);
+}

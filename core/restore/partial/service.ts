@@ -1,0 +1,200 @@
+import type { z } from "zod";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { newPartialRestoreId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { checkAccepted } from "./accepted.ts";
+import type { SnapshotTimeouts } from "./acl/live-acls.ts";
+import { createApprovalCheck } from "./approval.ts";
+import type {
+  applyInput,
+  OnePartialRestore,
+  planInput,
+  PartialRestore,
+  PartialRestoreItemsPage,
+  PartialRestorePage,
+  PartialRestoreState,
+  partialRestoreItemsInput,
+  partialRestoreListInput,
+  undoInput,
+} from "./contract.ts";
+import { createPartialRestoreFiles } from "./files.ts";
+import { createGuard, type RestoresThere } from "./guard.ts";
+import { readItems } from "./items.ts";
+import { createPartialRestoreJobs } from "./jobs.ts";
+import { createPlanCleanup } from "./plan-cleanup.ts";
+import { type Facts, parseFacts, toFactsJson, toPartialRestore, undoableStates } from "./rows.ts";
+import { noCounts } from "./run.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+
+export type PartialRestoreServiceDeps = {
+  db: Database;
+  store: PartialRestoreStore;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  audit: AuditService;
+  clock: Clock;
+  log: Logger;
+  box: SecretBox;
+  timeouts: SnapshotTimeouts;
+  runner: string;
+  /** The folder for plans. */
+  folder: string;
+  restores: RestoresThere;
+};
+export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
+/** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
+export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
+  const { store, snapshots, clusters, clock, log } = deps;
+  const files = createPartialRestoreFiles(deps.folder, deps.box);
+  const planCleanup = createPlanCleanup({ store, files, clock, log });
+  const guard = createGuard(deps);
+  const approval = createApprovalCheck(deps);
+  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
+
+  async function row(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
+    const found = await store.find(id, tx);
+    if (found === null) throw noSuch("recovery");
+    return found;
+  }
+
+  const view = (found: PartialRestoreRecord): PartialRestore =>
+    toPartialRestore(found, jobs.get(found.id)?.progress ?? null, clock.nowMs());
+
+  /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
+  async function claim(
+    id: string,
+    from: readonly PartialRestoreState[],
+    to: Partial<PartialRestoreRecord> & { state: PartialRestoreState },
+    tx: Tx,
+  ): Promise<PartialRestoreRecord> {
+    jobs.assertNotStopping();
+    const found = await row(id, tx);
+    if ((await store.writingIn(found.clusterId, found.datacenter, tx)) > 0) {
+      const userMessage = `Another partial restore of ${found.datacenter} is running. Wait until it finishes.`;
+      throw new AppError({ code: "conflict", userMessage });
+    }
+    const { canApply, canUndo } = view(found);
+    const isUndo = to.state === "undoing";
+    const may = isUndo ? canUndo : canApply;
+    if (may) await (isUndo ? guard.mayUndo(found, tx) : guard.mayApply(found, tx));
+    const data = { ...to, runner: deps.runner, heartbeatAt: new Date(clock.nowMs()) };
+    if (!may || !(await store.updateIf(id, from, data, tx))) throw notNow(to.state, view(found));
+    return found;
+  }
+
+  return {
+    async page(input: z.output<typeof partialRestoreListInput>, reach: Reach = null): Promise<PartialRestorePage> {
+      const { snapshotId, limit } = input;
+      const found = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
+      const { rows, nextCursor } = toTimePage(found, limit, ({ plannedAt }) => plannedAt);
+      return { rows: rows.map(view), nextCursor };
+    },
+
+    async get(id: string): Promise<OnePartialRestore> {
+      const found = await row(id);
+      const isPlanned = found.state === "planned";
+      return { ...view(found), approvalText: isPlanned ? await approval.neededFor(found) : null };
+    },
+    items: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
+      readItems(files, input),
+
+    /** Writes the row. Call `start` after the commit. */
+    async preparePlan(input: z.output<typeof planInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      const cluster = await clusters.get(input.clusterId);
+      const archive = await snapshots.openArchive(input.snapshotId);
+      const facts: Facts = {
+        counts: noCounts,
+        notes: [],
+        warnings: [],
+        unacceptedText: "",
+        created: null,
+        keys: null,
+        snapshotTakenAt: archive.takenAt.toISOString(),
+        snapshotDatacenter: archive.datacenter,
+      };
+      const now = new Date(clock.nowMs());
+      const created = await store.create(
+        {
+          id: newPartialRestoreId(),
+          state: "planning",
+          snapshotId: input.snapshotId,
+          clusterId: cluster.id,
+          clusterName: cluster.name,
+          datacenter: input.datacenter,
+          selectionJson: JSON.stringify(input.selections),
+          byUserId: by.userId,
+          byName: by.name,
+          plannedAt: now,
+          clusterUpdatedAt: new Date(cluster.updatedAt),
+          addressesJson: JSON.stringify(cluster.addresses),
+          sendsBefore: await deps.restores.sendsSoFar(tx),
+          countsJson: toFactsJson(facts),
+          correlationId: by.correlationId,
+          heartbeatAt: now,
+          runner: deps.runner,
+        },
+        tx,
+      );
+      const start = (subject: AuditSubject) =>
+        jobs.plan({ row: created, token: input.token, subject }, input.selections);
+      return { id: created.id, start };
+    },
+
+    /** @throws AppError `conflict` if the plan isn't ready or another partial restore is writing there. */
+    async prepareApply(
+      input: z.output<typeof applyInput>,
+      by: StartedBy & { isApproved: boolean },
+      tx: Tx,
+    ): Promise<Prepared> {
+      const { id, reason, token } = input;
+      if (!by.isApproved) await approval.assertNone(await row(id, tx), by.userId);
+      const { correlationId, userId: byUserId, name: byName } = by;
+      const appliedAt = new Date(clock.nowMs());
+      const sendsBefore = await deps.restores.sendsSoFar(tx);
+      const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
+      const claimed = await claim(id, ["planned"], to, tx);
+      const facts = parseFacts(claimed);
+      const countsJson = toFactsJson({ ...facts, unacceptedText: checkAccepted(facts.warnings, input) });
+      await store.update(id, { sendsBefore, countsJson }, tx);
+      return { id, start: (subject) => jobs.apply({ row: { ...claimed, countsJson }, token, subject }) };
+    },
+
+    /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */
+    async prepareUndo(input: z.output<typeof undoInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+      const { id, token } = input;
+      const undoneAt = new Date(clock.nowMs());
+      const to = { state: "undoing" as const, correlationId: by.correlationId, undoneAt };
+      const row = await claim(id, undoableStates, to, tx);
+      return { id, start: (subject) => jobs.undo({ row, token, subject }) };
+    },
+
+    resumeInterrupted: jobs.resumeInterrupted,
+    start: () => planCleanup.start(),
+
+    /** Aborts planning immediately. Applying and undoing stop after the current transaction. */
+    async stop(): Promise<void> {
+      await jobs.stop();
+      await planCleanup.stop();
+    },
+  };
+}
+
+function notNow(state: PartialRestoreState, { withoutUndoText, state: now }: PartialRestore): AppError {
+  const words =
+    state === "undoing"
+      ? (withoutUndoText ?? "There is nothing to undo.")
+      : now === "planned"
+        ? "This plan has expired. Create a new one."
+        : "This plan was already used or isn't ready. Create a new one.";
+  return new AppError({ code: "conflict", userMessage: words });
+}

@@ -1,0 +1,92 @@
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import type { PartialRestoreState } from "./contract.ts";
+
+export type PartialRestoreRecord = Row;
+export type PartialRestoreStore = ReturnType<typeof createPartialRestoreStore>;
+
+export function createPartialRestoreStore(db: Database) {
+  const { prisma } = db;
+  return {
+    create: (row: Prisma.RecoveryUncheckedCreateInput, tx: Tx = prisma) => tx.recovery.create({ data: row }),
+    find: (id: string, tx: Tx = prisma) => tx.recovery.findUnique({ where: { id } }),
+    findAll: (ids: string[]) => prisma.recovery.findMany({ where: { id: { in: ids } } }),
+    update: (id: string, data: Prisma.RecoveryUncheckedUpdateInput, tx: Tx = prisma) =>
+      tx.recovery.update({ where: { id }, data }),
+    /** @returns whether the row was in one of these states and was changed */
+    updateIf: async (
+      id: string,
+      states: readonly PartialRestoreState[],
+      data: Prisma.RecoveryUncheckedUpdateInput,
+      tx: Tx,
+    ) => (await tx.recovery.updateMany({ where: { id, state: { in: [...states] } }, data })).count === 1,
+    inStates: (states: readonly PartialRestoreState[]) =>
+      prisma.recovery.findMany({ where: { state: { in: [...states] } } }),
+    /** A user's recent or running writes to a datacenter. */
+    appliedBy: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>
+      prisma.recovery.findMany({
+        where: {
+          clusterId: by.clusterId,
+          datacenter: by.datacenter,
+          byUserId: by.userId,
+          appliedAt: { gte: by.since },
+          state: { not: "undone" },
+        },
+        select: { countsJson: true },
+      }),
+    /** The partial restores undone in a datacenter in this period. */
+    undoneIn: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
+      prisma.recovery.findMany({
+        where: { clusterId, datacenter, undoneAt: { gte: since, lte: until } },
+        select: { undoneAt: true, countsJson: true, selectionJson: true },
+      }),
+    /** All that were applied in a datacenter since then, oldest first. */
+    appliedIn: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
+      prisma.recovery.findMany({
+        where: { clusterId, datacenter, appliedAt: { gte: since } },
+        orderBy: { appliedAt: "asc" },
+        select: { id: true, selectionJson: true },
+      }),
+    /** The latest that was applied in a datacenter since then. */
+    lastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
+      prisma.recovery.findFirst({
+        where: { clusterId, datacenter, appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
+        orderBy: { appliedAt: "desc" },
+        select: { appliedAt: true },
+      }),
+    /** The number of partial restores that are writing to a datacenter. */
+    writingIn: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
+      tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
+    /** Every datacenter that a partial restore is writing to, by `keyOf`. */
+    async writingDatacenters(): Promise<string[]> {
+      const found = await prisma.recovery.findMany({
+        where: { state: { in: ["applying", "undoing"] } },
+        select: { clusterId: true, datacenter: true },
+      });
+      return found.map(keyOf);
+    },
+    /** Newest first; `before` is the last row of the previous page. */
+    page: (
+      query: {
+        snapshotId?: string | undefined;
+        before: TimeCursor | null;
+        limit: number;
+      },
+      reach: Reach,
+    ) =>
+      prisma.recovery.findMany({
+        where: {
+          AND: [
+            query.snapshotId === undefined ? {} : { snapshotId: query.snapshotId },
+            behind("plannedAt", query.before),
+            withinReach(reach),
+          ],
+        },
+        orderBy: [{ plannedAt: "desc" }, { id: "desc" }],
+        take: query.limit + 1,
+      }),
+  };
+}

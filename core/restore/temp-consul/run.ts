@@ -1,0 +1,221 @@
+import { createReadStream, createWriteStream } from "node:fs";
+import path from "node:path";
+import { pipeline } from "node:stream/promises";
+import {
+  compareIdentity,
+  type IdentityReport,
+  lossesText,
+  type RestoreFacts,
+  readRestoreFacts,
+} from "#core/engine/archive/identity/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
+import { formatCount } from "#core/kernel/words.ts";
+import type { ConsulBinary } from "./binary.ts";
+import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
+import { assertDiskSpace } from "./disk-space.ts";
+import { DrillFailed, deathWords, isEndedByMachine, isFullDisk, oneLine } from "./failure.ts";
+import { readSample } from "./sample.ts";
+import { startTempConsul, type TempConsul } from "./start.ts";
+
+export type RunOptions = {
+  readonly binary: ConsulBinary;
+  /** Opens the archive from its beginning; called three times. */
+  readonly open: () => Promise<AsyncIterable<Buffer>>;
+  /** The parent of this run's folder, on a disk with enough space. Nothing else may use it. */
+  readonly parent: string;
+  readonly name: string;
+  /** null: the name in the archive. */
+  readonly datacenter: string | null;
+  readonly timeLimitMs: number;
+  readonly signal: AbortSignal;
+  /** Whether threads read the archives, so that the server stays responsive. */
+  readonly inThread: boolean;
+  readonly onPhase: (phase: TempConsulPhase) => void;
+};
+
+const sampledKeys = 50;
+const readBytes = 1024 * 1024;
+
+/**
+ * Restores an archive into a Consul that is started for it, compares the result, and always removes that Consul with
+ * all its files. Contacts no other host.
+ * @throws AppError `storage_full` if there is not enough disk space; the reason of `signal` if that aborts
+ */
+export async function runTempConsul(options: RunOptions): Promise<TempConsulResult> {
+  const startedMs = performance.now();
+  const limit = AbortSignal.timeout(options.timeLimitMs);
+  const signal = AbortSignal.any([options.signal, limit]);
+  const seen: Seen = { archiveVersions: [], tempConsul: null, isSent: false };
+  const result = (one: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
+    ...one,
+    archiveVersions: seen.archiveVersions,
+    durationMs: Math.round(performance.now() - startedMs),
+  });
+  try {
+    const report = await restoreAndCompare({ ...options, signal }, seen);
+    return result({ ...verdictOn(report, options.binary.version), isProof: true, report });
+  } catch (error) {
+    if (options.signal.aborted) throw options.signal.reason;
+    const failed = { outcome: "failed" as const, report: null };
+    if (limit.aborted) return result({ ...failed, text: tooLong(options.timeLimitMs), isProof: false });
+    return result({ ...failed, ...(await failureOf(error, seen, options.binary.version)) });
+  } finally {
+    options.onPhase("removing");
+    await seen.tempConsul?.consul.remove();
+  }
+}
+
+type Seen = {
+  archiveVersions: readonly string[];
+  tempConsul: TempConsul | null;
+  /** Whether sending the archive to Consul has started. */
+  isSent: boolean;
+};
+
+async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempConsulReport> {
+  const { binary, open, signal, inThread, onPhase } = options;
+  const folder = path.resolve(options.parent, options.name);
+  const lap = createLaps();
+  onPhase("starting");
+  // The system's time, even if the caller uses another clock, because Consul expires tokens by it.
+  const endsBeforeMs = Date.now() + options.timeLimitMs;
+  const facts = await readRestoreFacts({ open, inThread, signal, sampleKeys: sampledKeys, endsBeforeMs });
+  seen.archiveVersions = facts.versions;
+  assertGood(facts);
+  await assertDiskSpace(options.parent, facts.report.stateBytes);
+  const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
+  const tempConsul = await startTempConsul({ binary, folder, datacenter, withAcl: facts.hasAclTokens, signal });
+  seen.tempConsul = tempConsul;
+  const startMs = lap();
+
+  onPhase("restoring");
+  const liveIndex = await tempConsul.appliedIndex();
+  const archive = await open();
+  seen.isSent = true;
+  await put(tempConsul, archive, binary.version);
+  await tempConsul.ready();
+  const restoreMs = lap();
+
+  onPhase("comparing");
+  const found = path.join(folder, "found.snap");
+  await fetchBack(tempConsul, found, signal);
+  const identity = await compareIdentity({
+    wanted: open,
+    found: async () => createReadStream(found, { highWaterMark: readBytes }),
+    // Raft continues above both, so this Consul wrote all records with a higher index after the restore.
+    sinceIndex: Math.max(liveIndex, facts.report.meta?.index ?? 0),
+    endsByItself: facts.endsByItself,
+    externalNodes: facts.externalNodes,
+    version: binary.version,
+    inProcess: !inThread,
+    signal,
+  });
+  const sample = await readSample(tempConsul.api, facts.sample);
+  const compareMs = lap();
+  return {
+    ...withoutIndex(identity),
+    sampledKeys: sample.read,
+    sampledEqual: sample.equal,
+    startMs,
+    restoreMs,
+    compareMs,
+  };
+}
+
+function withoutIndex({ foundIndex: _, ...identity }: IdentityReport): Omit<IdentityReport, "foundIndex"> {
+  return identity;
+}
+
+function assertGood({ report }: RestoreFacts): void {
+  if (!report.ok)
+    throw new DrillFailed(`The archive does not verify: ${report.findings[0]?.text ?? "it is incomplete."}`);
+}
+
+async function put(tempConsul: TempConsul, archive: AsyncIterable<Buffer>, version: string): Promise<void> {
+  const { status, text } = await tempConsul.api.putStream("/v1/snapshot", archive);
+  if (status !== 200) throw new DrillFailed(`Consul ${version} responded with ${status}: ${oneLine(text)}`);
+}
+
+async function fetchBack(tempConsul: TempConsul, file: string, signal: AbortSignal): Promise<void> {
+  const answer = await tempConsul.api.stream("/v1/snapshot");
+  if (answer.statusCode !== 200) {
+    answer.resume();
+    throw new DrillFailed(`Consul responded with ${answer.statusCode} to the request for its own snapshot.`);
+  }
+  await pipeline(answer, createWriteStream(file, { mode: 0o600 }), { signal });
+}
+
+/** Measures consecutive durations. */
+function createLaps(): () => number {
+  let lastMs = performance.now();
+  return () => {
+    const fromMs = lastMs;
+    lastMs = performance.now();
+    return Math.round(lastMs - fromMs);
+  };
+}
+
+function verdictOn(report: TempConsulReport, version: string): Pick<TempConsulResult, "outcome" | "text"> {
+  const { matches, unexplained, sampledKeys: sampled, sampledEqual, equal } = report;
+  if (matches && sampledEqual === sampled) {
+    const held = report.lost === 0 ? "all data" : "all data except what it drops in every restore";
+    const words = [`${formatCount(equal)} records match`, ...movedWords(report)].join("; ");
+    return { outcome: "passed", text: `Consul ${version} restored ${held}: ${words}.${lossesText(report)}` };
+  }
+  const others = [
+    ...(matches ? [] : [`${formatCount(unexplained)} of ${formatCount(report.wanted)} records differ`]),
+    ...(sampledEqual === sampled ? [] : [`${sampled - sampledEqual} of ${sampled} keys read back differ`]),
+  ];
+  return { outcome: "differs", text: `Consul ${version} restored the archive, but ${others.join("; ")}.` };
+}
+
+const catalogKinds: ReadonlySet<string> = new Set([
+  "node",
+  "service",
+  "check",
+  "service-virtual-ip",
+  "free-virtual-ip",
+]);
+
+/** Expected differences prove nothing, so they are named separately. */
+function movedWords({ moved, migrated, kinds }: TempConsulReport): string[] {
+  const ofCatalog = kinds.reduce((sum, one) => sum + (catalogKinds.has(one.kind) ? one.moved : 0), 0);
+  const others = moved - ofCatalog;
+  return [
+    ...(migrated > 0 ? [`${formatCount(migrated)} were migrated by it`] : []),
+    ...(ofCatalog > 0 ? [`${formatCount(ofCatalog)} catalog records changed automatically`] : []),
+    ...(others > 0
+      ? [`${formatCount(others)} other records changed automatically (sessions, locks, expired records)`]
+      : []),
+  ];
+}
+
+function tooLong(limitMs: number): string {
+  const [count, unit] = limitMs < 120_000 ? [limitMs / 1_000, "second"] : [limitMs / 60_000, "minute"];
+  const whole = Math.max(1, Math.round(count));
+  return `The drill exceeded the time limit of ${whole} ${unit}${whole === 1 ? "" : "s"} and was stopped.`;
+}
+
+const deathNoticeMs = 3_000;
+
+type Failure = Pick<TempConsulResult, "text" | "isProof">;
+
+/** A closed connection usually means that Consul ended, which the system reports a moment later. */
+async function failureOf(error: unknown, seen: Seen, version: string): Promise<Failure> {
+  const consul = seen.tempConsul?.consul;
+  const failed = (text: string): Failure => {
+    const isOfMachine = isFullDisk(text) || (consul !== undefined && isEndedByMachine(consul));
+    return { text, isProof: seen.isSent && !isOfMachine };
+  };
+  if (error instanceof DrillFailed) return failed(error.message);
+  if (isAppError(error)) {
+    if (error.code === "storage_full") throw error;
+    return { text: error.userMessage, isProof: false };
+  }
+  if (consul !== undefined) {
+    const notice = new Promise((resolve) => setTimeout(resolve, deathNoticeMs).unref());
+    await Promise.race([consul.ended, notice]);
+    if (consul.hasEnded()) return failed(deathWords(consul, version));
+  }
+  throw error;
+}

@@ -1,0 +1,70 @@
+import { createHash } from "node:crypto";
+import { z } from "zod";
+import type { SampledKey } from "#core/engine/archive/identity/index.ts";
+import { DrillFailed, oneLine } from "./failure.ts";
+import type { TempConsulApi } from "./http.ts";
+
+/** A transaction can have 64 operations. Fewer keep a response with large values small. */
+const keysPerTransaction = 16;
+
+// JSON.parse would round flags beyond 2^53, so they are extracted from the text as strings.
+const answer = z.object({
+  Results: z
+    .array(z.object({ KV: z.object({ Key: z.string(), Flags: z.string(), Value: z.string().nullable() }) }))
+    .nullable(),
+  Errors: z.array(z.object({ OpIndex: z.number(), What: z.string() })).nullable(),
+});
+
+/** How many keys could be read back, and how many of them have the archive's bytes and flags. */
+export type SampleRead = { readonly read: number; readonly equal: number };
+
+/**
+ * Reads keys back like any client. Consul 2.0 and later refuses some key names that its store contains, so no client
+ * can read them. They aren't counted here, because the comparison of both archives covers their bytes.
+ */
+export async function readSample(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+  const parts: SampleRead[] = [];
+  for (let from = 0; from < keys.length; from += keysPerTransaction)
+    parts.push(await readSome(api, keys.slice(from, from + keysPerTransaction)));
+  return sumOf(parts);
+}
+
+function sumOf(parts: readonly SampleRead[]): SampleRead {
+  const sum = (pick: (part: SampleRead) => number) => parts.reduce((total, part) => total + pick(part), 0);
+  return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
+}
+
+async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+  if (keys.length === 0) return { read: 0, equal: 0 };
+  // A transaction instead of one path per key: HTTP paths can't contain control characters, and Go rewrites double
+  // slashes.
+  const gets = keys.map(({ key }) => ({ KV: { Verb: "get", Key: key } }));
+  const { status, text } = await api.putJson("/v1/txn?consistent", gets);
+  // A single such name makes Consul reject the whole transaction, without saying which it is.
+  if (status === 400 && /invalid key name/i.test(text)) {
+    const half = Math.ceil(keys.length / 2);
+    if (keys.length === 1) return { read: 0, equal: 0 };
+    return sumOf([await readSome(api, keys.slice(0, half)), await readSome(api, keys.slice(half))]);
+  }
+  if (status !== 200 && status !== 409)
+    throw new DrillFailed(`Consul responded with ${status} when Snapkeep read keys back: ${oneLine(text)}`);
+  const { Results, Errors } = answer.parse(JSON.parse(text.replace(/"Flags":(\d+)/g, '"Flags":"$1"')));
+  // A single missing key fails the whole transaction, so the others are requested again.
+  const missing = new Set((Errors ?? []).map((one) => one.OpIndex));
+  if (missing.size > 0) {
+    const others = keys.filter((_, at) => !missing.has(at));
+    return sumOf([{ read: missing.size, equal: 0 }, await readSome(api, others)]);
+  }
+  if (status === 409)
+    throw new DrillFailed("Consul rejected the request to read keys back without giving a reason.");
+  const found = new Map((Results ?? []).map(({ KV }) => [KV.Key, KV]));
+  const equal = keys.filter(({ key, valueSha256, flags }) => {
+    const kv = found.get(key);
+    return (
+      kv !== undefined && kv.Flags === flags && sha256(Buffer.from(kv.Value ?? "", "base64")) === valueSha256
+    );
+  }).length;
+  return { read: keys.length, equal };
+}
+
+const sha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");

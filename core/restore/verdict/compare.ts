@@ -1,0 +1,91 @@
+import { compareIdentity, type IdentityReport } from "#core/engine/archive/identity/index.ts";
+import type { Primary } from "#core/engine/consul/index.ts";
+import { type Verdict, verdictOf } from "./verdict.ts";
+
+type Open = () => Promise<AsyncIterable<Buffer>>;
+
+/** One of the two archives whose data the target can have. */
+export type Side = {
+  open: Open;
+  /**
+   * Records that Consul removes automatically, with names from `idOfRecord`. Includes tokens that expire before this
+   * time.
+   */
+  endsByItself: (endsBeforeMs: number) => Promise<readonly string[]>;
+};
+
+export type Sides = {
+  /** The restored snapshot. */
+  sent: Side;
+  /** The target's data before the restore. null: there is no safety snapshot. */
+  before: Side | null;
+  /** The raft index of the target before the restore. Null: unknown. */
+  liveIndex: number | null;
+  /** The raft index of the restored snapshot. null: unknown. */
+  sentIndex: number | null;
+  /** Consul responded with 200. Then `before` only matters if the target doesn't match what was sent. */
+  isAnswered: boolean;
+};
+
+export type Examination = {
+  verdict: Verdict;
+  snapshot: IdentityReport;
+  /** Null: there is no safety snapshot, or it didn't have to be compared. */
+  safety: IdentityReport | null;
+};
+
+export type CompareOptions = {
+  endsBeforeMs: number;
+  /**
+   * The datacenter that replicates ACLs and config entries to the target, which a restore can't change. null: the
+   * target owns them.
+   */
+  primary: Primary | null;
+  signal: AbortSignal;
+  /** If not set, a worker thread does the work. The single-file program can't start one. */
+  inProcess?: boolean | undefined;
+};
+
+/**
+ * Compares a new snapshot of the target with the restored snapshot and with the data before the restore.
+ * @throws AppError with the reason if an archive can't be read.
+ */
+export async function compareSides(
+  found: Open,
+  { sent, before, liveIndex, sentIndex, isAnswered }: Sides,
+  { endsBeforeMs, primary, signal, inProcess = false }: CompareOptions,
+): Promise<Examination> {
+  const against = async ({ open, endsByItself }: Side, sinceIndex: number | null) =>
+    compareIdentity({
+      wanted: open,
+      found,
+      sinceIndex,
+      endsByItself: await endsByItself(endsBeforeMs),
+      primary,
+      inProcess,
+      signal,
+    });
+  const snapshot = await against(sent, writtenSinceIndex({ liveIndex, sentIndex, isAnswered }));
+  if (before === null || (isAnswered && snapshot.matches))
+    return { verdict: await verdictOf(snapshot, null), snapshot, safety: null };
+  const safety = await against(before, liveIndex);
+  const areAlike = async () => {
+    const both = { wanted: sent.open, found: before.open, sinceIndex: null, primary, inProcess, signal };
+    const { matches, moved } = await compareIdentity(both);
+    return matches && moved === 0;
+  };
+  return { verdict: await verdictOf(snapshot, safety, areAlike), snapshot, safety };
+}
+
+/**
+ * Records with a higher raft index were written after the restore. Raft continues from the higher index of the target and
+ * the snapshot. If the target's index is unknown, only a 200 proves that the previous data is gone.
+ */
+function writtenSinceIndex({
+  liveIndex,
+  sentIndex,
+  isAnswered,
+}: Pick<Sides, "liveIndex" | "sentIndex" | "isAnswered">): number | null {
+  if (liveIndex === null) return isAnswered ? sentIndex : null;
+  return Math.max(liveIndex, sentIndex ?? 0);
+}

@@ -1,0 +1,120 @@
+import {
+  applyMayTakeMs,
+  deniedAfterRestoreMs,
+  type Primary,
+  replicatedAfterRestoreMs,
+} from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { Timer } from "#core/kernel/timer.ts";
+import { compareSides, type Examination, type Sides } from "./compare.ts";
+import { examineUntil, pause, type Unexamined } from "./examine-until.ts";
+import { holds } from "./words.ts";
+
+/** Gives up if the datacenter can't be read for this long. A large one gets more time. */
+const examineForMs = 10 * 60_000;
+/** A token that expires between the new snapshot and the comparison counts as expired. */
+const endsSoonMs = 60_000;
+
+/** A temporary snapshot of the target for one comparison. */
+export type Fresh = {
+  /** @throws AppError `consul_denied`: the next token is tried. */
+  take: (token: string | undefined, signal: AbortSignal) => Promise<unknown>;
+  open: () => Promise<AsyncIterable<Buffer>>;
+  remove: () => Promise<unknown>;
+};
+
+export type Examined = Sides & {
+  fresh: Fresh;
+  /** Reads from Consul which datacenter replicates ACLs and config entries to the target. */
+  readPrimary: () => Promise<Primary | null>;
+  /** Tried in this order while Consul denies access. undefined is the configured token. */
+  tokens: readonly (string | undefined)[];
+  /** Only called if Consul has denied all of them. Its position is after theirs. null: there is no further token. */
+  lastToken?: () => Promise<string | null>;
+  /**
+   * The unpacked size of the restored state. Consul must apply it, and a datacenter of that size takes longer to read.
+   */
+  stateBytes: number;
+  /** How long Consul may still be applying a small archive after its response was lost. */
+  settleMs: number;
+  inProcess?: boolean;
+};
+
+export type ExamineDeps = {
+  clock: Clock;
+  signal: AbortSignal;
+  say: (text: string) => Promise<void>;
+  sleep?: Timer["sleep"];
+};
+
+export type Found = Examination & {
+  /** Which of the tokens worked. */
+  tokenAt: number;
+};
+
+/**
+ * Finds out which data the target has after a restore. If Consul didn't respond with 200, only a second comparison
+ * proves that nothing was replaced.
+ */
+export async function examine(about: Examined, deps: ExamineDeps): Promise<Found | Unexamined> {
+  const { clock, signal, say, sleep } = deps;
+  // A large datacenter takes longer to fetch and compare.
+  const forMs = applyMayTakeMs(examineForMs, about.stateBytes);
+  const untilMs = clock.monotonicMs() + forMs;
+  const look = (pausedMs = 0) =>
+    examineUntil((limited) => lookOnce(about, clock, limited), {
+      nowMs: clock.monotonicMs,
+      untilMs: untilMs + pausedMs,
+      deniedForMs: async () =>
+        (await primaryOf(about))?.acls === "tokens" ? replicatedAfterRestoreMs : deniedAfterRestoreMs,
+      signal,
+      sleep,
+      onRetry: (problem) =>
+        say(`${sentence(problem)} Retrying… Snapkeep tries for up to ${Math.round(forMs / 60_000)} min.`),
+    });
+  const first = await look();
+  if ("problem" in first || about.isAnswered || first.verdict === "snapshot") return first;
+  // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
+  const settleMs = applyMayTakeMs(about.settleMs, about.stateBytes);
+  const seconds = Math.round(settleMs / 1_000);
+  await say(`The datacenter currently has ${holds[first.verdict]}. Checking again in ${seconds} s…`);
+  await pause(settleMs, signal, sleep);
+  return look(settleMs);
+}
+
+/** Also null if Consul doesn't respond. The target then counts as the owner of all its records. */
+const primaryOf = (about: Examined): Promise<Primary | null> => about.readPrimary().catch(() => null);
+
+async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Promise<Found> {
+  const { fresh, inProcess } = about;
+  try {
+    const tokenAt = await takeWith(about, signal);
+    const endsBeforeMs = clock.nowMs() + endsSoonMs;
+    const options = { endsBeforeMs, primary: await primaryOf(about), signal, inProcess };
+    return { ...(await compareSides(fresh.open, about, options)), tokenAt };
+  } finally {
+    await fresh.remove();
+  }
+}
+
+/** @returns the index of the token that worked. */
+async function takeWith({ fresh, tokens, lastToken }: Examined, signal: AbortSignal): Promise<number> {
+  let denied: unknown = null;
+  for (const [at, token] of tokens.entries()) {
+    try {
+      await fresh.take(token, signal);
+      return at;
+    } catch (error) {
+      if (!isAppError(error) || error.code !== "consul_denied") throw error;
+      denied = error;
+    }
+  }
+  const last = (await lastToken?.()) ?? null;
+  if (last !== null) return fresh.take(last, signal).then(() => tokens.length);
+  throw (
+    denied ??
+    new AppError({ code: "consul_denied", userMessage: "No ACL token is available for the comparison." })
+  );
+}

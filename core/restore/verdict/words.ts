@@ -1,0 +1,96 @@
+import { type IdentityReport, lossesText } from "#core/engine/archive/identity/index.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { countOf, formatCount } from "#core/kernel/words.ts";
+import type { Examination } from "./compare.ts";
+import type { Unexamined } from "./examine-until.ts";
+import type { Verdict } from "./verdict.ts";
+
+export const holds: Record<Verdict, string> = {
+  snapshot: "the restored data",
+  safety: "its previous data",
+  both: "data that both snapshots have",
+  neither: "data that matches neither snapshot",
+};
+
+/** `restored` and `unchanged` (nothing was replaced) are proven. `unproven`: a user must check the datacenter. */
+export type Proof = { end: "restored" | "unchanged" | "unproven"; text: string };
+
+export type Restored = {
+  datacenter: string;
+  /** Null: Consul's response was lost. */
+  consulStatus: number | null;
+  /** The time limit of Consul that ended the transfer. */
+  cutBy: string | null;
+  hasSafety: boolean;
+};
+
+/** Describes what a comparison after a restore proves, in one sentence. */
+export function proofOf({ verdict, snapshot: report }: Examination, restored: Restored): Proof {
+  const { datacenter, consulStatus, cutBy, hasSafety } = restored;
+  const isAnswered = consulStatus === 200;
+  const because = cutBy === null ? "" : ` (${cutBy})`;
+  const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
+  const unproven = (text: string): Proof => ({
+    end: "unproven",
+    text: `${answered}${text} Check the datacenter before you do anything else.`,
+  });
+  switch (verdict) {
+    case "snapshot":
+      if (!isAnswered && !hasSafety && report.writtenSince > 0)
+        // Records that look newer can also be older ones: the servers' index can be a few seconds old.
+        return unproven(
+          `. ${datacenter} has the restored data and ${countOf(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
+        );
+      return {
+        end: "restored",
+        text: `${answered}, and a new snapshot confirms that ${datacenter} has the restored data: ${matchText(report)}`,
+      };
+    case "both":
+      return {
+        end: "restored",
+        text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${matchText(report)}`,
+      };
+    case "safety":
+      if (isAnswered) return unproven(`, but ${datacenter} still has its previous data.`);
+      return {
+        end: "unchanged",
+        text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.`,
+      };
+    case "neither": {
+      const other = hasSafety
+        ? "and it doesn't match its previous data either"
+        : "and there is no safety snapshot to compare with";
+      return unproven(
+        `. ${datacenter} doesn't match the restored data (${countOf(report.unexplained, "record differs", "records differ")}), ${other}.`,
+      );
+    }
+    default:
+      return verdict satisfies never;
+  }
+}
+
+/** Expected differences prove nothing, so they are named separately. */
+function matchText(report: IdentityReport): string {
+  const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
+  const parts = [
+    `${formatCount(equal)} of ${countOf(wanted, "record matches", "records match")}`,
+    ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
+    ...(moved > 0 ? [`${formatCount(moved)} changed by Consul itself`] : []),
+    ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),
+    ...(writtenSince > 0 ? [`${formatCount(writtenSince)} written since`] : []),
+  ];
+  return `${parts.join(", ")}.${lossesText(report)}`;
+}
+
+/** Nothing is proven: the target could not be compared. */
+export function unexaminedText(
+  { problem, code }: Unexamined,
+  { datacenter, isAnswered, before }: { datacenter: string; isAnswered: boolean; before: string },
+): string {
+  const said = isAnswered ? "Consul responded with 200, but" : before;
+  const denied =
+    code === "consul_denied"
+      ? " To verify the result, use a token from the snapshot: the current token isn't in it or can't take snapshots."
+      : "";
+  return `${said} ${datacenter} could not be compared with the snapshot: ${sentence(problem)}${denied}`;
+}
