@@ -1,5 +1,5 @@
 "use client";
-import { BrokenPage } from "./_ui/broken-page.tsx";
+import { BrokenPage } from "./_ui/status/broken-page.tsx";
 
 /** Replaces a failed page outside the console, or a failed layout of the console. */
 export default function PageError(props: { error: Error; reset: () => void }) {

@@ -2,7 +2,7 @@ import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { requestNonce } from "./_server/request.ts";
 import { getRuntime } from "./_server/runtime.ts";
-import { RehearsalBanner } from "./_ui/rehearsal-banner.tsx";
+import { RehearsalBanner } from "./_ui/status/rehearsal-banner.tsx";
 import { ColorSchemeScript } from "./color-scheme-script.tsx";
 import { inter, jetbrainsMono } from "./fonts.ts";
 import "./globals.css";

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
+import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 
 export const metadata: Metadata = { title: "Not found" };
 

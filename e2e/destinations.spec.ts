@@ -10,7 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { CopyPage, DestinationList } from "#core/backup/destinations/contract.ts";
-import { writeArchive } from "#testing/archive-writer.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 

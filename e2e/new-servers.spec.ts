@@ -8,7 +8,7 @@ import {
   newAddress,
   nodeNames,
   oldAddress,
-} from "#testing/rebuilt-cluster.ts";
+} from "#testing/consul/rebuilt-cluster.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { ended, send } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";

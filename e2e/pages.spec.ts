@@ -5,7 +5,7 @@ import type { AuditPage } from "#core/platform/audit/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
-import { startFaultProxy } from "#testing/fault-proxy.ts";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { untilComplete } from "./support/accessible.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";

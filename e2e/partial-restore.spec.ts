@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { aclWords } from "#testing/consul-acls.ts";
+import { aclWords } from "#testing/consul/consul-acls.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";

@@ -4,7 +4,7 @@ import Sqlite from "better-sqlite3";
 import { Secret, TOTP } from "otpauth";
 import { noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
-import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
+import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { addAuthenticator } from "./support/authenticator.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";

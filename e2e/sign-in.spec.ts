@@ -2,7 +2,7 @@ import type { Browser, Page } from "@playwright/test";
 import { Secret, TOTP } from "otpauth";
 import { noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
-import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
+import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import { addAuthenticator } from "./support/authenticator.ts";
 import { test as base, expect, watchConsole } from "./support/fixtures.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { send, stored } from "./support/acts.ts";
 import { test as base, expect, watchConsole } from "./support/fixtures.ts";

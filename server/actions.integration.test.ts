@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { roles } from "#core/platform/access/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { mayRole, operationNames } from "#testing/operation-table.ts";
+import { mayRole, operationNames } from "#testing/data/operation-table.ts";
 import { runRecordsCommand } from "#testing/records-command.ts";
 import type { OperationName } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";

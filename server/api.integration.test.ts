@@ -4,7 +4,7 @@ import { roles } from "#core/platform/access/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
-import { mayRole } from "#testing/operation-table.ts";
+import { mayRole } from "#testing/data/operation-table.ts";
 import { makeToken } from "#testing/records-command.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 import { waitFor } from "#testing/wait-for.ts";

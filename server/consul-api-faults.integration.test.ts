@@ -3,15 +3,15 @@ import { readFileSync, renameSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
-import { runConsul } from "#testing/consul-cli.ts";
+import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/seed-bytes.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const onSnapshot = { path: "/v1/snapshot" };

@@ -8,9 +8,9 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { type TestServer, openTestServer } from "#testing/test-server.ts";
-import { exchangeRaw } from "#testing/raw-exchange.ts";
+import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
 import { type UserCaller, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/seed-bytes.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;

@@ -13,7 +13,7 @@ let consul: string;
 
 /** Starts a built program with the system call filter of the unit in deploy/systemd. */
 function startAsService(args: readonly string[], env: Record<string, string>) {
-  const filter = [inRepo("testing/system-call-filter.py"), inRepo("deploy/systemd/snapkeep.service")];
+  const filter = [inRepo("testing/faults/system-call-filter.py"), inRepo("deploy/systemd/snapkeep.service")];
   const { PATH = "", SYSTEMD_ANALYZE = "" } = process.env;
   const child = spawn("python3", [...filter, process.execPath, ...args], {
     stdio: ["ignore", "pipe", "pipe"],

@@ -12,8 +12,8 @@ const driver = "core/engine/db/postgresql/driver.ts";
  * it locates the migrations from there.
  */
 const programs = {
-  "killable-entry": "testing/killable-entry.ts",
-  "lease-entry": "testing/lease-entry.ts",
+  "killable-entry": "testing/faults/killable-entry.ts",
+  "lease-entry": "testing/fixtures/lease-entry.ts",
   "archive-thread": thread,
   "year-thread": "core/backup/retention/year-thread.ts",
   "postgresql-driver": driver,

@@ -8,9 +8,9 @@ import {
   startConsulServer,
 } from "./consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "./consul-http.ts";
-import { makeKeys, seedKeys } from "./consul-seed.ts";
-import { seedWorld } from "./consul-seed-world.ts";
-import { type ConsulCertificates, createConsulCertificates } from "./consul-tls.ts";
+import { makeKeys, seedKeys } from "./consul/consul-seed.ts";
+import { seedWorld } from "./consul/consul-seed-world.ts";
+import { type ConsulCertificates, createConsulCertificates } from "./consul/consul-tls.ts";
 import { joinWan, startConsulFederation } from "./consul-wan.ts";
 import { waitFor } from "./wait-for.ts";
 

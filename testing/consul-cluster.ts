@@ -6,8 +6,8 @@ import {
   type ReservedAgent,
   reserveAgent,
   startAgent,
-} from "./consul-agent.ts";
-import type { ConsulTlsOptions } from "./consul-config.ts";
+} from "./consul/consul-agent.ts";
+import type { ConsulTlsOptions } from "./consul/consul-config.ts";
 import { askConsul, type ConsulTarget, callConsul } from "./consul-http.ts";
 import { noteSecret } from "./evidence.ts";
 import { waitFor } from "./wait-for.ts";

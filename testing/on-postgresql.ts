@@ -3,7 +3,7 @@ import { withConnection } from "#core/engine/db/postgresql/connect.ts";
 import { migratePostgresql } from "#core/engine/db/postgresql/migrations.ts";
 import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import bundlePrograms from "./bundled-programs.ts";
-import { createDatabase, startPostgres } from "./postgres.ts";
+import { createDatabase, startPostgres } from "./servers/postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 
 /** Before the first integration test on PostgreSQL: one server for all of them, with a database to copy. */

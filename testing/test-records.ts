@@ -7,7 +7,7 @@ import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { numbered } from "#core/engine/db/postgresql/numbered.ts";
 import { openPostgresql } from "#core/engine/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
-import { askPostgres } from "./postgres.ts";
+import { askPostgres } from "./servers/postgres.ts";
 
 /** The empty, migrated database that new ones are copied from. */
 export const templateName = "snapkeep_template";

@@ -1,6 +1,6 @@
 "use client";
 import { usePathname } from "next/navigation";
-import { BrokenPage } from "#app/_ui/broken-page.tsx";
+import { BrokenPage } from "#app/_ui/status/broken-page.tsx";
 
 /**
  * By page, what an error did not affect. In one file, because the browser loads the error pages of all linked pages.

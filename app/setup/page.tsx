@@ -3,8 +3,8 @@ import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { currentCaller, lacksTwoFactor, toViewer, withNext } from "#app/_server/session.ts";
-import { AuthFrame, Brand } from "#app/_ui/auth-frame.tsx";
-import { TlsState } from "#app/_ui/tls-state.tsx";
+import { AuthFrame, Brand } from "#app/_ui/layout/auth-frame.tsx";
+import { TlsState } from "#app/_ui/status/tls-state.tsx";
 import { FirstRun } from "./_components/first-run.tsx";
 
 export const metadata: Metadata = { title: "Setup" };

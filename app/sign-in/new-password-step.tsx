@@ -1,7 +1,7 @@
 "use client";
 import type { FormEvent } from "react";
-import { PlainButton } from "#app/_ui/plain-button.tsx";
-import { PlainPasswordField } from "#app/_ui/plain-field.tsx";
+import { PlainButton } from "#app/_ui/controls/plain-button.tsx";
+import { PlainPasswordField } from "#app/_ui/controls/plain-field.tsx";
 import type { SignInStep } from "#core/platform/access/contract.ts";
 import { signIn } from "./actions.ts";
 import { SignInError } from "./sign-in-error.tsx";

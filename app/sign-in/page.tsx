@@ -2,9 +2,9 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { currentCaller, lacksTwoFactor, withNext } from "#app/_server/session.ts";
-import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
-import { TlsState } from "#app/_ui/tls-state.tsx";
+import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { TlsState } from "#app/_ui/status/tls-state.tsx";
 import { nextPath, providerProblems, providerProblemWords } from "#core/platform/access/contract.ts";
 import { SignIn } from "./sign-in.tsx";
 

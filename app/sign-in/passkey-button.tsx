@@ -1,7 +1,7 @@
 "use client";
 import { IconKey } from "@tabler/icons-react";
 import type { ActionResult } from "#app/_client/action-result.ts";
-import { PlainButton } from "#app/_ui/plain-button.tsx";
+import { PlainButton } from "#app/_ui/controls/plain-button.tsx";
 import type { SignInStep } from "#core/platform/access/contract.ts";
 import { passkey } from "./actions.ts";
 import { askForPasskey } from "./ask-for-passkey.ts";

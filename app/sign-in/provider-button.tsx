@@ -1,6 +1,6 @@
 "use client";
 import { IconIdBadge2 } from "@tabler/icons-react";
-import { PlainButton } from "#app/_ui/plain-button.tsx";
+import { PlainButton } from "#app/_ui/controls/plain-button.tsx";
 import { beginProvider } from "./actions.ts";
 import { SignInError } from "./sign-in-error.tsx";
 import { useStep } from "./use-step.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
-import { ManualLink } from "#app/_ui/manual-link.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { SignInOffer, SignInStep } from "#core/platform/access/contract.ts";
 import { CodeStep } from "./code-step.tsx";
 import { NewPasswordStep } from "./new-password-step.tsx";

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/archive-writer.ts";
-import { archiveCases } from "#testing/broken-archives.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
+import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/data/archive-writer.ts";
+import { archiveCases } from "#testing/data/broken-archives.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
 /** A process starts in a tenth of a second, but not on a busy machine. */
 const slow = { timeout: 60_000 };

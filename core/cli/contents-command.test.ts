@@ -1,8 +1,8 @@
 import { createHmac } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
-import { recordSamples } from "#testing/record-samples.ts";
+import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { recordSamples } from "#testing/data/record-samples.ts";
 import { createContentsIndexWriter } from "../engine/archive/contents-index/index.ts";
 import { verifyArchive } from "../engine/archive/index.ts";
 

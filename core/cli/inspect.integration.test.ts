@@ -1,11 +1,11 @@
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
-import { runConsul } from "#testing/consul-cli.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul-seed-world.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 
 let server: SingleServer;
 let fixture: CommandFixture;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
+import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
 let fixture: CommandFixture;
 const register = (fields: object): TestRecord => ({

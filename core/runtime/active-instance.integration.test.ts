@@ -5,7 +5,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/postgres.ts";
+import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { becomeActive } from "./active-instance.ts";
 import { markOf } from "#core/engine/db/index.ts";
 import { postgresqlMigrationsOf } from "./open-records.ts";

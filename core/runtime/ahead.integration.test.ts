@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { operationNames, operationTable } from "#testing/operation-table.ts";
+import { operationNames, operationTable } from "#testing/data/operation-table.ts";
 import {
   administrator,
   type OperationName,

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { editText } from "#core/platform/audit/contract.ts";
 import { channelKinds } from "#core/monitoring/channels/contract.ts";
 import { destinationKinds } from "#core/engine/storage/contract.ts";
-import { startClosedServer } from "#testing/closed-server.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, type OperationName, startRuntime, systemCaller } from "#testing/runtime.ts";
 import { createOperations } from "./operations.ts";

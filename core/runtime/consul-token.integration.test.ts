@@ -7,12 +7,12 @@ import { restorableKinds, type Selection } from "#core/restore/partial/contract.
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul-seed-world.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { readCommands } from "#testing/manual.ts";
-import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
-import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -2,7 +2,7 @@ import { chmodSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
-import { writeArchive } from "#testing/archive-writer.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";

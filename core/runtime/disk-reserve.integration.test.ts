@@ -2,11 +2,11 @@ import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type KillableServer, startKillableServer } from "#testing/killable-server.ts";
+import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId } from "#testing/runtime.ts";
-import { makeSmallDisk } from "#testing/small-disk.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const diskBytes = 64 * 1024 * 1024;

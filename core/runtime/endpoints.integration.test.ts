@@ -1,9 +1,9 @@
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
-import { operationNames } from "#testing/operation-table.ts";
+import { operationNames } from "#testing/data/operation-table.ts";
 import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { unboundedInputs } from "#testing/unbounded-inputs.ts";
+import { unboundedInputs } from "#testing/data/unbounded-inputs.ts";
 import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
 
 let snapkeep: TestRuntime;

@@ -7,7 +7,7 @@ import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { reservePorts } from "#testing/free-ports.ts";
-import { mayRole, operationNames, operationTable } from "#testing/operation-table.ts";
+import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
 import {
   administrator,
   type OperationName,

@@ -5,10 +5,10 @@ import { dayMs } from "#core/kernel/durations.ts";
 import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { type DestinationKind, destinationKinds } from "#core/engine/storage/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { echoWord, inAllForms, startEchoServer } from "#testing/echo-server.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { inputsFor } from "#testing/operation-inputs.ts";
-import { operationTable } from "#testing/operation-table.ts";
+import { echoWord, inAllForms, startEchoServer } from "#testing/servers/echo-server.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { inputsFor } from "#testing/data/operation-inputs.ts";
+import { operationTable } from "#testing/data/operation-table.ts";
 import {
   administrator,
   clusterId,

@@ -3,11 +3,11 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
+import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { inputsFor } from "#testing/operation-inputs.ts";
-import { operationTable } from "#testing/operation-table.ts";
+import { inputsFor } from "#testing/data/operation-inputs.ts";
+import { operationTable } from "#testing/data/operation-table.ts";
 import {
   administrator,
   type OperationName,

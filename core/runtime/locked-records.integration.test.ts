@@ -2,7 +2,7 @@ import path from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
-import { startKillableServer } from "#testing/killable-server.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 
 it("while another program locks the database for nine seconds, pages respond and changes wait", async () => {
   const snapkeep = await startKillableServer({ consulAddress: "http://127.0.0.1:1" });

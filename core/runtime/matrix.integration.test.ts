@@ -5,11 +5,11 @@ import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { buildAccessWorld, type ClusterWorld } from "#testing/access-world.ts";
+import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
-import { inputsFor } from "#testing/operation-inputs.ts";
-import { mayRole, operationNames, operationTable } from "#testing/operation-table.ts";
+import { inputsFor } from "#testing/data/operation-inputs.ts";
+import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
 import {
   type OperationName,
   userWith,

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { checkCalmDays } from "#testing/ordinary-calm.ts";
-import { story } from "#testing/ordinary-steps.ts";
-import { newModel } from "#testing/ordinary-truths.ts";
-import { startOrdinaryWorld } from "#testing/ordinary-world.ts";
+import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
+import { story } from "#testing/simulation/ordinary-steps.ts";
+import { newModel } from "#testing/simulation/ordinary-truths.ts";
+import { startOrdinaryWorld } from "#testing/simulation/ordinary-world.ts";
 
 let consul: SingleServer;
 beforeAll(async () => {

@@ -14,7 +14,7 @@ import { openDatabase } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import { fillLog, plausibleRows, testChainKey } from "#testing/audit-log.ts";
+import { fillLog, plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 
 const entries = Number(process.argv[2] ?? 1_000_000);

@@ -8,7 +8,7 @@ import { createDatabaseImages, openDatabase } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { packPart } from "#core/backup/self/pack-part.ts";
-import { testChainKey } from "#testing/audit-log.ts";
+import { testChainKey } from "#testing/data/audit-log.ts";
 
 const folder = process.argv[2] ?? "";
 /** An hour, a part every ten minutes. */

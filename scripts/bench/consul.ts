@@ -4,8 +4,8 @@
  */
 import { startConsulServer } from "../../testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
-import { inParallel, seedBigValues } from "../../testing/consul-seed.ts";
-import { seedBytes } from "../../testing/seed-bytes.ts";
+import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
+import { seedBytes } from "../../testing/data/seed-bytes.ts";
 
 const [kind = "text", keyCount = "200"] = process.argv.slice(2);
 const valueBytes = 500_000;

@@ -5,7 +5,7 @@ import type Sqlite from "better-sqlite3";
 import { createContentsIndexWriter } from "#core/engine/archive/contents-index/index.ts";
 import { verifyArchive } from "#core/engine/archive/index.ts";
 import { createInspector } from "#core/engine/archive/inspect/inspector.ts";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 
 const keys = 100_000;
 const kvsType = 2;

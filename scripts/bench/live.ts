@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { inParallel } from "#testing/consul-seed.ts";
-import { deleteTree } from "#testing/partial-restore-fixture.ts";
+import { inParallel } from "#testing/consul/consul-seed.ts";
+import { deleteTree } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const [runs = 5, ...sizes] = process.argv.slice(2).map(Number);

@@ -2,7 +2,7 @@
 // file: the same after every 97th key was written again and a folder was removed. The records are assembled byte by
 // byte, because encoding a million objects takes a minute.
 import { writeFileSync } from "node:fs";
-import { encodeMsgpack, writeArchive } from "#testing/archive-writer.ts";
+import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
 
 const [file = "", version = "first"] = process.argv.slice(2);
 const isNext = version === "next";

@@ -10,7 +10,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { buildRuntime, moveRecords } from "#core/runtime/index.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { createDatabase, hasPostgres, startPostgres } from "#testing/postgres.ts";
+import { createDatabase, hasPostgres, startPostgres } from "#testing/servers/postgres.ts";
 import { addIndexedSnapshots, indexedDatacenter } from "./indexed-snapshots.ts";
 
 const snapshots = Number(process.argv[2] ?? 100_000);

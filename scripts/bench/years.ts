@@ -1,6 +1,6 @@
 // Runs the rules for removals and losses over made-up years, and prints how often they are wrong as JSON.
-import { simulate } from "#testing/simulate.ts";
-import { accidents, day, simulatedDatacenters } from "#testing/simulated-datacenters.ts";
+import { simulate } from "#testing/simulation/simulate.ts";
+import { accidents, day, simulatedDatacenters } from "#testing/simulation/simulated-datacenters.ts";
 
 const seeds = [1, 2, 3];
 /** Two of them are in the first month, when the usual counts say little. */

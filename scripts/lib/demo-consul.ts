@@ -4,8 +4,8 @@
  */
 import { randomUUID } from "node:crypto";
 import { type ConsulCluster, startConsulCluster } from "../../testing/consul-cluster.ts";
-import { seedKeys } from "../../testing/consul-seed.ts";
-import { seedCatalog, seedSessions, seedWorld } from "../../testing/consul-seed-world.ts";
+import { seedKeys } from "../../testing/consul/consul-seed.ts";
+import { seedCatalog, seedSessions, seedWorld } from "../../testing/consul/consul-seed-world.ts";
 import { joinWan } from "../../testing/consul-wan.ts";
 
 type Message =

@@ -1,8 +1,8 @@
 "use client";
 import { useEffect } from "react";
 import { isPageOutdated, keepInput, keptInputKey } from "#app/_client/upgrade.ts";
-import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/reload-button.tsx";
-import { toast } from "#app/_ui/toast.ts";
+import { ReloadButton, reloadHint, upgradeToastId } from "#app/_ui/controls/reload-button.tsx";
+import { toast } from "#app/_ui/status/toast.ts";
 
 async function refillKept(): Promise<void> {
   const kept = sessionStorage.getItem(keptInputKey);

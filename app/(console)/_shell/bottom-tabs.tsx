@@ -2,8 +2,8 @@
 import { IconDots } from "@tabler/icons-react";
 import { usePathname } from "next/navigation";
 import { lazy, Suspense, useState } from "react";
-import { Link } from "#app/_ui/link.tsx";
-import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { AlertCount } from "./alert-count.tsx";
 import { areas, isInArea, settings } from "./areas.ts";
 import css from "./shell.module.css";

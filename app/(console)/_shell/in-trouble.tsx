@@ -2,8 +2,8 @@
 import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { StateIcon } from "#app/_ui/state-text.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";

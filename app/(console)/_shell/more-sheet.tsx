@@ -3,7 +3,7 @@ import { Button, Drawer } from "@mantine/core";
 import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
-import { Link } from "#app/_ui/link.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { leave } from "#app/sign-in/index.ts";
 import { areas, settings } from "./areas.ts";
 import { InTrouble } from "./in-trouble.tsx";

@@ -1,6 +1,6 @@
 import { fieldsIn, openDialogs, titleOf } from "#app/_client/form-fields.ts";
 import type { KeptField, KeptInput } from "#app/_client/upgrade.ts";
-import { hideToast, toast } from "#app/_ui/toast.ts";
+import { hideToast, toast } from "#app/_ui/status/toast.ts";
 
 const id = "refill";
 const stepMs = 50;

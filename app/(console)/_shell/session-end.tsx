@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { watchActivity } from "#app/_client/activity.ts";
 import { sessionEnded, watchTyping } from "#app/_client/session-end.ts";
-import { hideToast, toast } from "#app/_ui/toast.ts";
+import { hideToast, toast } from "#app/_ui/status/toast.ts";
 
 const id = "session-end";
 

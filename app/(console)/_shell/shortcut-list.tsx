@@ -1,6 +1,6 @@
 "use client";
 import { Modal } from "@mantine/core";
-import { Facts } from "#app/_ui/facts.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
 
 type Shortcut = { keys: readonly string[]; does: string; join?: string };
 

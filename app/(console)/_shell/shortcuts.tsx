@@ -1,6 +1,6 @@
 "use client";
 import { lazy, Suspense, useState } from "react";
-import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { shortcutList } from "./shortcut-store.ts";
 
 const ShortcutList = lazy(() =>

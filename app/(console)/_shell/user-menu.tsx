@@ -11,9 +11,9 @@ import {
 } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef, useTransition } from "react";
 import { useViewer } from "#app/_client/use-viewer.ts";
-import { Link } from "#app/_ui/link.tsx";
-import popup from "#app/_ui/popup.module.css";
-import { Popup } from "#app/_ui/popup.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import popup from "#app/_ui/popups/popup.module.css";
+import { Popup } from "#app/_ui/popups/popup.tsx";
 import { leave } from "#app/sign-in/index.ts";
 import { schemes } from "./schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";

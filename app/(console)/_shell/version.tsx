@@ -1,6 +1,6 @@
 "use client";
 import { createContext, type ReactNode, useContext } from "react";
-import popup from "#app/_ui/popup.module.css";
+import popup from "#app/_ui/popups/popup.module.css";
 
 const Version = createContext("");
 

@@ -7,9 +7,9 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { Optional } from "../optional.tsx";
-import popup from "../popup.module.css";
-import { Popup } from "../popup.tsx";
+import { Optional } from "../controls/optional.tsx";
+import popup from "../popups/popup.module.css";
+import { Popup } from "../popups/popup.tsx";
 import classes from "./datacenter-select.module.css";
 import { LeaderText } from "./leader-text.tsx";
 

@@ -1,5 +1,5 @@
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { StateText } from "../state-text.tsx";
+import { StateText } from "../status/state-text.tsx";
 
 /** `leader 10.0.3.11:8300`, or the reason why there is none. */
 export function LeaderText({ one }: { one: DatacenterHealth }) {

@@ -1,8 +1,8 @@
-import { Link } from "../link.tsx";
-import { StateText } from "../state-text.tsx";
-import type { Shown } from "../states.ts";
+import { Link } from "../controls/link.tsx";
+import { StateText } from "../status/state-text.tsx";
+import type { Shown } from "../status/states.ts";
 import type { Column } from "../table/column.ts";
-import { Ago, Utc } from "../time.tsx";
+import { Ago, Utc } from "../text/time.tsx";
 
 export function stateColumn<Row>(shown: (row: Row) => Shown): Column<Row> {
   return {

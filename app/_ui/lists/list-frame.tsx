@@ -2,9 +2,9 @@
 
 import type { UseQueryResult } from "@tanstack/react-query";
 import type { ComponentProps, ReactNode } from "react";
-import { ErrorPanel } from "../error-panel.tsx";
-import { SkeletonPanels } from "../skeleton-rows.tsx";
-import { StaleBanner } from "../stale-banner.tsx";
+import { ErrorPanel } from "../status/error-panel.tsx";
+import { SkeletonPanels } from "../status/skeleton-rows.tsx";
+import { StaleBanner } from "../status/stale-banner.tsx";
 
 type Props<Page> = {
   list: UseQueryResult<Page>;

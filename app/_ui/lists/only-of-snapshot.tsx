@@ -1,5 +1,5 @@
-import { Link } from "../link.tsx";
-import { Note } from "../note.tsx";
+import { Link } from "../controls/link.tsx";
+import { Note } from "../status/note.tsx";
 
 /** Says that the list shows only one snapshot, and links to all. */
 export function OnlyOfSnapshot({

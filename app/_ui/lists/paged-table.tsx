@@ -1,6 +1,6 @@
 import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { Panel, PanelFooter } from "../panel.tsx";
+import { Panel, PanelFooter } from "../layout/panel.tsx";
 import { DataTable, type TableProps } from "../table/data-table.tsx";
 
 type Paging = {

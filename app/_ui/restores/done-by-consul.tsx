@@ -1,6 +1,6 @@
 import type { IdentityView } from "#core/restore/full/contract.ts";
-import { formatCount } from "../format.ts";
-import { keyWords } from "../key-name.tsx";
+import { formatCount } from "../text/format.ts";
+import { keyWords } from "../values/key-name.tsx";
 
 type Props = { done: IdentityView["byConsul"]; className?: string | undefined };
 

@@ -1,6 +1,6 @@
-import { CopyButton } from "../copy-button.tsx";
-import type { Fact } from "../facts.tsx";
-import { Link } from "../link.tsx";
+import { CopyButton } from "../controls/copy-button.tsx";
+import type { Fact } from "../layout/facts.tsx";
+import { Link } from "../controls/link.tsx";
 
 /** An ID that links to its page. */
 export function IdLink({ href, id }: { href: string; id: string }) {

@@ -1,7 +1,7 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
-import { formatAge } from "../format.ts";
+import { formatAge } from "../text/format.ts";
 
 /** `8 min left`; empty if unknown or nearly over. */
 export function timeLeft(until: string | null, now: number): string {

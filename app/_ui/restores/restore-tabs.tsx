@@ -1,4 +1,4 @@
-import { LinkTabs } from "../link-tabs.tsx";
+import { LinkTabs } from "../controls/link-tabs.tsx";
 
 const tabs = [
   { name: "restores", href: "/restores", words: "Full restores" },

@@ -1,5 +1,5 @@
-import { Panel } from "../panel.tsx";
-import { SkeletonList } from "../skeleton-rows.tsx";
+import { Panel } from "../layout/panel.tsx";
+import { SkeletonList } from "../status/skeleton-rows.tsx";
 import layout from "./restore-page.module.css";
 
 export function RestoreWaiting() {

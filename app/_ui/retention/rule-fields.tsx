@@ -1,4 +1,4 @@
-import { WholeNumber } from "#app/_ui/whole-number.tsx";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import { leastDaysMax, type RuleName, ruleMax, ruleNames } from "#core/backup/retention/names.ts";
 import css from "./rule-fields.module.css";
 import { ruleWords } from "./rule-words.ts";

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from "react";
-import { unknownText } from "../format.ts";
+import { unknownText } from "../text/format.ts";
 import type { Column } from "./column.ts";
 import css from "./table.module.css";
 

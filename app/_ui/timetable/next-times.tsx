@@ -1,6 +1,6 @@
 "use client";
 import { type Timetable, useTimetable } from "#app/_client/use-timetable.ts";
-import { Until, Utc } from "../time.tsx";
+import { Until, Utc } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
 /** The next times of a schedule, saved or not, in UTC and in its time zone. */

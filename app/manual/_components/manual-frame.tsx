@@ -1,5 +1,5 @@
 import { fullVersion } from "#app/_server/release.ts";
-import { BrandMark } from "#app/_ui/brand.tsx";
+import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
 import css from "./manual.module.css";

@@ -1,4 +1,4 @@
-import { Link } from "#app/_ui/link.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 
 /** From step 2 on everything can be done later in the console. */
 export function SkipAll() {

@@ -1,7 +1,7 @@
 "use client";
 import { lazy, Suspense, useEffect } from "react";
 import { endConfirmation, waitingActions } from "#app/_client/confirmation.ts";
-import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 
 const ConfirmDialog = lazy(() =>
   import("./confirm-dialog.tsx").then((module) => ({ default: module.ConfirmDialog })),

@@ -1,9 +1,9 @@
 import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { currentCaller } from "#app/_server/session.ts";
-import { AuthFrame, authCard, Brand } from "#app/_ui/auth-frame.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
+import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { CloseTab } from "./close-tab.tsx";
 
 export const metadata: Metadata = { title: "Confirm your identity" };

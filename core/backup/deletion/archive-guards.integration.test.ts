@@ -6,7 +6,7 @@ import {
   type DeletionFixture,
   prepareDeletionFixtures,
   type SnapshotChange,
-} from "../../../testing/deletion-fixture.ts";
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
 
 type Row = [string, (fixture: DeletionFixture) => unknown];

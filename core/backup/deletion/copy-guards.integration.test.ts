@@ -7,7 +7,7 @@ import {
   inTurn,
   prepareDeletionFixtures,
   type Step,
-} from "../../../testing/deletion-fixture.ts";
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
 import { createDeletionStore } from "./store.ts";
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import type { Driver, RemovableDriver } from "#core/engine/storage/index.ts";
-import { content, type DeletionFixture, daysAgo, prepareDeletionFixtures } from "../../../testing/deletion-fixture.ts";
+import { content, type DeletionFixture, daysAgo, prepareDeletionFixtures } from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
 import { createFresh } from "./fresh.ts";
 

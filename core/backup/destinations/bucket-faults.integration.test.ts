@@ -2,8 +2,8 @@ import { existsSync, rmSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import type { Fault } from "#testing/fault-types.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import type { Fault } from "#testing/faults/fault-types.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 

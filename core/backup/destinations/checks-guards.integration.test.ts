@@ -1,8 +1,8 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/deletion-fixture.ts";
-import { withRetention } from "../../../testing/retention-fixture.ts";
+import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;

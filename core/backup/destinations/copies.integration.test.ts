@@ -4,7 +4,7 @@ import path from "node:path";
 import { Decrypter } from "age-encryption";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { runConsul } from "#testing/consul-cli.ts";
+import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";

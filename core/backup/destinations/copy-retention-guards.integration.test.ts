@@ -10,8 +10,8 @@ import {
   prepareDeletionFixtures,
   type Step,
   series,
-} from "../../../testing/deletion-fixture.ts";
-import { withRetention } from "../../../testing/retention-fixture.ts";
+} from "../../../testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { createCopyRetention } from "./copy-retention.ts";
 import { createLocks } from "./locks.ts";
 

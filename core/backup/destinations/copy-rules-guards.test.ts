@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { Rules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
-import { copyOf as goodCopy } from "#testing/held-copy.ts";
+import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
 import { copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
 

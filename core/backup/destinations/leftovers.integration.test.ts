@@ -9,7 +9,7 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
-import { startGuardedDrivers } from "#testing/guarded-drivers.ts";
+import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isCopyName } from "./object-name.ts";

@@ -2,9 +2,9 @@ import { createReadStream, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/deletion-fixture.ts";
+import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
-import { withRetention } from "../../../testing/retention-fixture.ts";
+import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 

@@ -7,9 +7,9 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
 import { createEncryptingDriver, openDriver } from "#core/engine/storage/index.ts";
-import { applyRules } from "#testing/bucket-rules.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { startGuardedDrivers } from "#testing/guarded-drivers.ts";
+import { applyRules } from "#testing/data/bucket-rules.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { tryDriver } from "./transfer.ts";
 

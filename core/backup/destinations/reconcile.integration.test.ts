@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFi
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { type CopyFixture, prepareCopyFixtures } from "#testing/copy-fixture.ts";
+import { type CopyFixture, prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
 import { copyTestDatabase } from "#testing/test-records.ts";
 import { markerName } from "./marker.ts";
 

@@ -6,7 +6,7 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { missingCode } from "#core/backup/snapshots/names.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 
 let fixture: RestoreFixture;
 let nowMs: number;

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import type { SaveDestinationInput } from "./contract.ts";

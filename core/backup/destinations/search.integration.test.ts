@@ -4,7 +4,7 @@ import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { writeArchive } from "#testing/archive-writer.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 

@@ -2,7 +2,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { type CopyFixture, copyDataFolder, prepareCopyFixtures, rebootHost } from "#testing/copy-fixture.ts";
+import { type CopyFixture, copyDataFolder, prepareCopyFixtures, rebootHost } from "#testing/fixtures/copy-fixture.ts";
 import type { TestRuntime } from "#testing/runtime.ts";
 import { copyTestDatabase, openTestDatabase } from "#testing/test-records.ts";
 import { markerName } from "./marker.ts";

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { ago, daysAgo, dc1, prepareDeletionFixtures, type Step } from "../../../testing/deletion-fixture.ts";
+import { ago, daysAgo, dc1, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
-import { type RetentionFixture, withRetention } from "../../../testing/retention-fixture.ts";
+import { type RetentionFixture, withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { noRules } from "./names.ts";
 import type { RetentionRecord } from "./store.ts";
 

@@ -9,8 +9,8 @@ import {
   type SnapshotChange,
   type Step,
   series,
-} from "../../../testing/deletion-fixture.ts";
-import { withRetention } from "../../../testing/retention-fixture.ts";
+} from "../../../testing/fixtures/deletion-fixture.ts";
+import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { createSweep } from "./sweep.ts";
 
 type Fixture = Awaited<ReturnType<typeof fixtureWith>>;

@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import type { HoldPoint } from "#testing/hold.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import type { HoldPoint } from "#testing/faults/hold.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { clusterId, type createAsk, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -17,7 +17,7 @@ import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";

@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { createHold, type Hold } from "#testing/hold.ts";
+import { createHold, type Hold } from "#testing/faults/hold.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;

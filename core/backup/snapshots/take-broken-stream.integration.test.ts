@@ -3,9 +3,9 @@ import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul-seed.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import type { CutResponse, Fault } from "#testing/fault-types.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import type { CutResponse, Fault } from "#testing/faults/fault-types.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import type { SnapshotDetail } from "./contract.ts";
 

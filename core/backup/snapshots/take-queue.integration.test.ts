@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { openRestoreFixture, quickRestores } from "#testing/restore-fixture.ts";
+import { openRestoreFixture, quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: Awaited<ReturnType<typeof openRestoreFixture>>;

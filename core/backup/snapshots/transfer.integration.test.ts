@@ -4,7 +4,7 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { isNearLimit } from "./contract.ts";
 

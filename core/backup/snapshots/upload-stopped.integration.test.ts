@@ -1,6 +1,6 @@
 import { PassThrough } from "node:stream";
 import { expect, it } from "vitest";
-import { writeArchive } from "#testing/archive-writer.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { refusal } from "#testing/refusal.ts";
 import { administrator, startRuntime, testRequest } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -26,7 +26,7 @@ import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { makeSmallDisk } from "#testing/small-disk.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Each run of the command loads its sources again, which takes seconds on a busy machine.

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deleteTree, openPartialRestoreFixture, writeKeys } from "#testing/partial-restore-fixture.ts";
+import { deleteTree, openPartialRestoreFixture, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { testEnv } from "#testing/runtime.ts";
 import type { CommandIo } from "../io.ts";
 import { run } from "./changes.ts";

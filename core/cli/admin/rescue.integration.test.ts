@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { openCommandFixture } from "#testing/command-fixture.ts";
+import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
 import { readCommands } from "#testing/manual.ts";

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { checkRestore } from "./check.ts";
 import { openTarget } from "./target.ts";
 

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import {
   type ConsulCluster,
   type SingleServer,
@@ -12,10 +12,10 @@ import {
   startConsulServer,
 } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul-seed.ts";
-import { seedWorld } from "#testing/consul-seed-world.ts";
-import { createToken } from "#testing/consul-token.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
 import type { RestoreFound } from "./outcome.ts";

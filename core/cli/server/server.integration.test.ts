@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readCommandAccess } from "#core/kernel/command-access.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/command-fixture.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { noteSecret } from "#testing/evidence.ts";

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
 import { readDatacenters, readLeader } from "./facts.ts";
 

@@ -7,7 +7,7 @@ import {
   type DriverUnderTest,
   type DriverFixture,
   driversUnderTest,
-} from "#testing/drivers-under-test.ts";
+} from "#testing/fixtures/drivers-under-test.ts";
 import type { RemovableDriver } from "./contract.ts";
 
 /** Larger than one part, for any type of location. */

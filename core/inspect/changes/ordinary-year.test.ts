@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { simulate } from "#testing/simulate.ts";
-import { accidents, day, hour, simulatedDatacenters } from "#testing/simulated-datacenters.ts";
+import { simulate } from "#testing/simulation/simulate.ts";
+import { accidents, day, hour, simulatedDatacenters } from "#testing/simulation/simulated-datacenters.ts";
 
 // `npm run bench -- --only years` runs more years and all accidents.
 

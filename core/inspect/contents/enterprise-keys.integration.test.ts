@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";

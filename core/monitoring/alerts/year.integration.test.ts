@@ -6,7 +6,7 @@ import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
-import { nobodyAsked } from "#testing/known-conditions.ts";
+import { nobodyAsked } from "#testing/data/known-conditions.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createAlertStore } from "./store.ts";

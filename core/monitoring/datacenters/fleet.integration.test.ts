@@ -4,7 +4,7 @@ import type { FoundKey, FoundKeys } from "#core/inspect/changes/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { startFleetFront } from "#testing/fleet-front.ts";
+import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;

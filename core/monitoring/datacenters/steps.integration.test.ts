@@ -1,13 +1,13 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul-agent.ts";
+import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { readPage } from "#testing/manual.ts";
-import { lookUp, newAddress, oldAddress } from "#testing/rebuilt-cluster.ts";
-import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
+import { lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DatacenterPage, OutageStep } from "./contract.ts";

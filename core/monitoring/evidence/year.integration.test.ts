@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { startClosedServer } from "#testing/closed-server.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import { evidence } from "./contract.ts";

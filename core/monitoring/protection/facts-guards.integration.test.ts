@@ -5,7 +5,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
-import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/approval-fixture.ts";
+import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/fixtures/approval-fixture.ts";
 import { createProtectionService, type ProtectionService } from "./service.ts";
 import { createSettingsReader } from "./settings.ts";
 import { createProtectionStore } from "./store.ts";

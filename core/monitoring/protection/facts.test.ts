@@ -7,7 +7,7 @@ import {
   destination,
   retention,
   schedule,
-} from "#testing/protection-settings.ts";
+} from "#testing/data/protection-settings.ts";
 import { factsOf, type State } from "./facts.ts";
 import type { Protection } from "./protection.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { destination, retention, schedule, settingsWith } from "#testing/protection-settings.ts";
+import { destination, retention, schedule, settingsWith } from "#testing/data/protection-settings.ts";
 import type { Settings } from "./protection.ts";
 import { earlierStates, stateOf, versionsOf } from "./request-state.ts";
 

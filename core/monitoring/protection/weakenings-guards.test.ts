@@ -8,7 +8,7 @@ import {
   retention,
   schedule,
   settingsWith,
-} from "#testing/protection-settings.ts";
+} from "#testing/data/protection-settings.ts";
 import type { Settings } from "./protection.ts";
 import { weakenings } from "./weakenings.ts";
 

@@ -1,9 +1,9 @@
 import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
-import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/access-fixture.ts";
-import { createOidcBrowser } from "#testing/oidc-browser.ts";
-import { type OidcUser, type OidcProvider, oidcClient, startOidcProvider } from "#testing/oidc-provider.ts";
+import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/fixtures/access-fixture.ts";
+import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
+import { type OidcUser, type OidcProvider, oidcClient, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import {
   type InputOf,
   type OperationName,

@@ -7,9 +7,9 @@ import {
   password,
   type TestAccess,
   verdict,
-} from "#testing/access-fixture.ts";
-import { createOidcBrowser } from "#testing/oidc-browser.ts";
-import { type OidcProvider, oidcClient, oidcUsers, startOidcProvider } from "#testing/oidc-provider.ts";
+} from "#testing/fixtures/access-fixture.ts";
+import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
+import { type OidcProvider, oidcClient, oidcUsers, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import type { AccessDeps, AccessService } from "./service.ts";

@@ -8,7 +8,7 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-fixture.ts";
+} from "#testing/fixtures/access-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { SignInAnswer } from "./sign-in.ts";
 

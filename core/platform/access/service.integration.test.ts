@@ -11,7 +11,7 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-fixture.ts";
+} from "#testing/fixtures/access-fixture.ts";
 
 let fixture: TestAccess;
 beforeEach(async () => {

@@ -6,7 +6,7 @@ import {
   sessionOf,
   type TestAccess,
   verdict,
-} from "#testing/access-fixture.ts";
+} from "#testing/fixtures/access-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 

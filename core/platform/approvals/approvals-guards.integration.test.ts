@@ -12,7 +12,7 @@ import {
   system,
   tokenOf,
   user,
-} from "#testing/approval-fixture.ts";
+} from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import type { ApprovalService, ChangeRequest } from "./service.ts";
 

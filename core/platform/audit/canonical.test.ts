@@ -1,6 +1,6 @@
 import { createHash, createHmac } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { plausibleRows } from "#testing/audit-log.ts";
+import { plausibleRows } from "#testing/data/audit-log.ts";
 import { canonicalOf, chainHash, createSeals, hashedColumns, storable, toFields } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
 

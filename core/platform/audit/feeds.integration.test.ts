@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { actOf, openAuditFixture } from "#testing/audit-fixture.ts";
+import { actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { AuditEntry } from "./contract.ts";

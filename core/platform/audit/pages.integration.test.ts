@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { fillLog, plausibleRows, testChainKey } from "#testing/audit-log.ts";
-import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
+import { fillLog, plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { type Columns, createSeals } from "./canonical.ts";
 import {
   type AuditEntry,

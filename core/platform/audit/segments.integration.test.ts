@@ -11,8 +11,8 @@ import path from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { testChainKey } from "#testing/audit-log.ts";
-import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
+import { testChainKey } from "#testing/data/audit-log.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { verifyArchive } from "./archive-file.ts";
 
 let fixture: AuditFixture;

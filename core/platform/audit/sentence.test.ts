@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { operationTable } from "#testing/operation-table.ts";
+import { operationTable } from "#testing/data/operation-table.ts";
 import { actionWords } from "./action-words.ts";
 import { auditOutcomes, editText, type Told } from "./contract.ts";
 import { editsOf } from "./edits.ts";

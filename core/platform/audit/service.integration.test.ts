@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { plausibleRows, testChainKey } from "#testing/audit-log.ts";
-import { type AuditFixture, actOf, openAuditFixture } from "#testing/audit-fixture.ts";
+import { plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
+import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
 import { createSeals } from "./canonical.ts";
@@ -113,7 +113,7 @@ describe("entry numbers have no gap", () => {
         ...["--import", "tsx", "--input-type=module", "--eval"],
         `import { openTestDatabase } from ${at("../../../testing/test-records.ts")};
         import { createAuditService } from ${at("./index.ts")};
-        import { actOf } from ${at("../../../testing/audit-fixture.ts")};
+        import { actOf } from ${at("../../../testing/fixtures/audit-fixture.ts")};
         const db = await openTestDatabase(${JSON.stringify(fixture.folder)}, { isCreated: true });
         const clock = { nowMs: () => Date.now(), monotonicMs: () => performance.now() };
         const audit = createAuditService({ db, clock, log: console, chainKey: ${JSON.stringify(testChainKey)}, folder: "unused" });

@@ -1,8 +1,8 @@
 import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { testChainKey } from "#testing/audit-log.ts";
-import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/audit-fixture.ts";
+import { testChainKey } from "#testing/data/audit-log.ts";
+import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import { canonicalOf, chainHash, columnOf, createSeals } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";

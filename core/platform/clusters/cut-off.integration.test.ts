@@ -2,7 +2,7 @@ import { renameSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -1,12 +1,12 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { writeArchive } from "#testing/archive-writer.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { seedWorld } from "#testing/consul-seed-world.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { noTraces, processesOn, tracesIn } from "#testing/drill-traces.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import {
   clusterId,

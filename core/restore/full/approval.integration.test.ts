@@ -5,7 +5,7 @@ import type { Caller } from "#core/kernel/operation.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { refusal } from "#testing/refusal.ts";
-import { quickRestores } from "#testing/restore-fixture.ts";
+import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs, preflightNames, preflightValidMs, type StartRestoreInput } from "./contract.ts";

@@ -5,9 +5,9 @@ import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul } from "#testing/consul-http.ts";
-import { createConsulCertificates } from "#testing/consul-tls.ts";
+import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { get, type KillableFixture, openKillableFixture, put } from "#testing/killable-fixture.ts";
+import { get, type KillableFixture, openKillableFixture, put } from "#testing/fixtures/killable-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Snapkeep is killed after the first byte of a restore. Only the datacenter can then show what it contains.

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { get, type KillableFixture, openKillableFixture, put } from "#testing/killable-fixture.ts";
+import { get, type KillableFixture, openKillableFixture, put } from "#testing/fixtures/killable-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Snapkeep is killed between the steps of a restore before its first byte. The next start must show the true state.

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { writeArchive } from "#testing/archive-writer.ts";
-import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul-agent.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
+import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { endedPreflight, restoreWords } from "#testing/restore-fixture.ts";
+import { endedPreflight, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

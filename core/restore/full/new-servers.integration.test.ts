@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import {
   buildCluster,
   type Generation,
@@ -9,8 +9,8 @@ import {
   newAddress,
   nodeNames,
   oldAddress,
-} from "#testing/rebuilt-cluster.ts";
-import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
+} from "#testing/consul/rebuilt-cluster.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight } from "./contract.ts";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: RestoreFixture;

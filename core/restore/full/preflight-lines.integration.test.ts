@@ -1,16 +1,16 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
-import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import {
   createLookingToken,
   endedPreflight,
   openRestoreFixture,
   type RestoreFixture,
-} from "#testing/restore-fixture.ts";
+} from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

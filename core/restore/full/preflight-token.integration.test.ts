@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { callConsul } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 
 const secretId = "5ec2e7ad-0000-4000-8000-000000000001";

@@ -1,19 +1,19 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
-import { configEntry } from "#testing/record-samples.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
+import { configEntry } from "#testing/data/record-samples.ts";
 import { refusal } from "#testing/refusal.ts";
 import {
   createLookingToken,
   endedPreflight,
   openRestoreFixture,
   type RestoreFixture,
-} from "#testing/restore-fixture.ts";
+} from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { aclWords } from "#testing/consul-acls.ts";
+import { aclWords } from "#testing/consul/consul-acls.ts";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
-import { partialRestoreWords } from "#testing/partial-restore-fixture.ts";
-import { createLookingToken, openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { createLookingToken, openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 

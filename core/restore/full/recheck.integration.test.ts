@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { endedPreflight, quickRestores } from "#testing/restore-fixture.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { endedPreflight, quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { type Preflight, preflightNames, type RestoreDetail } from "./contract.ts";

@@ -3,10 +3,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/restore-fixture.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

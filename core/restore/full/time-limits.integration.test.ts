@@ -4,9 +4,9 @@ import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul-seed.ts";
-import { startFaultProxy } from "#testing/fault-proxy.ts";
-import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const { version } = await findConsul({ fetch: true });

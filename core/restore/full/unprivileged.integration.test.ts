@@ -3,8 +3,8 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
-import { restoreWords } from "#testing/restore-fixture.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 
 const nobody = 65_534;

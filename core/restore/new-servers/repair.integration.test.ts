@@ -6,7 +6,7 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { planRepair, type ReplacedNode, repairNodes, type Where } from "./index.ts";
 
 // Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.

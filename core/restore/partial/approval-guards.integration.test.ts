@@ -10,7 +10,7 @@ import {
   restoreRow,
   user,
   writes,
-} from "#testing/approval-fixture.ts";
+} from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createPartialRestoreOperations } from "./operations.ts";
 

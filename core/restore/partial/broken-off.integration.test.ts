@@ -1,8 +1,8 @@
 import { mkdirSync, renameSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, writeKeys } from "#testing/partial-restore-fixture.ts";
-import { refuseWrites } from "#testing/refuse-writes.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import { refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Read and write errors interrupt a partial restore. Without a restart of Snapkeep, every row still gets its result.

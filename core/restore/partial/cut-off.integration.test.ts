@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { type KillableServer, startKillableServer } from "#testing/killable-server.ts";
+import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import {
   openPartialRestoreFixture,
@@ -7,7 +7,7 @@ import {
   readTree,
   partialRestoreWords,
   writeKeys,
-} from "#testing/partial-restore-fixture.ts";
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -5,9 +5,9 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { encodeMsgpack, writeArchive } from "#testing/archive-writer.ts";
+import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import {
   deleteTree,
@@ -15,7 +15,7 @@ import {
   type PartialRestoreFixture,
   readTree,
   writeKeys,
-} from "#testing/partial-restore-fixture.ts";
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { userWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "./contract.ts";
 import { createPartialRestoreFiles } from "./files.ts";

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
 import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul-token.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import {
   deleteTree,
   openPartialRestoreFixture,
   type PartialRestoreFixture,
   readTree,
   writeKeys,
-} from "#testing/partial-restore-fixture.ts";
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 
 const allFlags = "18446744073709551615";

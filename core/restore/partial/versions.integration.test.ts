@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { restorableKinds, type Selection } from "./contract.ts";

@@ -6,7 +6,7 @@ import {
   type PartialRestoreFixture,
   readTree,
   writeKeys,
-} from "#testing/partial-restore-fixture.ts";
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 

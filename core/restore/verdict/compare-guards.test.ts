@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Primary } from "#core/engine/consul/index.ts";
-import type { TestRecord } from "#testing/archive-writer.ts";
-import { aclToken, key, session, sideOf } from "#testing/verdict-sides.ts";
+import type { TestRecord } from "#testing/data/archive-writer.ts";
+import { aclToken, key, session, sideOf } from "#testing/data/verdict-sides.ts";
 import { type CompareOptions, compareSides, type Sides } from "./compare.ts";
 
 const restored = key("a", "restored", 10);

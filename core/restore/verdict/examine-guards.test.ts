@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Primary } from "#core/engine/consul/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError, type ErrorCode } from "#core/kernel/errors.ts";
-import type { TestRecord } from "#testing/archive-writer.ts";
-import { aclToken, key, sideOf } from "#testing/verdict-sides.ts";
+import type { TestRecord } from "#testing/data/archive-writer.ts";
+import { aclToken, key, sideOf } from "#testing/data/verdict-sides.ts";
 import { type Examined, examine } from "./examine.ts";
 import { pause } from "./examine-until.ts";
 

@@ -19,8 +19,8 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
-import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/key-fixture.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
+import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/fixtures/key-fixture.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
 import { createInstanceSignature } from "../instance-signature.ts";
@@ -192,7 +192,7 @@ it.each([
   async (_, env, rotating) => {
     await openFixture(env);
     const killer = {
-      NODE_OPTIONS: `--import=${path.resolve("testing/kill-at-step.mjs")}`,
+      NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}`,
       KILL_STATEMENTS: 'UPDATE "Channel"|DELETE FROM \\S*Setting|COMMIT|VACUUM|FROM \\S*ApiToken',
     };
     const outcomes: string[] = [];

@@ -49,7 +49,7 @@ function backupBytes({ folder }) {
  * added at the same time, and the rounds run one after the other.
  */
 export async function measureFleet({ days, databases, programs, folder, environment }, step) {
-  await bundleInto(folder, { inputs: "testing/operation-inputs.ts" });
+  await bundleInto(folder, { inputs: "testing/data/operation-inputs.ts" });
   const { inputsFor } = await import(pathToFileURL(path.join(folder, "inputs.mjs")).href);
   const consul = await startConsul({ kind: "noise", keys: 0 }, environment);
   const receiver = await startReceiver();

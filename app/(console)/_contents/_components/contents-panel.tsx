@@ -1,9 +1,9 @@
 "use client";
 
 import { IconChevronRight } from "@tabler/icons-react";
-import { Fold } from "#app/_ui/fold.tsx";
-import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
+import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";

@@ -1,4 +1,4 @@
-import { fromBase64 } from "#app/_ui/value-view-text.ts";
+import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { virtualAddress } from "#core/engine/archive/contract.ts";
 import type { RecordRow, RedactedValue } from "#core/inspect/contents/contract.ts";
 

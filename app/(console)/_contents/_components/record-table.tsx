@@ -1,5 +1,5 @@
 import { IconLock } from "@tabler/icons-react";
-import { formatBytes } from "#app/_ui/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";

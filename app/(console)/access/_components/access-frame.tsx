@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { LinkTabs } from "#app/_ui/link-tabs.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
+import { LinkTabs } from "#app/_ui/controls/link-tabs.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import css from "./access.module.css";
 
 export const accessTabs = [

@@ -3,7 +3,7 @@ import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
 import { firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";

@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { ModalFooter } from "#app/_ui/modal-footer.tsx";
+import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 
 /** Closes a dialog that shows a new secret. */
 export function DoneFooter({ onClose }: { onClose: () => void }) {

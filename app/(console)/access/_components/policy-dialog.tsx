@@ -2,8 +2,8 @@
 import { Select } from "@mantine/core";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";

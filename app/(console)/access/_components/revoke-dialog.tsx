@@ -1,7 +1,7 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { Ago } from "#app/_ui/time.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { Ago } from "#app/_ui/text/time.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { revokeToken } from "../actions.ts";
 

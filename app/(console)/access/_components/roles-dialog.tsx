@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { scopeKey } from "../_lib/grant-words.ts";
 import { roleNames } from "../_lib/role-names.ts";

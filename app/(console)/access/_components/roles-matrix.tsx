@@ -1,5 +1,5 @@
 import { IconCheck } from "@tabler/icons-react";
-import { Panel, PanelFooter } from "#app/_ui/panel.tsx";
+import { Panel, PanelFooter } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { permissionsOfRole, type Role, roles } from "#core/platform/access/contract.ts";

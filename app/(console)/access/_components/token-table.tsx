@@ -1,11 +1,11 @@
 "use client";
 import { IconTrash } from "@tabler/icons-react";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
-import { ActionMenu } from "#app/_ui/action-menu.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
+import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { Ago, Utc, useNow } from "#app/_ui/time.tsx";
+import { Ago, Utc, useNow } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { endsSoon, isOver } from "../_lib/token-words.ts";

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword, UserView } from "#core/platform/access/contract.ts";
 import { actWords, type UserAction } from "../_lib/user-actions.ts";
 import {

@@ -9,7 +9,7 @@ import {
   IconUserCog,
   IconUserOff,
 } from "@tabler/icons-react";
-import { ActionMenu } from "#app/_ui/action-menu.tsx";
+import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import type { UserAction } from "../_lib/user-actions.ts";
 import { refusals } from "../_lib/user-words.ts";

@@ -1,11 +1,11 @@
 "use client";
 import { IconBan, IconKey } from "@tabler/icons-react";
-import { unknownText } from "#app/_ui/format.ts";
-import { Tag } from "#app/_ui/state-badge.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
+import { unknownText } from "#app/_ui/text/format.ts";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
-import { Ago } from "#app/_ui/time.tsx";
+import { Ago } from "#app/_ui/text/time.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/user-words.ts";
 import css from "./access.module.css";

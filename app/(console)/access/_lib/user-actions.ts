@@ -1,4 +1,4 @@
-import { formatCount } from "#app/_ui/format.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
 import type { UserView } from "#core/platform/access/contract.ts";
 
 /** Actions on a user besides changing roles. */

@@ -2,8 +2,8 @@
 import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
-import { ActionDialog, type ActionDialogProps } from "#app/_ui/action-dialog.tsx";
-import { ActionForm, type ActionFormProps } from "#app/_ui/action-form.tsx";
+import { ActionDialog, type ActionDialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionForm, type ActionFormProps } from "#app/_ui/dialogs/action-form.tsx";
 
 type WithPassword<Props> = Omit<Props, "onAct" | "blocked"> & { onAct: (password: string) => void };
 

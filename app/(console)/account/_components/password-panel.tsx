@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { useDialog } from "#app/_ui/use-dialog.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { AccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 

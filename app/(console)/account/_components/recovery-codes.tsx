@@ -1,10 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { ModalFooter } from "#app/_ui/modal-footer.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { saveFile } from "#app/_ui/save-file.ts";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { recoveryText } from "../_lib/recovery-text.ts";
 import css from "./account.module.css";
 

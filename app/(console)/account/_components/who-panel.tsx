@@ -1,8 +1,8 @@
 "use client";
-import { Facts } from "#app/_ui/facts.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { Tag } from "#app/_ui/state-badge.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";
 import type { AccountView } from "#core/platform/access/contract.ts";
 

@@ -1,4 +1,4 @@
-import { browserOf } from "#app/_ui/browser-of.ts";
+import { browserOf } from "#app/_ui/text/browser-of.ts";
 
 /** `Firefox on Linux`, so that users recognize their browser. Unknown programs are shown with their first word. */
 export function agentWords(userAgent: string | null): string {

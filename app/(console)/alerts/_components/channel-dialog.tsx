@@ -2,10 +2,10 @@
 import { Checkbox, Select, Switch, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Fold } from "#app/_ui/fold.tsx";
-import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
+import { Fold } from "#app/_ui/layout/fold.tsx";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import type {
   ChannelList,

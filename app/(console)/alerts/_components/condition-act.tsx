@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Link } from "#app/_ui/link.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { openTake, showTakeProgress } from "#app/(console)/snapshots/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 

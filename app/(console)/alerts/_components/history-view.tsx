@@ -2,9 +2,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { alertsQuery } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { everywhere } from "#core/kernel/permission.ts";
 import { DeliveriesPanel } from "./deliveries-panel.tsx";
 import { ResolvedPanel } from "./resolved-panel.tsx";

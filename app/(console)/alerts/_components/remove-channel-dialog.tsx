@@ -1,5 +1,5 @@
 "use client";
-import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
+import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { removeChannel } from "../actions.ts";
 

@@ -3,8 +3,8 @@ import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
 import { lazy } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
-import { useDialog } from "#app/_ui/use-dialog.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { SilenceSubject } from "./silence-dialog.tsx";
 
 const SilenceDialog = lazy(() =>

@@ -1,8 +1,8 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { ChannelView, TryChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { testChannel, tryChannel } from "../actions.ts";
 

@@ -1,5 +1,5 @@
 import { IconChevronRight } from "@tabler/icons-react";
-import { CliStrip } from "#app/_ui/cli-strip.tsx";
+import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import type { EndpointView } from "../_lib/reference.ts";
 import type { Content } from "../_lib/schema-fields.ts";
 import { FieldList } from "./field-list.tsx";

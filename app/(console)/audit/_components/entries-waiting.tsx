@@ -1,6 +1,6 @@
-import { pageFill } from "#app/_ui/page-fill.ts";
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { pageFill } from "#app/_ui/layout/page-fill.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 
 /** Placeholder rows of the final height. */
 export function EntriesWaiting() {

@@ -8,8 +8,8 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { saveFile } from "#app/_ui/save-file.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { makeEvidence } from "../actions.ts";
 
 const fields = ["from", "to"] as const;

@@ -2,11 +2,11 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/chip.tsx";
-import bar from "#app/_ui/filter-bar.module.css";
-import { formatNumber } from "#app/_ui/format.ts";
-import { StateIcon } from "#app/_ui/state-text.tsx";
-import { states } from "#app/_ui/states.ts";
+import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
+import bar from "#app/_ui/controls/filter-bar.module.css";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { StateIcon } from "#app/_ui/status/state-text.tsx";
+import { states } from "#app/_ui/status/states.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { filterOutcomes, noFilters } from "../_lib/filters.ts";
 import { auditFacetsQuery } from "../queries.ts";

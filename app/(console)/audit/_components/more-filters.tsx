@@ -3,10 +3,10 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { type FormEvent, useId, useRef, useState } from "react";
-import chip from "#app/_ui/chip.module.css";
-import { ToggleChip } from "#app/_ui/chip.tsx";
-import { Popup } from "#app/_ui/popup.tsx";
-import form from "#app/_ui/popup-form.module.css";
+import chip from "#app/_ui/controls/chip.module.css";
+import { ToggleChip } from "#app/_ui/controls/chip.tsx";
+import { Popup } from "#app/_ui/popups/popup.tsx";
+import form from "#app/_ui/popups/popup-form.module.css";
 import type { AuditFilters } from "../_lib/filters.ts";
 import css from "./filters.module.css";
 

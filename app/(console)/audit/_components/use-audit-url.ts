@@ -3,7 +3,7 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import { type AuditFilters, isFiltered, toFilterInput, toListInput, urlParams } from "../_lib/filters.ts";
 import { timeStepMs } from "../_lib/time-range.ts";
 

@@ -1,5 +1,5 @@
 import { diffArrays, diffWordsWithSpace } from "diff";
-import type { TextDiffHunk, TextDiffLine } from "#app/_ui/text-diff-rows.ts";
+import type { TextDiffHunk, TextDiffLine } from "#app/_ui/values/text-diff-rows.ts";
 import { type FieldLine, toFieldLines } from "./change-lines.ts";
 
 type Fields = Readonly<Record<string, unknown>>;

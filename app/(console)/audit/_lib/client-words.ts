@@ -1,4 +1,4 @@
-import { browserOf } from "#app/_ui/browser-of.ts";
+import { browserOf } from "#app/_ui/text/browser-of.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 
 const entryPointWords: Record<string, string> = {

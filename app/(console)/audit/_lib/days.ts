@@ -1,4 +1,4 @@
-import { utcDayKey } from "#app/_ui/format-time.ts";
+import { utcDayKey } from "#app/_ui/text/format-time.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 
 export type AuditDay = { day: string; rows: AuditRow[] };

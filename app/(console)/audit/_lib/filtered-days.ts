@@ -1,4 +1,4 @@
-import { lastDayMs, type TimeRange } from "#app/_ui/time-range.ts";
+import { lastDayMs, type TimeRange } from "#app/_ui/text/time-range.ts";
 
 const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 

@@ -1,4 +1,4 @@
-import { parseDays, type TimeRange } from "#app/_ui/time-range.ts";
+import { parseDays, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 
 /** The period in the URL: `24h`, or two UTC days, `2026-07-09..2026-07-23`. */

@@ -1,7 +1,7 @@
 "use client";
-import { FormDialog } from "#app/_ui/action-dialog.tsx";
-import { ActionForm } from "#app/_ui/action-form.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
 import { ClusterFields } from "./cluster-fields.tsx";

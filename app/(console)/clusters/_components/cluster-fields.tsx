@@ -1,8 +1,8 @@
 "use client";
 import { Checkbox, Textarea, TextInput } from "@mantine/core";
-import { Fold } from "#app/_ui/fold.tsx";
-import { utcDate } from "#app/_ui/format-time.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { Fold } from "#app/_ui/layout/fold.tsx";
+import { utcDate } from "#app/_ui/text/format-time.ts";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import css from "./cluster-form.module.css";

@@ -1,6 +1,6 @@
 "use client";
 import { TextInput } from "@mantine/core";
-import { ActionForm } from "#app/_ui/action-form.tsx";
+import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ObjectiveField } from "./objective-field.tsx";
 import { RemovalFields } from "./removal-fields.tsx";

@@ -1,7 +1,7 @@
 "use client";
 import { Input, NumberInput, SegmentedControl } from "@mantine/core";
 import { useId } from "react";
-import { formatObjective } from "#app/_ui/format.ts";
+import { formatObjective } from "#app/_ui/text/format.ts";
 
 const presets = [60, 6 * 60, 24 * 60, 7 * 24 * 60] as const;
 const minutesMin = 5;

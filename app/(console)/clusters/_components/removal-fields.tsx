@@ -1,7 +1,7 @@
 "use client";
 import { Switch, Textarea } from "@mantine/core";
 import { useRef } from "react";
-import { WholeNumber } from "#app/_ui/whole-number.tsx";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import type { ClusterDraft } from "./cluster-draft.ts";
 import type { FieldErrors } from "./cluster-fields.tsx";
 import css from "./cluster-form.module.css";

@@ -1,5 +1,5 @@
 "use client";
-import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
+import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeDatacenter } from "../actions.ts";
 

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { sayIfWaiting } from "#app/_ui/say-if-waiting.ts";
+import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { createCluster, updateCluster } from "../actions.ts";
 import { type ClusterDraft, draftOf, newDraft, toInput, toTestInput } from "./cluster-draft.ts";

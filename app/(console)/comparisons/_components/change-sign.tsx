@@ -1,4 +1,4 @@
-import { ChangeSymbol } from "#app/_ui/change-symbol.tsx";
+import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { type Change, changeSigns } from "../_lib/rows.ts";
 
 export function ChangeSign({ change }: { change: Change }) {

@@ -2,11 +2,11 @@
 
 import { lazy, useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
-import { ErrorPanel } from "#app/_ui/error-panel.tsx";
-import { LazyContent } from "#app/_ui/lazy.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";
 import { CompareHead } from "./compare-head.tsx";

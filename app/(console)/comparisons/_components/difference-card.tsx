@@ -3,10 +3,10 @@
 import { Button } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { Note } from "#app/_ui/note.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { TextDiffView } from "#app/_ui/text-diff.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Chosen } from "../_lib/rows.ts";
 import { CardHead, MetaLine, ofRow } from "./card-head.tsx";

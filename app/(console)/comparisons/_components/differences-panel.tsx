@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import { type UseInfiniteQueryResult, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
-import chip from "#app/_ui/chip.module.css";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { PatternField } from "#app/_ui/pattern-field.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import chip from "#app/_ui/controls/chip.module.css";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { differing, isOftenChurn } from "../_lib/kinds.ts";

@@ -2,13 +2,13 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatBytes } from "#app/_ui/format.ts";
-import { Panel } from "#app/_ui/panel.tsx";
-import { RevealedBar, RevealForm } from "#app/_ui/reveal-form.tsx";
-import { useReveal } from "#app/_ui/reveal-form-timer.ts";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { DiffRow, DiffRows, TextDiff, TextDiffSwitch, type TextDiffView } from "#app/_ui/text-diff.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatBytes } from "#app/_ui/text/format.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
+import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { DiffRow, DiffRows, TextDiff, TextDiffSwitch, type TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import type { Comparison, DifferenceRow, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import { bytesNote, changeOf, closedRule, entryNotes, formOf } from "../_lib/value-words.ts";

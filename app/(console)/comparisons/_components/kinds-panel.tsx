@@ -1,8 +1,8 @@
 "use client";
 
 import type { KeyboardEvent } from "react";
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";

@@ -2,10 +2,10 @@
 
 import { Button } from "@mantine/core";
 import { useQueries } from "@tanstack/react-query";
-import { Empty } from "#app/_ui/empty.tsx";
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Panel } from "#app/_ui/panel.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { Empty } from "#app/_ui/status/empty.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { hiddenChurn } from "../_lib/kinds.ts";
 import { earlierQueries } from "../_lib/listed.ts";

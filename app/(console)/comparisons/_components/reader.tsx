@@ -2,9 +2,9 @@
 
 import { useEffect, useRef } from "react";
 import { useStored } from "#app/_client/use-stored.ts";
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import type { TextDiffView } from "#app/_ui/text-diff.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { Chosen } from "../_lib/rows.ts";
 import { DifferenceCard } from "./difference-card.tsx";

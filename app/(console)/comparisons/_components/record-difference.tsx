@@ -3,10 +3,10 @@
 import { IconArrowRight } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Fragment, useMemo, useState } from "react";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatCount } from "#app/_ui/format.ts";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { showUnseen } from "#app/_ui/value-view-text.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { showUnseen } from "#app/_ui/values/value-view-text.ts";
 import type { FieldDifference } from "#core/inspect/comparisons/contract.ts";
 import { toLeaves } from "../_lib/fields.ts";
 import type { Kind } from "../_lib/kinds.ts";

@@ -1,10 +1,10 @@
 "use client";
 
 import { IconCamera, IconGitCompare } from "@tabler/icons-react";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { type Phase, Phases, ProgressBar } from "#app/_ui/phases.tsx";
-import { RemoteArchiveNote } from "#app/_ui/remote-archive-note.tsx";
-import { Ago } from "#app/_ui/time.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { type Phase, Phases, ProgressBar } from "#app/_ui/status/phases.tsx";
+import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
+import { Ago } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import classes from "./compare.module.css";
 

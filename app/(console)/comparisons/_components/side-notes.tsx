@@ -1,4 +1,4 @@
-import { Note } from "#app/_ui/note.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { Side } from "../_lib/side-words.ts";
 import type { ComparisonState } from "./use-comparison.ts";
 

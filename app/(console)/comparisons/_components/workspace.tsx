@@ -3,9 +3,9 @@
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useMemo } from "react";
 import { useWide } from "#app/_client/use-wide.ts";
-import { LazyContent } from "#app/_ui/lazy.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tray } from "#app/(console)/recoveries/index.ts";
 import type { Comparison, DifferenceRow, KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { chosenKind, isHidden, listQuery } from "../_lib/listed.ts";

@@ -1,4 +1,4 @@
-import { formatNumber } from "#app/_ui/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 

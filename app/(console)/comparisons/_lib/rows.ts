@@ -1,4 +1,4 @@
-import { formatBytes } from "#app/_ui/format.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import type { Kind } from "./kinds.ts";
 

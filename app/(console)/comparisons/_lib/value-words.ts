@@ -1,4 +1,4 @@
-import { formatBytes, formatNumber } from "#app/_ui/format.ts";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { KeyEntry, KeyValue } from "#core/inspect/contents/contract.ts";
 import type { Change } from "./rows.ts";

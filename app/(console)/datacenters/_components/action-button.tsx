@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import { IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
-import { errorText } from "#app/_ui/error-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { toast } from "#app/_ui/toast.ts";
-import { useDialog } from "#app/_ui/use-dialog.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { toast } from "#app/_ui/status/toast.ts";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";

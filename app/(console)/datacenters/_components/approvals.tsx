@@ -4,9 +4,9 @@ import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/restore-queries.ts";
 import { useCanIn, useViewer } from "#app/_client/viewer.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { Ago } from "#app/_ui/time.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Ago } from "#app/_ui/text/time.tsx";
 import { PendingApproval, useChangesToApprove } from "#app/(console)/schedules/index.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 

@@ -1,8 +1,8 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
-import { StaleBanner } from "#app/_ui/stale-banner.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";

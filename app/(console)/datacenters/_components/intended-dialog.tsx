@@ -3,9 +3,9 @@
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import { toast } from "#app/_ui/toast.ts";
+import { toast } from "#app/_ui/status/toast.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { markIntended } from "../actions.ts";

@@ -1,6 +1,6 @@
-import strip from "#app/_ui/cli-strip.module.css";
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { ManualLink } from "#app/_ui/manual-link.tsx";
+import strip from "#app/_ui/layout/cli-strip.module.css";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { ActionButton } from "./action-button.tsx";

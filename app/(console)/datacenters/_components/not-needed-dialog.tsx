@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import type { DatacenterRow, Fact } from "#core/monitoring/datacenters/contract.ts";
 import { factLabels } from "#core/monitoring/protection/names.ts";

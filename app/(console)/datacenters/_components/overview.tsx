@@ -4,9 +4,9 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { verdictsQuery } from "#app/_client/verdict-queries.ts";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
-import { LazyContent } from "#app/_ui/lazy.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
-import { StaleBanner } from "#app/_ui/stale-banner.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { onlyDatacenter } from "../_lib/only-datacenter.ts";
 import { NotLoaded } from "./not-loaded.tsx";
 

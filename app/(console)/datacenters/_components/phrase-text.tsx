@@ -1,4 +1,4 @@
-import { KeyName } from "#app/_ui/key-name.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { Phrase } from "#core/monitoring/datacenters/contract.ts";
 
 /** A text from the server, with the names of keys and records as code. */

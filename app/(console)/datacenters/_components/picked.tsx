@@ -2,15 +2,15 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatBytes, formatDuration } from "#app/_ui/format.ts";
-import { utcShort, utcTime } from "#app/_ui/format-time.ts";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { snapshotState } from "#app/_ui/states.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { snapshotState } from "#app/_ui/status/states.ts";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { serverName } from "#core/platform/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";

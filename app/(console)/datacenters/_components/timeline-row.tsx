@@ -15,11 +15,11 @@ import {
 import type { MouseEvent } from "react";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
-import { formatCount } from "#app/_ui/format.ts";
-import { utcTime } from "#app/_ui/format-time.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { StateBadge } from "#app/_ui/state-badge.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";

@@ -3,9 +3,9 @@
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { Fragment, useState } from "react";
-import { errorText } from "#app/_ui/error-panel.tsx";
-import { utcDay, utcDayKey } from "#app/_ui/format-time.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { utcDay, utcDayKey } from "#app/_ui/text/format-time.ts";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";

@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import { useStored } from "#app/_client/use-stored.ts";
-import { CliStrip } from "#app/_ui/cli-strip.tsx";
-import { Link } from "#app/_ui/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import css from "./try-it.module.css";

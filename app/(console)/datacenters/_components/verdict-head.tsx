@@ -1,6 +1,6 @@
 import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconHelpCircle } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { Glyph } from "#app/_ui/glyph.tsx";
+import { Glyph } from "#app/_ui/status/glyph.tsx";
 import type { Tone } from "#core/monitoring/datacenters/contract.ts";
 import { toneOf } from "../_lib/tones.ts";
 import css from "./verdict.module.css";

@@ -1,4 +1,4 @@
-import type { StateName, Tone } from "#app/_ui/states.ts";
+import type { StateName, Tone } from "#app/_ui/status/states.ts";
 import type { Fact, Tone as VerdictTone } from "#core/monitoring/datacenters/contract.ts";
 
 export const toneOf: Record<VerdictTone, Tone> = {

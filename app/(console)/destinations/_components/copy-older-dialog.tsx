@@ -1,7 +1,7 @@
 "use client";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { formatCount } from "#app/_ui/format.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
 

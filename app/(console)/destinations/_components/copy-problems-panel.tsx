@@ -1,11 +1,11 @@
 "use client";
 import { Button } from "@mantine/core";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatBytes, formatCount } from "#app/_ui/format.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";

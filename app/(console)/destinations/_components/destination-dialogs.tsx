@@ -1,7 +1,7 @@
 "use client";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
-import type { Dialog } from "#app/_ui/use-dialog.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { Enable } from "./encrypt-dialog.tsx";
 

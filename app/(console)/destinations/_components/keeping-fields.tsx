@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { WholeNumber } from "#app/_ui/whole-number.tsx";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import { keepPreviewQuery } from "../queries.ts";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { CopyButton } from "#app/_ui/copy-button.tsx";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import css from "./destinations.module.css";
 import { isLocked } from "./lock-fields.tsx";
 

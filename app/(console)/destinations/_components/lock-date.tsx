@@ -2,8 +2,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { utcDay } from "#app/_ui/format-time.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { utcDay } from "#app/_ui/text/format-time.ts";
+import { useNow } from "#app/_ui/text/time.tsx";
 import { firstLock } from "#core/backup/destinations/names.ts";
 import type { KeepRules, RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../../schedules/index.ts";

@@ -1,6 +1,6 @@
 import { Input, SegmentedControl } from "@mantine/core";
 import type { ReactNode } from "react";
-import { WholeNumber } from "#app/_ui/whole-number.tsx";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 
 /** The typed fields of the location. */
 type Typed = { [field: string]: string } & { lockBy?: string; lockDays?: string; lockMode?: string };

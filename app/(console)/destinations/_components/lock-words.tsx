@@ -1,4 +1,4 @@
-import { Utc, useNow } from "#app/_ui/time.tsx";
+import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 
 type Props = { copy: Pick<CopyPage["rows"][number], "lockedUntil" | "isLockFinal"> };

@@ -1,5 +1,5 @@
 "use client";
-import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
+import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { removeDestination } from "../actions.ts";
 

@@ -1,7 +1,7 @@
 "use client";
 
 import { Switch } from "@mantine/core";
-import { WholeNumber } from "#app/_ui/whole-number.tsx";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 
 const usualDays = 30;
 

@@ -1,5 +1,5 @@
-import type { Shown, StateName } from "#app/_ui/states.ts";
-import { states } from "#app/_ui/states.ts";
+import type { Shown, StateName } from "#app/_ui/status/states.ts";
+import { states } from "#app/_ui/status/states.ts";
 import type { ListedCopyState, LostWith } from "#core/backup/destinations/names.ts";
 
 const stateNames = {

@@ -2,12 +2,12 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { exactName } from "#app/_ui/snapshot-name.ts";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { useNow } from "#app/_ui/time.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { exactName } from "#app/_ui/text/snapshot-name.ts";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { startDrill } from "../actions.ts";

@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy } from "react";
-import { LazyContent } from "#app/_ui/lazy.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 
 const DrillSteps = lazy(() => import("./drill-steps.tsx").then((module) => ({ default: module.DrillSteps })));

@@ -1,10 +1,10 @@
 "use client";
 
 import type { ReactNode } from "react";
-import { Link } from "#app/_ui/link.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMeaning, drillState, drillVerdict, proofWords, versionWords } from "../_lib/drill-words.ts";

@@ -2,10 +2,10 @@
 
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Phases } from "#app/_ui/phases.tsx";
-import { Ago } from "#app/_ui/time.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Phases } from "#app/_ui/status/phases.tsx";
+import { Ago } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillPhases, drillPhaseWords } from "../_lib/drill-words.ts";
 import { cancelDrill } from "../actions.ts";

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import type { Column } from "#app/_ui/table/column.ts";

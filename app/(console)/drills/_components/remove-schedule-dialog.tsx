@@ -1,6 +1,6 @@
 "use client";
 
-import { RemoveDialog } from "#app/_ui/remove-dialog.tsx";
+import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";
 

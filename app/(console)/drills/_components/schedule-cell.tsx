@@ -2,10 +2,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { DialogSlot } from "#app/_ui/dialog-slot.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
-import { useDialog } from "#app/_ui/use-dialog.ts";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { drillState } from "../_lib/drill-words.ts";
 import { drillSchedulesQuery } from "../queries.ts";

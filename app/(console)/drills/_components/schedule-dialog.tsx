@@ -6,7 +6,7 @@ import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import type { Timetable } from "#app/_client/use-timetable.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";

@@ -1,7 +1,7 @@
 "use client";
 
-import { formatBytes, formatCount } from "#app/_ui/format.ts";
-import { KeyName, keyWords } from "#app/_ui/key-name.tsx";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { KeyName, keyWords } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 import { type Choice, folderChoice, keyChoice, prefixChoice } from "../_lib/choices.ts";
 import { PartialRestoreButton } from "./partial-restore-button.tsx";

@@ -2,7 +2,7 @@
 
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useSnapshotScope } from "#app/_client/use-snapshot-scope.ts";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { selectionsMax } from "#core/restore/partial/names.ts";
 import type { Choice } from "../_lib/choices.ts";
 import { choose, useChosen } from "../_lib/chosen-store.ts";

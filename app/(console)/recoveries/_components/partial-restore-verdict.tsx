@@ -1,11 +1,11 @@
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { Glyph } from "#app/_ui/glyph.tsx";
-import { ManualLink } from "#app/_ui/manual-link.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
-import { ProgressBar } from "#app/_ui/phases.tsx";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { Glyph } from "#app/_ui/status/glyph.tsx";
+import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { states } from "#app/_ui/states.ts";
+import { states } from "#app/_ui/status/states.ts";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";

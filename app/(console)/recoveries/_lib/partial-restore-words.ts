@@ -1,6 +1,6 @@
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import type { Shown } from "#app/_ui/states.ts";
-import { type StateName, states } from "#app/_ui/states.ts";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import type { Shown } from "#app/_ui/status/states.ts";
+import { type StateName, states } from "#app/_ui/status/states.ts";
 import type { PartialRestore, PartialRestoreCounts, PartialRestoreState, Selection } from "#core/restore/partial/contract.ts";
 import { kindWords } from "./restorable.ts";
 

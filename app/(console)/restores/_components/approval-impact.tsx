@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { Note } from "#app/_ui/note.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { preflightQuery } from "../queries.ts";
 import { ImpactPanel } from "./impact-panel.tsx";
 import { PreflightPanel } from "./preflight-panel.tsx";

@@ -5,12 +5,12 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { formatDuration } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { useNow } from "#app/_ui/time.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import { useProof } from "#app/(console)/drills/index.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
 import {

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { declineRestore } from "../actions.ts";

@@ -4,11 +4,11 @@ import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
-import { Facts } from "#app/_ui/facts.tsx";
-import { formatNumber, unknownText } from "#app/_ui/format.ts";
-import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
+import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { Utc } from "#app/_ui/time.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */

@@ -2,8 +2,8 @@
 
 import { lazy, useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
-import { LazyContent } from "#app/_ui/lazy.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { newRestoreParams } from "../_lib/url.ts";
 

@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy } from "react";
-import { CollapsedFields } from "#app/_ui/collapsed-fields.tsx";
+import { CollapsedFields } from "#app/_ui/controls/collapsed-fields.tsx";
 import type { Tokens } from "./token-fields.tsx";
 
 const TokenFields = lazy(() =>

@@ -1,4 +1,4 @@
-import { Note } from "#app/_ui/note.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** For dialogs that need a working ACL token after a restore has removed the saved one. */

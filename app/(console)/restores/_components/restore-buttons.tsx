@@ -4,11 +4,11 @@ import { Button } from "@mantine/core";
 import { IconBan, IconFlask2, IconRestore, IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { Link } from "#app/_ui/link.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { restoreSentence } from "#app/_ui/restores/restore-words.ts";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
-import { useNow } from "#app/_ui/time.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import { DrillProgress, type Proof } from "#app/(console)/drills/index.ts";
 
 type Props = {

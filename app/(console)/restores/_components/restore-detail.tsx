@@ -2,18 +2,18 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { Announcement } from "#app/_ui/announcement.tsx";
-import { Crumbs } from "#app/_ui/crumbs.tsx";
-import { LoadError } from "#app/_ui/load-error.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { Phases } from "#app/_ui/phases.tsx";
+import { Announcement } from "#app/_ui/status/announcement.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { LoadError } from "#app/_ui/status/load-error.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Phases } from "#app/_ui/status/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
-import { StaleBanner } from "#app/_ui/stale-banner.tsx";
-import { Stepper } from "#app/_ui/stepper.tsx";
-import { useNow } from "#app/_ui/time.tsx";
+import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
+import { Stepper } from "#app/_ui/status/stepper.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { stepPhases } from "../_lib/step-phases.tsx";
 import { useOutageAlert } from "../_lib/use-outage-alert.ts";

@@ -1,10 +1,10 @@
 "use client";
 
-import { type Fact, Facts } from "#app/_ui/facts.tsx";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { Utc } from "#app/_ui/time.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { acceptedWords } from "../_lib/preflight-words.ts";
 import { preflightHref } from "./approval-panel.tsx";

@@ -4,12 +4,12 @@ import { Button } from "@mantine/core";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { useCan, useViewer } from "#app/_client/use-viewer.ts";
-import { Link } from "#app/_ui/link.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
-import { StateBadge, Tag } from "#app/_ui/state-badge.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { useNow } from "#app/_ui/time.tsx";
+import { StateBadge, Tag } from "#app/_ui/status/state-badge.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** The state of a row. Only a request for approval has a filled badge. */

@@ -2,12 +2,12 @@
 
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { Facts } from "#app/_ui/facts.tsx";
-import { formatNumber, unknownText } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { StateBadge } from "#app/_ui/state-badge.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
 import { type ChecksChart, chartHeight, chartWidth, checksChart } from "../_lib/checks-chart.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";

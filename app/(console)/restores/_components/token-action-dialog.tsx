@@ -4,7 +4,7 @@ import { PasswordInput } from "@mantine/core";
 import { type ReactNode, useState } from "react";
 import type { ActionResult } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 
 type Props = {
   id: string;

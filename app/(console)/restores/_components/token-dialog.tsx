@@ -4,8 +4,8 @@ import { PasswordInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenCheck } from "#core/restore/full/contract.ts";
 import { checkToken } from "../actions.ts";
 

@@ -1,6 +1,6 @@
-import { extent, linearScale, linePath, type Point, type Scale } from "#app/_ui/chart-math.ts";
-import { formatNumber } from "#app/_ui/format.ts";
-import { utcTime } from "#app/_ui/format-time.ts";
+import { extent, linearScale, linePath, type Point, type Scale } from "#app/_ui/text/chart-math.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
 
 export const chartWidth = 328;

@@ -1,5 +1,5 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { formatBytes, formatCount } from "#app/_ui/format.ts";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
 import type {
   Impact,
   ImpactGroup,

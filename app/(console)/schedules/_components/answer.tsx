@@ -1,8 +1,8 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { AnswerPanel } from "#app/_ui/answer-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { ShortTimes } from "#app/_ui/short-times.tsx";
+import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { ConditionAct } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { answerQuery } from "../queries.ts";

@@ -2,11 +2,11 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
 import { runState } from "../_lib/run-words.ts";
 import { recentQuery } from "../queries.ts";

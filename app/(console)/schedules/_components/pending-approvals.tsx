@@ -2,10 +2,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Note } from "#app/_ui/note.tsx";
-import { Ago, Utc } from "#app/_ui/time.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";

@@ -5,7 +5,7 @@ import { useRouter } from "next/navigation";
 import { useState } from "react";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/action-dialog.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { rulesAt } from "../_lib/retention-draft.ts";
 import { scheduledName } from "../_lib/run-words.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { Switch } from "@mantine/core";
 import type { ReactNode } from "react";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import type { RetentionDraft } from "../_lib/retention-draft.ts";
 

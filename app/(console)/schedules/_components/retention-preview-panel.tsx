@@ -2,8 +2,8 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import type { Timetable } from "#app/_client/timetable-query.ts";
-import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { ruleWords } from "#app/_ui/retention/rule-words.ts";
 import { hourMs } from "#core/kernel/durations.ts";

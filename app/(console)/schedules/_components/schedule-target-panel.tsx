@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 
 type Props = {

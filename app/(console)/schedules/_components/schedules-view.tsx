@@ -2,11 +2,11 @@
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { Empty } from "#app/_ui/empty.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { Empty } from "#app/_ui/status/empty.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { PageHead } from "#app/_ui/page-head.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { Answer } from "./answer.tsx";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";

@@ -1,4 +1,4 @@
-import { formatNumber } from "#app/_ui/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { changeWords } from "#core/inspect/changes/names.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 

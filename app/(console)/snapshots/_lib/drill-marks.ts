@@ -1,4 +1,4 @@
-import type { StateName } from "#app/_ui/states.ts";
+import type { StateName } from "#app/_ui/status/states.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type SnapshotDrill = NonNullable<SnapshotRow["drill"]>;

@@ -1,4 +1,4 @@
-import { formatNumber } from "#app/_ui/format.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 
 /** Formats the numbers in Consul's headers. Other values stay as they are. */
 export function headerValue(name: string, value: string): string {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { lastDayMs } from "#app/_ui/time-range.ts";
+import { lastDayMs } from "#app/_ui/text/time-range.ts";
 import { parseRange } from "./range.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");

@@ -1,4 +1,4 @@
-import { parseDays, type TimeRange } from "#app/_ui/time-range.ts";
+import { parseDays, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 
 /** The time range in the URL: `14d`, or two UTC days, `2026-07-09..2026-07-23`. */

@@ -1,6 +1,6 @@
-import { formatAge, formatBytes, formatDuration } from "#app/_ui/format.ts";
-import { utcTitle } from "#app/_ui/format-time.ts";
-import { datacenterOf, shortName } from "#app/_ui/snapshot-name.ts";
+import { formatAge, formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { utcTitle } from "#app/_ui/text/format-time.ts";
+import { datacenterOf, shortName } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** `dc1, Thu 23 Jul 00:02:11`: the title of a snapshot's page. */

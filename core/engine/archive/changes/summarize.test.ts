@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { encodeMsgpack, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
+import { encodeMsgpack, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { compareArchives } from "../compare/compare-archives.ts";
 import { churnOfKind, type Difference } from "../compare/contract.ts";
 import { kvRecord, makeIndex, sourceOf, testFingerprinter } from "../contents-index/index-for-tests.ts";

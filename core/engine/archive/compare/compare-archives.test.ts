@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeMsgpack, kvsEntry, type MsgpackValue, writeArchive } from "#testing/archive-writer.ts";
+import { encodeMsgpack, kvsEntry, type MsgpackValue, writeArchive } from "#testing/data/archive-writer.ts";
 import { type CompareOptions, compareArchives } from "./compare-archives.ts";
 import type { CompareResult, Difference } from "./contract.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { configEntry } from "#testing/record-samples.ts";
+import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { configEntry } from "#testing/data/record-samples.ts";
 import { compareArchives } from "./compare-archives.ts";
 import type { Difference, Primary } from "./contract.ts";
 

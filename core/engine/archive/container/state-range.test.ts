@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { decodeRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { KvRecord } from "../records/visitor.ts";
 import { verifyArchive } from "../verify/verify-archive.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { signTarHeader, writeTar } from "#testing/archive-writer.ts";
+import { signTarHeader, writeTar } from "#testing/data/archive-writer.ts";
 import { parsePaxSize } from "./pax-size.ts";
 import { decodeTarHeader } from "./tar-header.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { kvsEntry, type MsgpackValue, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, type MsgpackValue, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { compareIdentity, type IdentityReport, idOfRecord } from "./index.ts";
 
 type Fields = { readonly [name: string]: MsgpackValue };

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { goTime } from "#testing/record-samples.ts";
+import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { goTime } from "#testing/data/record-samples.ts";
 import { readRestoreFacts } from "./index.ts";
 
 const now = Date.UTC(2026, 0, 1);

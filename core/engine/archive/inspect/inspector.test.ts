@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/archive-writer.ts";
-import { recordSamples } from "#testing/record-samples.ts";
+import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/data/archive-writer.ts";
+import { recordSamples } from "#testing/data/record-samples.ts";
 import {
   type Inspection,
   inspectArchive,

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { type TestRecord, writeArchive } from "#testing/archive-writer.ts";
-import { loadCases } from "#testing/load-cases.ts";
+import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
+import { loadCases } from "#testing/data/load-cases.ts";
 import { verifyArchive } from "../verify/verify-archive.ts";
 import type { LoadFault } from "./contract.ts";
 import { createLoadCheck } from "./load-check.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeMsgpack, kvsEntry, type MsgpackValue } from "#testing/archive-writer.ts";
-import { recordSamples } from "#testing/record-samples.ts";
+import { encodeMsgpack, kvsEntry, type MsgpackValue } from "#testing/data/archive-writer.ts";
+import { recordSamples } from "#testing/data/record-samples.ts";
 import { ArchiveFormatError, decodeRecord, type FieldValue, isKvRecord } from "../index.ts";
 
 /** The expected decoded value: bytes with valid UTF-8 can't be distinguished from text. */

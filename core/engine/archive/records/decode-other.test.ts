@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { encodeMsgpack, type TestRecord } from "#testing/archive-writer.ts";
-import { configEntry, encodeProto, goTime, goZeroTime, recordSamples } from "#testing/record-samples.ts";
+import { encodeMsgpack, type TestRecord } from "#testing/data/archive-writer.ts";
+import { configEntry, encodeProto, goTime, goZeroTime, recordSamples } from "#testing/data/record-samples.ts";
 import {
   ArchiveFormatError,
   decodeRecord,

@@ -6,7 +6,7 @@ import {
   type MsgpackValue,
   writeArchive,
   writeState,
-} from "#testing/archive-writer.ts";
+} from "#testing/data/archive-writer.ts";
 import {
   type ArchiveLimits,
   createArchiveVerifier,

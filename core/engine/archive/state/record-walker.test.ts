@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { encodeMsgpack, type MsgpackValue } from "#testing/archive-writer.ts";
+import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { ArchiveFormatError } from "../index.ts";
 import { createRecordWalker } from "./record-walker.ts";
 

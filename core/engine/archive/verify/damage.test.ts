@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { gzipAsGo, writeArchive, writeState, writeTar } from "#testing/archive-writer.ts";
+import { gzipAsGo, writeArchive, writeState, writeTar } from "#testing/data/archive-writer.ts";
 import { createArchiveVerifier, type VerifyReport } from "../index.ts";
 
 const archive = writeArchive({ records: [{ type: 16, value: { Key: "kvs", Value: 13 } }] });

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
-import { recordSamples } from "#testing/record-samples.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { recordSamples } from "#testing/data/record-samples.ts";
 import {
   ArchiveFormatError,
   createArchiveVerifier,

@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { writeArchive, writeTar } from "#testing/archive-writer.ts";
+import { writeArchive, writeTar } from "#testing/data/archive-writer.ts";
 import { kindOfFile } from "./file-kind.ts";
 import { unwrap } from "./unwrap.ts";
 import { verifyArchive } from "./verify-archive.ts";

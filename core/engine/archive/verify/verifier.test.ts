@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive, writeState } from "#testing/archive-writer.ts";
-import { archiveCases } from "#testing/broken-archives.ts";
+import { kvsEntry, writeArchive, writeState } from "#testing/data/archive-writer.ts";
+import { archiveCases } from "#testing/data/broken-archives.ts";
 import { archiveFindingCodes, createArchiveVerifier, type VerifyReport } from "../index.ts";
 
 async function verifyPieces(

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { PassThrough, Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/archive-writer.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { waitingBytesMax } from "../container/gzip-reader.ts";
 import { createArchiveVerifier, verifyArchive } from "../index.ts";
 

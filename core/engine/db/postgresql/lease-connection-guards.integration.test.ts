@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { setTimeout as inTimerPhase } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { createManualTimer } from "#testing/lease-fixture.ts";
-import { askPostgres } from "#testing/postgres.ts";
+import { createManualTimer } from "#testing/fixtures/lease-fixture.ts";
+import { askPostgres } from "#testing/servers/postgres.ts";
 import { createLeaseConnection, type LeaseConnection } from "./lease-connection.ts";
 
 const url = process.env.TEST_POSTGRESQL ?? "";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { type Instance, type LeaseFixture, openLeaseFixture } from "#testing/lease-fixture.ts";
+import { type Instance, type LeaseFixture, openLeaseFixture } from "#testing/fixtures/lease-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { answerMs } from "./lease-connection.ts";
 

@@ -3,7 +3,7 @@ import pg from "pg";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { registerChild } from "#testing/leftovers.ts";
-import { hasPostgres, startPostgres } from "#testing/postgres.ts";
+import { hasPostgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 type Message = { kind: "waiting" | "active" | "lost" | "refused" } & Record<string, unknown>;

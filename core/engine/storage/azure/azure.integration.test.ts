@@ -3,9 +3,9 @@ import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/azure-server.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import type { Fault } from "#testing/fault-types.ts";
+import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import type { Fault } from "#testing/faults/fault-types.ts";
 import { driverConfig, type RemovableDriver } from "../contract.ts";
 import { openDriver } from "../open-driver.ts";
 

@@ -3,10 +3,10 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/fault-proxy.ts";
-import { deleteTree, partialRestoreWords, writeKeys } from "#testing/partial-restore-fixture.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { deleteTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { quickRestores, restoreWords } from "#testing/restore-fixture.ts";
+import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import {
   clusterId,
   userWith,

@@ -3,10 +3,10 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
-import { type AppToken, aclWords } from "#testing/consul-acls.ts";
+import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { startKillableServer } from "#testing/killable-server.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/partial-restore-fixture.ts";
+import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { type RestorableKind, type Selection, selectionsMax } from "../contract.ts";
 

@@ -1,10 +1,10 @@
 "use client";
 
 import { useMemo, useState } from "react";
-import { formatCount } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import diff from "#app/_ui/text-diff.module.css";
-import { TextDiff } from "#app/_ui/text-diff.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import diff from "#app/_ui/values/text-diff.module.css";
+import { TextDiff } from "#app/_ui/values/text-diff.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { diffFields } from "../../_lib/change-diff.ts";
 import css from "./entry-drawer.module.css";

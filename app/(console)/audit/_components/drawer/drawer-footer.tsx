@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { type Icon, IconCheck, IconCopy, IconLink } from "@tabler/icons-react";
-import { useCopy } from "#app/_ui/copy-button.tsx";
+import { useCopy } from "#app/_ui/controls/copy-button.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { noFilters } from "../../_lib/filters.ts";
 import type { AuditUrl } from "../use-audit-url.ts";

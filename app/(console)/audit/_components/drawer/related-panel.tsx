@@ -1,9 +1,9 @@
 "use client";
 
-import { formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";
 import { Sentence } from "../sentence.tsx";

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { type DatacenterUrl, timelineHref } from "#app/_client/datacenter-url.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { StateIcon } from "#app/_ui/state-text.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
-import { Ago, useTicking } from "#app/_ui/time.tsx";
+import { Ago, useTicking } from "#app/_ui/text/time.tsx";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { tones } from "#core/monitoring/datacenters/names.ts";
 import { ageWords } from "#core/kernel/time-words.ts";

@@ -3,10 +3,10 @@
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useMemo } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { FilterChip, ToggleChip } from "#app/_ui/chip.tsx";
-import { formatNumber } from "#app/_ui/format.ts";
-import { Note } from "#app/_ui/note.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
+import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { keyOf } from "#core/kernel/permission.ts";

@@ -8,9 +8,9 @@ import {
   niceTicks,
   outlierLimit,
   timeTicks,
-} from "#app/_ui/chart-math.ts";
-import { formatNumber } from "#app/_ui/format.ts";
-import { utcDate, utcMinute } from "#app/_ui/format-time.ts";
+} from "#app/_ui/text/chart-math.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { utcDate, utcMinute } from "#app/_ui/text/format-time.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import classes from "./charts.module.css";
 import { plotHeight, type Span, TimeAxis, Tip, ticksFitting } from "./plot.tsx";

@@ -1,4 +1,4 @@
-import type { Point } from "#app/_ui/chart-math.ts";
+import type { Point } from "#app/_ui/text/chart-math.ts";
 import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
 
 export type Lane = {

@@ -1,8 +1,8 @@
 "use client";
 
 import { type ComponentProps, lazy } from "react";
-import { LazyContent } from "#app/_ui/lazy.tsx";
-import { Panel } from "#app/_ui/panel.tsx";
+import { LazyContent } from "#app/_ui/layout/lazy.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import classes from "./charts.module.css";
 
 const ChartsPanel = lazy(() =>

@@ -1,8 +1,8 @@
 "use client";
 
 import type { ReactNode } from "react";
-import type { Scale } from "#app/_ui/chart-math.ts";
-import { utcDate, utcMinute } from "#app/_ui/format-time.ts";
+import type { Scale } from "#app/_ui/text/chart-math.ts";
+import { utcDate, utcMinute } from "#app/_ui/text/format-time.ts";
 import classes from "./charts.module.css";
 
 export type Span = { fromMs: number; toMs: number };

@@ -9,9 +9,9 @@ import {
   type Point,
   type Scale,
   timeTicks,
-} from "#app/_ui/chart-math.ts";
-import { formatBytes, formatBytesChange } from "#app/_ui/format.ts";
-import { utcDate, utcMinute } from "#app/_ui/format-time.ts";
+} from "#app/_ui/text/chart-math.ts";
+import { formatBytes, formatBytesChange } from "#app/_ui/text/format.ts";
+import { utcDate, utcMinute } from "#app/_ui/text/format-time.ts";
 import classes from "./charts.module.css";
 import type { Lane } from "./lanes.ts";
 import { plotHeight, type Span, TimeAxis, Tip, ticksFitting } from "./plot.tsx";

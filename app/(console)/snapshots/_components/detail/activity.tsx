@@ -1,9 +1,9 @@
 "use client";
 
 import { type ComponentProps, lazy } from "react";
-import { LoadWhenVisible } from "#app/_ui/load-when-visible.tsx";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { LoadWhenVisible } from "#app/_ui/layout/load-when-visible.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 
 const ActivityPanel = lazy(() =>
   import("./activity-panel.tsx").then((module) => ({ default: module.ActivityPanel })),

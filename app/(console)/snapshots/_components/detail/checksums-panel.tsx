@@ -1,13 +1,13 @@
 "use client";
 
 import { IconCheck } from "@tabler/icons-react";
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { StateText } from "#app/_ui/state-text.tsx";
-import { type StateName, snapshotState } from "#app/_ui/states.ts";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 

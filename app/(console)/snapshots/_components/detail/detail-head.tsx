@@ -10,11 +10,11 @@ import {
 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { StateBadge } from "#app/_ui/state-badge.tsx";
-import { snapshotState } from "#app/_ui/states.ts";
-import { Utc, useNow } from "#app/_ui/time.tsx";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { snapshotState } from "#app/_ui/status/states.ts";
+import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { titleOf } from "../../_lib/snapshot-words.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";

@@ -1,5 +1,5 @@
-import { Panel } from "#app/_ui/panel.tsx";
-import { SkeletonList } from "#app/_ui/skeleton-rows.tsx";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import classes from "./detail.module.css";
 
 /** Placeholders of the final size. */

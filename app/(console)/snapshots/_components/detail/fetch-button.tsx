@@ -1,7 +1,7 @@
 "use client";
 
 import { useAction } from "#app/_client/use-action.ts";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { fetchArchive } from "../../actions.ts";
 

@@ -1,11 +1,11 @@
 "use client";
 
 import { isContactLoud, isKept } from "#app/_client/snapshot-facts.ts";
-import { Facts } from "#app/_ui/facts.tsx";
-import { formatDuration } from "#app/_ui/format.ts";
-import { utcTime } from "#app/_ui/format-time.ts";
-import { Panel, PanelFooter, PanelHeader } from "#app/_ui/panel.tsx";
-import { StateBadge } from "#app/_ui/state-badge.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
+import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";

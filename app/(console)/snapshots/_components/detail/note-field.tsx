@@ -2,7 +2,7 @@
 
 import { IconPencil } from "@tabler/icons-react";
 import { lazy, Suspense, useState } from "react";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 
 const NoteForm = lazy(() => import("./note-form.tsx").then((module) => ({ default: module.NoteForm })));

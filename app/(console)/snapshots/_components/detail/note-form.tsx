@@ -3,7 +3,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { noteSnapshot } from "../../actions.ts";

@@ -2,10 +2,10 @@
 
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/error-panel.tsx";
-import { GuardedButton } from "#app/_ui/guarded-button.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/panel.tsx";
-import { Phases } from "#app/_ui/phases.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Phases } from "#app/_ui/status/phases.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { stepWords } from "../../_lib/snapshot-words.ts";
 import { takePhases } from "../../_lib/take-phases.tsx";

@@ -1,10 +1,10 @@
 "use client";
 
 import { IconCrown } from "@tabler/icons-react";
-import { Facts } from "#app/_ui/facts.tsx";
-import { formatNumber } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { Tag } from "#app/_ui/state-badge.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 

@@ -1,6 +1,6 @@
 "use client";
 
-import { RemoteArchiveNote } from "#app/_ui/remote-archive-note.tsx";
+import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { NearLimit } from "../near-limit.tsx";
 import { FetchButton } from "./fetch-button.tsx";

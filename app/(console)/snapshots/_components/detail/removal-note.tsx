@@ -4,9 +4,9 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { utcShort } from "#app/_ui/format-time.ts";
-import { Link } from "#app/_ui/link.tsx";
-import { Note } from "#app/_ui/note.tsx";
+import { utcShort } from "#app/_ui/text/format-time.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 

@@ -1,10 +1,10 @@
 "use client";
 
-import { CopyButton } from "#app/_ui/copy-button.tsx";
-import { Facts } from "#app/_ui/facts.tsx";
-import { formatDuration } from "#app/_ui/format.ts";
-import { Panel, PanelHeader } from "#app/_ui/panel.tsx";
-import { Utc } from "#app/_ui/time.tsx";
+import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 

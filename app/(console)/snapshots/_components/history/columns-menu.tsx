@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconCheck, IconColumns3 } from "@tabler/icons-react";
 import { useId, useRef } from "react";
-import popup from "#app/_ui/popup.module.css";
-import { Popup } from "#app/_ui/popup.tsx";
+import popup from "#app/_ui/popups/popup.module.css";
+import { Popup } from "#app/_ui/popups/popup.tsx";
 import { type Column, type ColumnChoices, columns, isChosen } from "./columns.ts";
 import classes from "./filters.module.css";
 

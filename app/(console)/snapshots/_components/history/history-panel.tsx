@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { lazy, Suspense, useRef } from "react";
-import { pageFill } from "#app/_ui/page-fill.ts";
-import { Panel } from "#app/_ui/panel.tsx";
+import { pageFill } from "#app/_ui/layout/page-fill.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ColumnChoices } from "./columns.ts";
 import classes from "./history-panel.module.css";

@@ -3,11 +3,11 @@
 import { IconPinned } from "@tabler/icons-react";
 import { useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
-import { utcDayHeading } from "#app/_ui/format-time.ts";
-import { PlainCheckbox } from "#app/_ui/plain-checkbox.tsx";
+import { utcDayHeading } from "#app/_ui/text/format-time.ts";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { useNow } from "#app/_ui/time.tsx";
+import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";
 import { cellContent } from "./cells.tsx";

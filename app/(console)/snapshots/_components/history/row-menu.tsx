@@ -10,8 +10,8 @@ import {
 } from "@tabler/icons-react";
 import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_client/snapshot-facts.ts";
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
-import { ActionMenu, type MenuAction } from "#app/_ui/action-menu.tsx";
-import { datacenterOf } from "#app/_ui/snapshot-name.ts";
+import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 

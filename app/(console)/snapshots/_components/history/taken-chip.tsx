@@ -1,8 +1,8 @@
 "use client";
 
-import { utcDate } from "#app/_ui/format-time.ts";
-import { RangeChip } from "#app/_ui/range-chip.tsx";
-import { lastDayMs, type TimeRange } from "#app/_ui/time-range.ts";
+import { utcDate } from "#app/_ui/text/format-time.ts";
+import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
+import { lastDayMs, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { parseRange, rangePresets } from "../../_lib/range.ts";
 
 type Props = { value: string | null; nowMs: number; onChange: (value: string | null) => void };

@@ -4,7 +4,7 @@ import { IconCircleX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
-import { Link } from "#app/_ui/link.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import classes from "./history-panel.module.css";
 

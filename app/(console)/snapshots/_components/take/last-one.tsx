@@ -1,8 +1,8 @@
 "use client";
 
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { formatBytes, formatDuration } from "#app/_ui/format.ts";
-import { Ago } from "#app/_ui/time.tsx";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { Ago } from "#app/_ui/text/time.tsx";
 import { useLastGood } from "./use-last-good.ts";
 
 /** `Last one: 212.4 MB in 7 s, 42 min ago`, as an estimate for the next. */

@@ -1,7 +1,7 @@
 "use client";
 
-import { Facts } from "#app/_ui/facts.tsx";
-import { unknownText } from "#app/_ui/format.ts";
+import { Facts } from "#app/_ui/layout/facts.tsx";
+import { unknownText } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./take.module.css";

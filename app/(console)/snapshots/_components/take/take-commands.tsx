@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { CliTabs } from "#app/_ui/cli-strip.tsx";
+import { CliTabs } from "#app/_ui/layout/cli-strip.tsx";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { consulCommand, curlCommand } from "../../_lib/commands.ts";
 

@@ -3,7 +3,7 @@
 import { lazy, Suspense, useEffect } from "react";
 import { isTyping } from "#app/_client/is-typing.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { useReturnFocus } from "#app/_ui/use-return-focus.ts";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { openTake, useTakeDialog } from "../../_lib/take-store.ts";
 
 const TakeDialog = lazy(() => import("./take-dialog.tsx").then((module) => ({ default: module.TakeDialog })));

@@ -1,0 +1,62 @@
+"use client";
+
+import { Button, type ButtonProps } from "@mantine/core";
+import type { ReactNode } from "react";
+import { useCanAll } from "#app/_client/use-can-all.ts";
+import type { Permission } from "#app/_client/use-viewer.ts";
+import type { Scope } from "#core/kernel/permission.ts";
+import { Link } from "./link.tsx";
+import { Tip } from "../popups/tip.tsx";
+
+type Props = ButtonProps & {
+  permission: Permission;
+  /** All of these have to allow the action. A row with a cluster and a datacenter can be passed. */
+  scopes?: readonly Scope[];
+  /** The reason if nobody can do it now; null otherwise. */
+  reason?: string | null;
+  children: ReactNode;
+} & ({ onClick: () => void; href?: undefined } | { href: string; onClick?: undefined });
+
+/**
+ * A button that stays focusable when disabled and shows the reason. The Tab key skips buttons with `disabled`, and they
+ * show no tooltip.
+ */
+export function GuardedButton({
+  permission,
+  scopes,
+  reason = null,
+  children,
+  onClick,
+  href,
+  ...rest
+}: Props) {
+  const verdict = useCanAll(permission, scopes);
+  const why = verdict.allowed ? reason : verdict.reason;
+  if (why !== null) {
+    return (
+      <Tip text={why}>
+        <Button
+          {...rest}
+          data-disabled
+          aria-disabled
+          aria-description={why}
+          onClick={(event) => event.preventDefault()}
+        >
+          {children}
+        </Button>
+      </Tip>
+    );
+  }
+  if (href !== undefined) {
+    return (
+      <Button {...rest} component={Link} href={href}>
+        {children}
+      </Button>
+    );
+  }
+  return (
+    <Button {...rest} onClick={onClick}>
+      {children}
+    </Button>
+  );
+}

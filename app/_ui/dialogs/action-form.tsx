@@ -1,0 +1,80 @@
+"use client";
+
+import { Button } from "@mantine/core";
+import type { ReactNode } from "react";
+import { formError } from "#app/_client/field-errors.ts";
+import { ErrorNote } from "../status/error-panel.tsx";
+import { ModalFooter } from "./modal-footer.tsx";
+
+export type ActionFormProps = {
+  /** The result of `useAction`. */
+  act: { isPending: boolean; error: unknown };
+  onAct: () => void;
+  onClose: () => void;
+  /** The label of the button. */
+  verb: string;
+  /** The title of an error: "Could not save the schedule." */
+  failed: string;
+  hint?: ReactNode;
+  /** The reason why the button is disabled, shown in the footer. */
+  blocked?: string | null;
+  /** Fields that show their own error (`fieldErrors`). */
+  fields?: readonly string[];
+  /** For actions that can't be undone: Enter doesn't trigger them, and the focus starts on Cancel. */
+  danger?: boolean;
+  children: ReactNode;
+};
+
+const firstField =
+  ":is(input, textarea, select, button[aria-haspopup]):not(:disabled, [hidden], [type=radio]:not(:checked))";
+
+/** A Mantine dialog gives the focus to the element with this attribute, otherwise to its close button. */
+const markFirstField = (fields: HTMLElement | null): void =>
+  fields?.querySelector(firstField)?.setAttribute("data-autofocus", "");
+
+/** The form may be longer than its window. */
+const showAtOnce = (note: HTMLElement | null): void => note?.scrollIntoView({ block: "nearest" });
+
+/**
+ * The content of a dialog: a question or fields, the error, and the buttons. For a dialog with one step, use
+ * `ActionDialog`.
+ */
+export function ActionForm(props: ActionFormProps) {
+  const { act, onAct, onClose, verb, failed, hint, children } = props;
+  const { blocked = null, fields = [], danger = false } = props;
+  const error = formError(act.error, fields);
+  const isSafeFirst = danger || blocked !== null;
+  return (
+    <form
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!danger && blocked === null) onAct();
+      }}
+    >
+      <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstField}>
+        {children}
+        {error !== null && (
+          <div ref={showAtOnce}>
+            <ErrorNote title={failed} error={error} />
+          </div>
+        )}
+      </div>
+      <ModalFooter hint={blocked ?? hint}>
+        <Button onClick={onClose} data-autofocus={isSafeFirst || undefined}>
+          Cancel
+        </Button>
+        <Button
+          {...(danger
+            ? { variant: "danger", onClick: () => onAct() }
+            : { variant: "primary", type: "submit" })}
+          loading={act.isPending}
+          disabled={blocked !== null}
+          data-autofocus={!isSafeFirst || undefined}
+        >
+          {verb}
+        </Button>
+      </ModalFooter>
+    </form>
+  );
+}

@@ -1,0 +1,54 @@
+"use client";
+import { IconChevronDown, IconX } from "@tabler/icons-react";
+import { type ReactNode, useId, useRef } from "react";
+import css from "../controls/chip.module.css";
+import { inSentence } from "../text/format.ts";
+import { Popup } from "./popup.tsx";
+
+type Props = {
+  label: string;
+  /** Whether the filter is set. It is blue then, with an ×. */
+  on: boolean;
+  /** The selected value. */
+  words: ReactNode;
+  popup: { role: "dialog" | "menu"; label: string; width?: number };
+  onClear: () => void;
+  /** Rendered only while open. */
+  children: (close: () => void) => ReactNode;
+};
+
+/** `State: any ⌄`: the button of a filter with its popup. */
+export function PopupChip({ label, on, words, popup, onClear, children }: Props) {
+  const id = useId();
+  const anchor = useRef<HTMLButtonElement>(null);
+  return (
+    <span className={css.group}>
+      <button
+        ref={anchor}
+        type="button"
+        className={on ? `${css.chip} ${css.on}` : css.chip}
+        aria-haspopup={popup.role}
+        popoverTarget={id}
+      >
+        {label}: <b>{words}</b>
+        {!on && <IconChevronDown aria-hidden />}
+      </button>
+      {on && (
+        <button
+          type="button"
+          className={css.clear}
+          aria-label={`Clear ${inSentence(label)}`}
+          onClick={() => {
+            onClear();
+            anchor.current?.focus();
+          }}
+        >
+          <IconX size={13} aria-hidden />
+        </button>
+      )}
+      <Popup id={id} anchor={anchor} {...popup}>
+        {children}
+      </Popup>
+    </span>
+  );
+}

@@ -1,0 +1,29 @@
+import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import css from "./answer-panel.module.css";
+import { Glyph } from "./glyph.tsx";
+import { Panel } from "../layout/panel.tsx";
+
+export type AnswerTone = "good" | "warn" | "bad" | "idle";
+const icons: Record<AnswerTone, Icon> = {
+  good: IconCircleCheck,
+  warn: IconAlertTriangle,
+  bad: IconCircleX,
+  idle: IconClock,
+};
+
+type Props = { tone: AnswerTone; title: ReactNode; action?: ReactNode; children: ReactNode };
+
+/** The first sentence of a monitoring page, with the most useful action. */
+export function AnswerPanel({ tone, title, action, children }: Props) {
+  return (
+    <Panel className={css.answer} aria-label="Summary">
+      <Glyph tone={tone} icon={icons[tone]} size="lg" />
+      <div className="grow">
+        <h2>{title}</h2>
+        <p>{children}</p>
+      </div>
+      {action !== undefined && <div className={css.action}>{action}</div>}
+    </Panel>
+  );
+}

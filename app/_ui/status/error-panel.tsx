@@ -1,0 +1,110 @@
+"use client";
+import { Button } from "@mantine/core";
+import { IconCircleX, IconRefresh } from "@tabler/icons-react";
+import { type ReactNode, useEffect } from "react";
+import { ApiError } from "#app/_client/api.ts";
+import { isUpgradeError } from "#app/_client/upgrade.ts";
+import { CopyButton } from "../controls/copy-button.tsx";
+import css from "./error-panel.module.css";
+import { ErrorManualLink } from "../controls/manual-link.tsx";
+import { Note } from "./note.tsx";
+import { Panel } from "../layout/panel.tsx";
+import { ReloadButton, reloadHint, upgradeToastId } from "../controls/reload-button.tsx";
+import { hideToast } from "./toast.ts";
+
+type Props = {
+  /** What failed: "The history could not be read". */
+  title: ReactNode;
+  error: unknown;
+  onRetry?: () => void;
+  /** Whether anything was stored, and what still works. */
+  children?: ReactNode;
+  /** The best thing still possible. */
+  actions?: ReactNode;
+};
+
+/** Replaces content that couldn't be loaded: shows the error, the request ID and the next step. */
+export function ErrorPanel({ title, error, onRetry, children, actions }: Props) {
+  const text = errorText(error);
+  const id = requestIdOf(error);
+  if (isUpgradeError(error)) return <UpgradeNote error={error} />;
+  return (
+    <Panel className={css.panel} role="alert">
+      <div className={css.title}>
+        <IconCircleX aria-hidden />
+        {title}
+      </div>
+      {children !== undefined && <div className="t2">{children}</div>}
+      <div className={css.raw}>
+        <code>{text}</code>
+        <CopyButton text={id === null ? text : `${text} (${id})`} label="Copy error" />
+      </div>
+      <div className={css.actions}>
+        {onRetry !== undefined && (
+          <Button
+            variant="default"
+            size="xs"
+            leftSection={<IconRefresh size={14} aria-hidden />}
+            onClick={onRetry}
+          >
+            Try again
+          </Button>
+        )}
+        {actions}
+        <ErrorManualLink code={codeOf(error)} />
+        {id !== null && <RequestId id={id} />}
+      </div>
+    </Panel>
+  );
+}
+
+/** The same in a form or a dialog, under the fields. */
+export function ErrorNote({
+  title,
+  error,
+  children,
+}: {
+  title: ReactNode;
+  error: unknown;
+  children?: ReactNode;
+}) {
+  const id = requestIdOf(error);
+  if (isUpgradeError(error)) return <UpgradeNote error={error} />;
+  return (
+    <Note tone="bad" role="alert" title={title}>
+      {errorText(error)} {children} <ErrorManualLink code={codeOf(error)} />{" "}
+      {id !== null && <RequestId id={id} />}
+    </Note>
+  );
+}
+
+/** Replaces the toast, which the keyboard can't reach from a dialog. */
+function UpgradeNote({ error }: { error: Error }) {
+  useEffect(() => hideToast(upgradeToastId), []);
+  return (
+    <Note tone="warn" role="alert" action={<ReloadButton />}>
+      {error.message} {reloadHint}
+    </Note>
+  );
+}
+
+function RequestId({ id }: { id: string }) {
+  return (
+    <span className={css.id}>
+      <span className="mono">{id}</span>
+      <CopyButton text={id} label="Copy request id" />
+    </span>
+  );
+}
+
+export function errorText(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Only if Snapkeep has responded: otherwise, its manual wouldn't load either. */
+const codeOf = (error: unknown): string | null =>
+  error instanceof ApiError && error.requestId !== "" ? error.code : null;
+
+function requestIdOf(error: unknown): string | null {
+  return error instanceof ApiError && error.requestId !== "" ? error.requestId : null;
+}

@@ -1,0 +1,36 @@
+import { Button } from "@mantine/core";
+import { ApiError } from "#app/_client/api.ts";
+import { ErrorPanel } from "./error-panel.tsx";
+import { Link } from "../controls/link.tsx";
+
+type Props = {
+  /** "drill" */
+  what: string;
+  id: string;
+  error: Error;
+  onRetry: () => void;
+  list: { href: string; words: string };
+  /** The reason why nothing with this ID may exist. */
+  gone: string;
+  /** What still works. */
+  goesOn: string;
+};
+
+/** Replaces the page of an item that doesn't exist or couldn't be loaded. */
+export function LoadError({ what, id, error, onRetry, list, gone, goesOn }: Props) {
+  const isGone = error instanceof ApiError && error.status === 404;
+  return (
+    <ErrorPanel
+      title={isGone ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
+      error={error}
+      {...(isGone ? {} : { onRetry })}
+      actions={
+        <Button size="xs" component={Link} href={list.href}>
+          {list.words}
+        </Button>
+      }
+    >
+      {isGone ? gone : goesOn}
+    </ErrorPanel>
+  );
+}

@@ -1,0 +1,22 @@
+"use client";
+
+import { errorText } from "./error-panel.tsx";
+import { Note } from "./note.tsx";
+import { Utc } from "../text/time.tsx";
+
+/** Says that the data is old because loading failed. */
+export function StaleBanner({ error, at }: { error: Error; at: number }) {
+  return (
+    <Note
+      tone="warn"
+      role="status"
+      title={
+        <>
+          Showing results from <Utc at={at} />.
+        </>
+      }
+    >
+      {errorText(error)} Retrying every few seconds.
+    </Note>
+  );
+}

@@ -1,0 +1,34 @@
+import { Tag } from "../status/state-badge.tsx";
+import { showUnseen } from "./value-view-text.ts";
+import { VisibleText } from "./visible-text.tsx";
+
+const titleCharsMax = 1_000;
+
+/** Makes the name of a key readable: control characters become symbols, and long names lose their middle. */
+export function keyWords(text: string, charsMax = 160): string {
+  const shown = showUnseen(text.length > charsMax ? shortened(text, charsMax) : text);
+  return shown.length > charsMax * 2 ? shortened(shown, charsMax) : shown;
+}
+
+function shortened(text: string, charsMax: number): string {
+  const letters = [...text];
+  if (letters.length <= charsMax) return text;
+  const end = Math.floor((charsMax - 1) / 3);
+  return `${letters.slice(0, charsMax - 1 - end).join("")}…${letters.slice(-end).join("")}`;
+}
+
+type Props = { text: string; isUtf8?: boolean; charsMax?: number; className?: string };
+
+/** The name of a key, or any other text from outside. It is safe for any content. */
+export function KeyName({ text, isUtf8 = true, charsMax = 160, className = "trunc" }: Props) {
+  const words = keyWords(text, charsMax);
+  const whole = keyWords(text, titleCharsMax);
+  return (
+    <>
+      <bdi className={`mono ${className}`} title={whole}>
+        <VisibleText text={words} />
+      </bdi>
+      {!isUtf8 && <Tag>not valid UTF-8</Tag>}
+    </>
+  );
+}

@@ -1,0 +1,19 @@
+import type { Caller } from "#core/kernel/operation.ts";
+import type { HoldPoint } from "./hold.ts";
+import type { OperationName, UserCaller } from "../runtime.ts";
+
+/** The messages between a test and its server process. */
+export type ToServer =
+  | { kind: "execute"; call: number; name: OperationName; caller: Caller | null; input: unknown }
+  | { kind: "hold"; call: number; point: HoldPoint }
+  /** Applies retention now. */
+  | { kind: "sweep"; call: number }
+  | { kind: "stop"; call: number };
+
+export type FromServer =
+  | { kind: "ready"; origin: string; cookie: string; user: UserCaller }
+  | { kind: "failed"; text: string }
+  /** An operation is paused at the step of this call. */
+  | { kind: "reached"; call: number }
+  | { kind: "answer"; call: number; output: unknown }
+  | { kind: "refusal"; call: number; code: string; text: string };
