@@ -154,7 +154,7 @@ test("Back closes an entry that was opened this moment, each time, and stays in 
   }
 });
 
-test("an entry shows its changes, related entries, and its place in the chain", async ({ page }) => {
+test("an entry shows its changes, related entries, and its position in the chain", async ({ page }) => {
   await page.goto(`/snapshots/${first}`);
   await page.getByRole("button", { name: "Pin", exact: true }).click();
   await expect(page.getByRole("button", { name: "Unpin", exact: true })).toBeVisible();

@@ -14,7 +14,7 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
-test("a second place is added, tried out, filled and encrypted", async ({ page }) => {
+test("a second destination is added, tried out, filled and encrypted", async ({ page }) => {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-copies-"));
   const filesThere = () =>
     readdirSync(folder, { recursive: true }).filter((name) => /\.snap(\.age)?$/.test(String(name)));

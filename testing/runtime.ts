@@ -161,7 +161,7 @@ export async function startRuntime(options: TestRuntimeOptions) {
 
 let requestNumber = 0;
 
-/** A request as a door would describe it. */
+/** A request as an entry point would describe it. */
 export function testRequest(door: RequestContext["door"] = "action"): RequestContext {
   requestNumber += 1;
   return { requestId: `req-test-${requestNumber}`, address: "127.0.0.1", userAgent: "vitest", door };

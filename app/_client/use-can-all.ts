@@ -3,7 +3,7 @@ import type { Verdict } from "#core/platform/access/contract.ts";
 import type { Scope } from "#core/kernel/permission.ts";
 import { type Permission, useCan, useCanIn } from "./viewer.tsx";
 
-/** `useCan` for several places, which all have to allow it. Without any, one allowed place is enough. */
+/** `useCan` for several scopes, which all have to allow it. Without any, one allowed scope is enough. */
 export function useCanAll(permission: Permission, scopes: readonly Scope[] | undefined): Verdict {
   const can = useCanIn(permission);
   return useCan(permission, scopes?.find((scope) => !can(scope)) ?? scopes?.[0]);

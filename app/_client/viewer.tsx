@@ -4,7 +4,7 @@ import type { evaluate, Verdict, Viewer } from "#core/platform/access/contract.t
 import { covers, type Scope } from "#core/kernel/permission.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;
-/** A permission of the viewer: where it applies (null: everywhere), and the reason for other places. */
+/** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
 export type Right = { reach: readonly Scope[] | null; reason: string };
 export type RightsByPermission = Partial<Record<Permission, Right>>;
 
@@ -25,7 +25,7 @@ export function useViewer(): Viewer {
 
 /**
  * Whether the viewer has the permission, or else the reason for the disabled control.
- * @param scope if unset, one allowed place is enough
+ * @param scope if unset, one allowed scope is enough
  */
 export function useCan(permission: Permission, scope?: Scope): Verdict {
   const right = useValue().rights[permission];
@@ -34,7 +34,7 @@ export function useCan(permission: Permission, scope?: Scope): Verdict {
   return { allowed: false, reason: `${right.reason}${whereWords(right, scope)}` };
 }
 
-/** The same as a function, for many places. */
+/** The same as a function, for many scopes. */
 export function useCanIn(permission: Permission): (scope: Scope) => boolean {
   const right = useValue().rights[permission];
   return (scope) => right !== undefined && mayIn(right, scope);
@@ -49,7 +49,7 @@ export function useMay(): (permission: Permission, scope: Scope) => boolean {
   };
 }
 
-/** Explains that the role exists but doesn't include this place. */
+/** Explains that the role exists but doesn't include this scope. */
 function whereWords({ reach }: Right, scope: Scope | undefined): string {
   if (reach === null || reach.length === 0 || scope === undefined) return "";
   return scope.clusterId === null ? " for all clusters" : " here";

@@ -1,7 +1,7 @@
 import type { Writable } from "node:stream";
 import { OutputFailed, PipeClosed } from "./exit.ts";
 
-/** The only door to stdout and stderr. */
+/** The only way to stdout and stderr. */
 export type Output = {
   /**
    * Accepts text or bytes. If the call returns a promise, wait for it, because the reader is slower.

@@ -1,5 +1,5 @@
 /**
- * Every column with a value of `SecretBox.seal`, and the context of a row's value. A rotation of the instance key
+ * Every column with a value of `SecretBox.encrypt`, and the context of a row's value. A rotation of the instance key
  * encrypts exactly these again. Never change a context: stored values would no longer open.
  */
 export const encryptedColumns = {

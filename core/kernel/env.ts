@@ -200,7 +200,7 @@ const schema = z.object({
    * untouched if its data is the same before and after this time.
    */
   SNAPKEEP_RESTORE_SETTLE_MS: positiveMs.default(30_000),
-  /** Timeout of a drill, from the start of its throwaway Consul to the end of the comparison. */
+  /** Timeout of a drill, from the start of its temporary Consul to the end of the comparison. */
   SNAPKEEP_DRILL_TIMEOUT_MS: positiveMs.default(10 * 60_000),
   /** break-glass: all other users must sign in with the identity provider. */
   SNAPKEEP_LOCAL_SIGN_IN: oneOf(["all", "break-glass"]).default("all"),

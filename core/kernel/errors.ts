@@ -2,7 +2,7 @@ import { sentence } from "./sentence.ts";
 
 /**
  * The codes of all failures that users and programs can meet. The table below sets the HTTP status and the
- * log level, so that no door (action, route, stream) decides it.
+ * log level, so that no entry point (action, route, stream) decides it.
  */
 export type ErrorCode =
   | "invalid_input"
@@ -31,7 +31,7 @@ export type ErrorCode =
   | "internal";
 
 type Row = {
-  /** The HTTP status that a door answers. */
+  /** The HTTP status of the response. */
   status: number;
   logLevel: "debug" | "info" | "warn" | "error";
   /** Whether the browser sees the error's own message. Unexpected errors get a generic message. */

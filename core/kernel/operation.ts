@@ -18,7 +18,7 @@ export type Rights = { grants: readonly Grant[]; within?: readonly Grant[] };
 export type SessionLack = "enrollment" | "two-factor" | "recent";
 
 /**
- * Who calls an operation. `system` is Snapkeep itself (start-up, recovery, schedules) and the command line on
+ * Who calls an operation. `system` is Snapkeep itself (the start, its cleanup, schedules) and the command line on
  * its host.
  */
 export type Caller =
@@ -92,7 +92,7 @@ export type RequestContext = {
   address: string;
   userAgent: string | null;
   door: "action" | "route" | "stream" | "cli" | "system";
-  /** No door accepts this from outside, so that clients can't forge it. */
+  /** No entry point accepts this from outside, so that clients can't forge it. */
   cause?: Cause;
   /**
    * The server renders a page with the result, and the user may never see it: browsers and Next preload
@@ -181,7 +181,7 @@ export type Api = readonly [
 ];
 
 /**
- * An action that a user or a program can perform. Doors know operations by name. They never check a
+ * An action that a user or a program can perform. Entry points know operations by name. They never check a
  * permission, parse an input or write an audit entry themselves.
  */
 export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context> = {
@@ -216,7 +216,7 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   /** The fields of a changed row that the log may contain. All other fields are left out. */
   auditFields?: readonly string[];
   /**
-   * The permission that a caller needs in the target's places to learn that it exists. Without it, the caller
+   * The permission that a caller needs in the target's scopes to learn that it exists. Without it, the caller
    * gets the same answer as for an unknown ID. If unset, refusals reveal that the target exists.
    */
   seenWith?: Permission;

@@ -24,7 +24,7 @@ export const permissions = [
   "restore.run",
   /** Approve a restore if the cluster's policy requires it. */
   "restore.approve",
-  /** Run and schedule drills: restores into a throwaway Consul on the Snapkeep host. */
+  /** Run and schedule drills: restores into a temporary Consul on the Snapkeep host. */
   "drill.run",
   "audit.read",
   /** Archive old segments and write anchors. */
@@ -57,13 +57,13 @@ export type Datacenter = { clusterId: string; datacenter: string };
 /** A datacenter, a whole cluster (`datacenter` null), or the whole installation (both null). */
 export type Scope = { clusterId: string | null; datacenter: string | null };
 
-/** The text for a place in sets and maps. It never changes, because settings in the database contain it. */
+/** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */
 export const keyOf = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
 
 /** For objects without a cluster, such as users, and for those that concern all clusters. */
 export const everywhere: Scope = { clusterId: null, datacenter: null };
 
-/** Whether a role applies in a place. A role for one datacenter doesn't apply to the whole cluster. */
+/** Whether a role applies in a scope. A role for one datacenter doesn't apply to the whole cluster. */
 export function covers(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {
   if (grant.clusterId === null) return true;
   if (grant.clusterId !== scope.clusterId) return false;

@@ -1,6 +1,6 @@
 import { type AppError, errorTable, type PublicError, toPublicError } from "./errors.ts";
 
-/** An error response as application/problem+json (RFC 9457), for all doors. */
+/** An error response as application/problem+json (RFC 9457), for all entry points. */
 export type Problem = {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;

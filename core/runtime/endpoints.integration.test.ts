@@ -40,7 +40,7 @@ describe("the JSON API", () => {
       expect(operationNames.some((name) => which.test(name))).toBe(true);
   });
 
-  it("has no two endpoints at one place, and finds each at its own", () => {
+  it("has no two endpoints at one route, and finds each at its own", () => {
     const routes = endpoints.map(({ method, path }) => `${method} ${path}`);
     expect(new Set(routes).size).toBe(routes.length);
     for (const endpoint of endpoints) {

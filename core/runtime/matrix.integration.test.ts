@@ -138,7 +138,7 @@ describe("a role for one cluster", () => {
   it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
     "%s: an object in another cluster gets the same response as a missing one",
     async (name) => {
-      // A user with the permission in one place, for an object in another place and for a missing one.
+      // A user with the permission in one scope, for an object in another scope and for a missing one.
       const role = roles.find((one) => mayRole(one, name)) ?? "administrator";
       const user: TicketOwner = { ...userWith(role), grants: [inOwn(role)] };
       const nothing: ClusterWorld = {

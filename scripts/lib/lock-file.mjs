@@ -6,7 +6,7 @@
 const systems = ["android", "darwin", "freebsd", "linux", "openharmony", "win32"];
 const processors = ["arm", "arm64", "ia32", "loong64", "ppc64", "riscv64", "s390x", "wasm32", "x64"];
 
-/** Where Node would find `name` from the package at `place`: there, or in a parent folder. */
+/** Where Node would find `name` from the package at `folder`: there, or in a parent folder. */
 function folderOf(packages, location, name) {
   for (
     let folder = location;

@@ -40,6 +40,21 @@ const commentGlossary = [
   ["under way", "in progress"],
 ].map(toRule);
 
+/** Words that no exported name contains. Fields, tables and addresses keep theirs, because programs read them. */
+const nameGlossary = [
+  ["places?", "what it is: scope, datacenter, driver, path, range"],
+  ["alarms?", "alert"],
+  ["person|people", "user"],
+  ["agree", "approve"],
+  ["sealed", "encrypted"],
+  ["recover(?:y|ies)(?! (?:codes?|key|kit|text))", "partial restore"],
+  ["custody", "activity"],
+  ["throwaway", "temp Consul"],
+  ["away", "off-host, remote only"],
+  ["doors?", "entry point"],
+  ["rooms?", "disk space, fixture"],
+].map(toRule);
+
 /** @param {string[]} rule */
 function toRule([phrase, use]) {
   return { phrase: new RegExp(`\\b(?:${phrase.replaceAll(" ", "[\\s*/]+")})\\b`, "gi"), use };
@@ -103,6 +118,18 @@ export function findVagueComments(file, source) {
   );
 }
 
+const exportedNames = /^export (?:default )?(?:async )?(?:function\*?|const|class|type|interface) (\w+)/gm;
+
+/** Finds exported names with a word that users don't read. */
+export function findOldNames(file, source) {
+  return [...source.matchAll(exportedNames)].flatMap(({ 1: name, index }) => {
+    const words = name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, " ");
+    return nameGlossary
+      .filter(({ phrase }) => words.search(phrase) !== -1)
+      .map(({ use }) => `${file}:${source.slice(0, index).split("\n").length} the name ${name}: use ${use}`);
+  });
+}
+
 /** Tests contain old texts, but their comments are checked, too. */
 const isTest = (file) => /\.(?:test|spec)\.\w+$/.test(file);
 const isRead = (file) =>
@@ -118,8 +145,8 @@ const filesIn = (folders, isWanted) =>
   );
 
 /**
- * Checks the pages, the API, the command line, the server and the scripts, the comments of all code, and the manual with
- * its samples.
+ * Checks the pages, the API, the command line, the server and the scripts, the comments and exported names of all code,
+ * and the manual with its samples.
  */
 export function checkWords(name) {
   const manual = [
@@ -132,7 +159,7 @@ export function checkWords(name) {
   const inCode = filesIn(["app", "core", "server", "scripts", "testing", "e2e"], isRead).flatMap((file) => {
     const source = readFileSync(inRepo(file), "utf8");
     const isShown = !isTest(file) && !/^(?:testing|e2e)/.test(file);
-    return [...(isShown ? findOldWords(file, source) : []), ...findVagueComments(file, source)];
+    return [...(isShown ? findOldWords(file, source) : []), ...findVagueComments(file, source), ...findOldNames(file, source)];
   });
   const found = [...inManual, ...inCode];
   return found.length === 0 ? passedOnce() : failedOnce(name, found.join("\n"));

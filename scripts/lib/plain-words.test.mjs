@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findOldWords, findOldWordsInPage, findVagueComments } from "./plain-words.mjs";
+import { findOldNames, findOldWords, findOldWordsInPage, findVagueComments } from "./plain-words.mjs";
 
 it("finds an old phrase in strings, templates and JSX text, with its line and the usual word", () => {
   const source = `
@@ -51,5 +51,19 @@ it("finds an old phrase in the text of a page, but not in its code", () => {
   expect(findOldWordsInPage("a.md", page)).toEqual([
     'a.md:7 "by hand": use manually',
     'a.md:1 "Alarms": use alert',
+  ]);
+});
+
+it("finds old words in exported names, but not inside other words, in fields or in local names", () => {
+  const source = [
+    "export type CopyPlace = { alarms: string[] };",
+    "export async function planRecovery() {}",
+    "export const recoveryCodes = replaceAll(placeholder);",
+    "export function replacement() {}",
+    "const person = 1;",
+  ].join("\n");
+  expect(findOldNames("a.ts", source)).toEqual([
+    "a.ts:1 the name CopyPlace: use what it is: scope, datacenter, driver, path, range",
+    "a.ts:2 the name planRecovery: use partial restore",
   ]);
 });

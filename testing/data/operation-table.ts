@@ -4,7 +4,7 @@ import type { AuditMode } from "#core/kernel/operation.ts";
 import type { OperationName } from "../runtime.ts";
 
 /**
- * The scope of an operation's permission. place: the target's place. everywhere: all clusters. somewhere: any place is
+ * The scope of an operation's permission. target: the target's scope. everywhere: all clusters. somewhere: any scope is
  * enough, and the result only contains accessible objects. own: all signed-in users, for their own objects.
  */
 export type Scope = "target" | "everywhere" | "somewhere" | "own";

@@ -6,7 +6,7 @@ import { archivesIn, disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
 /**
  * After a day of calm, snapshots, copies and retention run again without a click, unless an open alert says what a
- * person has to decide. An alert only excuses what it names. Then the alerts are answered, and the same holds again.
+ * user has to decide. An alert only excuses what it names. Then the alerts are answered, and the same holds again.
  */
 export async function checkCalmDays(model: Model, world: OrdinaryWorld): Promise<void> {
   if (model.clusterId === null || !(await checkCalmDay(model, world))) return;

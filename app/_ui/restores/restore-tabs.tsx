@@ -7,7 +7,7 @@ const tabs = [
 ] as const;
 type RestoreTab = (typeof tabs)[number]["name"];
 
-/** Whole datacenters, proofs in a throwaway Consul, and parts of a snapshot. */
+/** Whole datacenters, proofs in a temporary Consul, and parts of a snapshot. */
 export function RestoreTabs({ tab, still = false }: { tab: RestoreTab; still?: boolean }) {
   return <LinkTabs label="Restore pages" tabs={tabs} current={tab} still={still} />;
 }

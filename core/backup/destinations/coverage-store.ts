@@ -61,7 +61,7 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
         WHERE "state" = 'good' AND "leftAt" IS NULL AND NOT "isStale" AND "takenAt" <= ${now}
         GROUP BY "destinationId", "clusterId", "datacenter"`,
     /**
-     * The copies that are missing after the latest one, without those that the destination's rules deleted. `place`:
+     * The copies that are missing after the latest one, without those that the destination's rules deleted. `position`:
      * the index of the gap.
      */
     gaps: (gaps: readonly Gap[]) =>

@@ -208,7 +208,7 @@ it("shows what it deletes next and why, and what stops it", async () => {
   expect((await next()).rows).toMatchObject([{ snapshotId: oldest, at: null, held }]);
 });
 
-it("a schedule and the rules of its place are saved and removed as one change, or neither is", async () => {
+it("a schedule and the rules of its scope are saved and removed as one change, or neither is", async () => {
   const both = async () => {
     const [{ schedules }, { retentions }] = await Promise.all([
       snapkeep.execute("schedules.list", {}),

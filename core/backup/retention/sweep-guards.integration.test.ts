@@ -213,7 +213,7 @@ describe("a running sweep", () => {
 });
 
 describe("on a full disk", () => {
-  // Each archive has 10 bytes, and Snapkeep makes room for two.
+  // Each archive has 10 bytes, and Snapkeep frees up space for two.
   const three = { a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) }, c: { takenAt: daysAgo(3) } };
   const full = freeBytes(10);
   const overQuota = attempt({ failureCode: "storage_full" });

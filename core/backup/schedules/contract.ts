@@ -49,7 +49,7 @@ export const saveScheduleInput = z.object({
 });
 export type SaveScheduleInput = z.input<typeof saveScheduleInput>;
 
-/** Changes the retention rules of the same place in one step. If unset, they stay the same. */
+/** Changes the retention rules of the same scope in one step. If unset, they stay the same. */
 export const saveScheduleWithRulesInput = saveScheduleInput.extend({
   retention: saveRetentionInput.omit({ clusterId: true, datacenter: true }).optional(),
 });
@@ -110,7 +110,7 @@ export type RecentRuns = z.infer<typeof recentRuns>;
 
 export const removeScheduleInput = z.object({
   id: z.string().min(1).max(60),
-  /** What to do with the retention rules of the same place. */
+  /** What to do with the retention rules of the same scope. */
   retention: z.enum(["keep", "remove"]).default("keep"),
 });
 

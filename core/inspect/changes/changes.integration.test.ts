@@ -82,7 +82,7 @@ it("compares the first one with nothing, and calls none of its records new", asy
   expect(await countsOf(ids[0] ?? "")).toBeNull();
 });
 
-it("lists them newest first, with time and place, for users who may see the datacenter", async () => {
+it("lists them newest first, with time and path, for users who may see the datacenter", async () => {
   const listed = async (input = {}, caller = userWith("viewer")) => {
     const { rows, waiting } = await snapkeep.execute("changes.list", input, caller);
     return { ids: rows.map(({ snapshotId }) => snapshotId), waiting };

@@ -64,7 +64,7 @@ export type Where = {
   clusterId?: string | null;
   clusterName?: string;
   datacenter?: string | null;
-  /** Distinguishes several problems in the same place. */
+  /** Distinguishes several problems in the same scope. */
   id?: string;
   /** Instead of the usual key. */
   key?: string;

@@ -18,7 +18,7 @@ export const isChosen = (only: readonly string[], condition: string): boolean =>
 /** A silence always ends, so that a forgotten one can't replace a channel's settings. */
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;
 
-/** The datacenter or the cluster that contains all these places, otherwise the installation. */
+/** The datacenter or the cluster that contains all these scopes, otherwise the installation. */
 export function commonScope([first, ...others]: readonly Scope[]): Scope {
   if (first === undefined || others.some((one) => one.clusterId !== first.clusterId))
     return everywhere;

@@ -96,7 +96,7 @@ export function createAuth(deps: {
     baseURL: deps.baseUrl,
     telemetry: { enabled: false },
     logger: { disabled: true },
-    // Snapkeep counts by account and address for all doors. The library would only count its own path.
+    // Snapkeep counts by account and address for all entry points. The library would only count its own path.
     rateLimit: { enabled: false },
     emailAndPassword: {
       enabled: true,

@@ -122,7 +122,7 @@ describe("where a role reaches", () => {
     ).toEqual([true, true, false, false]);
   });
 
-  it("has to cover each place that an act touches", () => {
+  it("has to cover each scope that an act touches", () => {
     const grants = [grant("restorer", "c-a")];
     expect(evaluate({ grants }, "restore.run", [scope("c-a", "dc1"), scope("c-b", "dc1")]).allowed).toBe(
       false,
@@ -135,7 +135,7 @@ describe("where a role reaches", () => {
     ).toBe(true);
   });
 
-  it("for lists is everywhere, or the places of the grants with the permission", () => {
+  it("for lists is everywhere, or the scopes of the grants with the permission", () => {
     expect(reachOf({ grants: [grant("viewer")] }, "snapshot.read")).toBeNull();
     expect(reachOf(inA, "snapshot.read")).toEqual([scope("c-a"), scope("c-b", "dc2")]);
     expect(reachOf(inA, "snapshot.take")).toEqual([scope("c-a")]);

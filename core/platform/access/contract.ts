@@ -65,7 +65,7 @@ export const neededRoles = (permission: Permission): string =>
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.
- * @param scopes all of them must allow it; null: any place is enough.
+ * @param scopes all of them must allow it; null: any scope is enough.
  */
 export function evaluate(
   rights: Rights,
@@ -104,7 +104,7 @@ export function evaluate(
 export const readsForeignWords = (caller: Caller): boolean =>
   caller.kind === "system" || evaluate(caller, "destination.manage", [everywhere]).allowed;
 
-/** The places where a caller has a permission; null: everywhere. Lists only show objects in these places. */
+/** The scopes where a caller has a permission; null: everywhere. Lists only show objects in these scopes. */
 export type Reach = readonly Scope[] | null;
 
 export function reachOf(rights: Rights, permission: Permission): Reach {
@@ -115,7 +115,7 @@ export function reachOf(rights: Rights, permission: Permission): Reach {
   return both.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
 }
 
-/** The places that a role of each list covers. */
+/** The scopes that a role of each list covers. */
 function meet(one: readonly Grant[], other: readonly Grant[]): Grant[] {
   return one.flatMap((a) =>
     other.flatMap((b) => {
@@ -136,7 +136,7 @@ export function withinReach(reach: Reach) {
   };
 }
 
-/** Whether a place or a part of it is within reach: users with access to one datacenter can see its cluster's name. */
+/** Whether a scope or a part of it is within reach: users with access to one datacenter can see its cluster's name. */
 export function touches(reach: Reach, scope: Scope): boolean {
   if (reach === null) return true;
   return reach.some(
@@ -151,7 +151,7 @@ export function strongestRole(grants: readonly Grant[]): string {
   return roles.findLast((role) => grants.some((grant) => grant.role === role)) ?? "none";
 }
 
-/** Whether `outer` has all permissions of `inner` in all its places. */
+/** Whether `outer` has all permissions of `inner` in all its scopes. */
 export function isWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
   return inner.every((grant) => {
     const known = roles.find((role) => role === grant.role);

@@ -11,7 +11,7 @@ export const approval = z.object({
   at: z.string(),
   /** After a week, it must be requested again. */
   expiresAt: z.string(),
-  /** Users with this permission in each of these places can approve or decline the change. */
+  /** Users with this permission in each of these scopes can approve or decline the change. */
   permission: z.enum(permissions),
   places: z.array(z.object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() })),
   /** Whether the caller requested it and therefore can't approve it. */

@@ -25,7 +25,7 @@ export type ChangeRequest = {
   input: object;
   clusterId: string;
   datacenter: string | null;
-  /** Other places that it affects: "2 more clusters". */
+  /** Other scopes that it affects: "2 more clusters". */
   alsoIn?: string | null;
   /**
    * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.

@@ -14,7 +14,7 @@ import { type BrokenEntry, firstPreviousHash } from "./contract.ts";
 /** Gives rows of a range in order, batch by batch. */
 export type RowsOf = (first: number, through: number) => AsyncIterable<readonly StoredRow[]>;
 
-/** Whether a row is in its original place and unchanged. */
+/** Whether a row is in its original position and unchanged. */
 export function isIntact(row: StoredRow, entry: number, previousHash: string, seals: Seals): boolean {
   const [fields, hash, seal] = row;
   return (
@@ -28,7 +28,7 @@ export function isIntact(row: StoredRow, entry: number, previousHash: string, se
 const hexChars = 64;
 
 /**
- * Follows lines (`chainLineSql`) while they are in their original place and unchanged. The JSON text from SQLite is the
+ * Follows lines (`chainLineSql`) while they are in their original position and unchanged. The JSON text from SQLite is the
  * canonical form, byte for byte; otherwise the hash differs. Parsing and rebuilding the rows would cost as much as
  * hashing.
  * @returns the link after the last good line, and whether all were good.
@@ -51,7 +51,7 @@ export function followLines(text: string, from: Link, seals: Seals): Link & { wh
 
 /**
  * Finds out what happened to the first changed row. A row's seal includes its number, so a moved row still shows its
- * original place, and the missing row can be searched in the rest of the log.
+ * original position, and the missing row can be searched in the rest of the log.
  */
 export async function diagnose(
   row: StoredRow,
@@ -117,7 +117,7 @@ async function explainPosition(
   rowsOf: RowsOf,
   seals: Seals,
 ): Promise<BrokenEntry> {
-  /** `stray`: the current place of the row that belongs here. `home`: the original place of the row found here. */
+  /** `stray`: the current position of the row that belongs here. `home`: the original position of the row found here. */
   let stray: number | null = null;
   let home: number | null = null;
   const mayBelong = (other: number) => hash !== null && seal === seals.row(other, hash);

@@ -16,7 +16,7 @@ export type NewRow = {
 export type OnDatabase = {
   /**
    * Adds a row after the head and moves the head. One statement, because every action waits for it.
-   * @returns false if the head has moved or the place is taken. Nothing is written then, and the transaction continues.
+   * @returns false if the head has moved or the position is taken. Nothing is written then, and the transaction continues.
    */
   append: (tx: Tx, row: NewRow) => Promise<boolean>;
   /** Adds entries to the search table that were written in another way. @returns how many */

@@ -149,7 +149,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
   }
 
   /**
-   * The place of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
+   * The position of the next row. A missing or forged head isn't repaired from the last row, because that would hide a
    * truncated log. Instead, the row starts a new chain, and verifying always finds the break.
    */
   async function nextPosition(tx: Tx): Promise<ChainPosition & { isHead: boolean }> {

@@ -42,7 +42,7 @@ export const identityView = z.object({
     .default([]),
 });
 export const drillReport = identityView.extend({
-  /** Keys whose value was read back from the throwaway Consul's KV API and compared with the archive's bytes. */
+  /** Keys whose value was read back from the temporary Consul's KV API and compared with the archive's bytes. */
   sampledKeys: z.number(),
   sampledEqual: z.number(),
   /** Milliseconds of each part. */

@@ -29,7 +29,7 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-/** What a recovery shows while another application uses up the limit, which a slow host would not reach on its own. */
+/** What a partial restore shows while another application uses up the limit, which a slow host would not reach on its own. */
 async function waiting(id: string, state: string): Promise<string> {
   let isUsed = true;
   const use = async () => {

@@ -75,7 +75,7 @@ async function addCluster(name: string, restoreApproval: "none" | "second-person
   return { id, input, plan };
 }
 
-describe("a restore of the same place", () => {
+describe("a restore of the same datacenter", () => {
   it("keeps a recovery from starting while it runs, and makes plans and ways back of before worthless", async () => {
     const applied = await fixture.plan(selections);
     await fixture.apply(applied.id);

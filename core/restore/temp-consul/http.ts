@@ -10,7 +10,7 @@ export type ApiAnswer = { readonly status: number; readonly text: string };
 
 const answerBytesMax = 256 * 1024 * 1024;
 
-/** The HTTP API of the throwaway Consul. Every call ends with `signal`, and with the connection. */
+/** The HTTP API of the temporary Consul. Every call ends with `signal`, and with the connection. */
 export function createApi(port: number, token: string | null, signal: AbortSignal) {
   function send(
     method: string,

@@ -97,7 +97,7 @@ describe("a valid archive", () => {
     expect(report).toMatchObject({ matches: true, unexplained: 0, sampledKeys: 50, sampledEqual: 50 });
     const kinds = new Map(report?.kinds.map((one) => [one.kind, one]));
     expect(kinds.get("kv")).toMatchObject({ wanted: 1_203, equal: 1_203 });
-    // The management token of the throwaway is its own; every token of the archive is there.
+    // The management token of the temporary Consul is its own; every token of the archive is there.
     const tokens = kinds.get("acl-token");
     expect(tokens).toMatchObject({ unexplained: 0, writtenSince: 1 });
     expect(tokens?.equal).toBe(tokens?.wanted);
@@ -170,7 +170,7 @@ describe("a valid archive", () => {
   });
 });
 
-describe("the throwaway Consul", () => {
+describe("the temporary Consul", () => {
   it.runIf(process.platform === "linux")("listens on loopback alone", async () => {
     const seen: string[] = [];
     const onPhase = (phase: TempConsulPhase) => {

@@ -12,7 +12,7 @@ const storedGenerations = z.object({
 type Generations = z.infer<typeof storedGenerations>;
 
 /**
- * `seal` uses the newest generation, and `open` any. `sign` uses the instance key itself, so it works without the
+ * `encrypt` uses the latest generation, and `decrypt` any. `sign` uses the instance key itself, so it works without the
  * database, and no signature outlasts a rotation.
  */
 export type Keyring = SecretBox & {

@@ -87,7 +87,7 @@ describe("a container of Azure", () => {
   });
 });
 
-it("places that the documented example leaves empty become nothing", () => {
+it("destinations that the documented example leaves empty become nothing", () => {
   const { settings, lines } = read({
     aws_storage: { s3_region: "", s3_bucket: "", s3_key_prefix: "consul-snapshot" },
     azure_blob_storage: { account_name: "", account_key: "", container_name: "" },

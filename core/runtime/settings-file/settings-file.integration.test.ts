@@ -117,7 +117,7 @@ it.each([
   ],
   [{ schedule: [] }, /Invalid settings in .*settings\.json: .*schedule/],
   [{ clusters: [{ name: "a b", addresses: ["x"] }] }, /clusters\.0\.name: Use letters/],
-])("%j is refused at the start, by its place", async (settings, words) => {
+])("%j is refused at the start, by its position", async (settings, words) => {
   await expect(start(settings)).rejects.toThrow(words);
 });
 

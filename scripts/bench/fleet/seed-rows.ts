@@ -3,7 +3,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
 
-/** A time at which every datacenter took a snapshot. Its ID and that of a place make the ID of the snapshot. */
+/** A time at which every datacenter took a snapshot. Its ID and that of a datacenter make the ID of the snapshot. */
 export type Slot = { id: string; atMs: number; deletedAtMs: number };
 export type SeededDatacenter = { suffix: string; clusterId: string; clusterName: string; scheduleId: string };
 export type Rows = Awaited<ReturnType<typeof createRows>>;
@@ -15,7 +15,7 @@ export const slotsAt = (times: readonly number[]): Slot[] =>
 const stored = (ms: number): string => new Date(ms).toISOString().replace("Z", "+00:00");
 const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(", ");
 
-// The SQL of values, for a slot `h` and a place `p`.
+// The SQL of values, for a slot `h` and a datacenter `p`.
 const id = `h."id" || p."suffix"`;
 const idWith = (prefix: string): string => `'${prefix}' || substr(${id}, 2)`;
 const at = `h."at"`;

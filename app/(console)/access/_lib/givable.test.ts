@@ -20,7 +20,7 @@ describe("givableBy", () => {
     expect(givable.administrator).toEqual([]);
   });
 
-  it("offers a role only for the places where the user has it", () => {
+  it("offers a role only for the scopes where the user has it", () => {
     const givable = givableBy([grant("viewer"), grant("operator", "c-1"), grant("restorer", "c-2", "dc1")]);
     expect(givable.viewer).toBeNull();
     expect(givable.operator).toEqual([

@@ -4,7 +4,7 @@ import { scopeKey, scopeOfKey, scopeWords } from "./grant-words.ts";
 const clusters = [{ id: "c-1", name: "prod-us", datacenters: ["dc1"] }];
 
 describe("scopeWords", () => {
-  it("says for every kind of place how far it reaches", () => {
+  it("says for every kind of scope how far it reaches", () => {
     expect(scopeWords({ clusterId: null, datacenter: null }, clusters)).toBe("all clusters");
     expect(scopeWords({ clusterId: "c-1", datacenter: null }, clusters)).toBe("all of prod-us");
     expect(scopeWords({ clusterId: "c-1", datacenter: "dc1" }, clusters)).toBe("dc1 in prod-us");
@@ -16,7 +16,7 @@ describe("scopeWords", () => {
 });
 
 describe("scopeKey", () => {
-  it("identifies the same place again, for any datacenter name", () => {
+  it("identifies the same scope again, for any datacenter name", () => {
     for (const scope of [
       { clusterId: null, datacenter: null },
       { clusterId: "c-1", datacenter: null },

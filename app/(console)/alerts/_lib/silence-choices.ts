@@ -4,7 +4,7 @@ import { commonScope } from "#core/monitoring/alerts/names.ts";
 export type NamedScope = Scope & { clusterName: string };
 export type AlertRef = NamedScope & { id: string };
 
-/** What a dialog can silence: open alerts, or all alerts of a place. */
+/** What a dialog can silence: open alerts, or all alerts of a scope. */
 export type SilenceChoice = { label: string; scope: { alerts: string[] } | Scope };
 
 /** The datacenter, its cluster and the installation, as far as they apply. */

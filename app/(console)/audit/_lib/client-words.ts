@@ -10,7 +10,7 @@ const entryPointWords: Record<string, string> = {
 };
 const charsMax = 60;
 
-/** `web, Firefox 141 on Linux`, `API, curl 8.5.0`, `command line`: the door and program of an action. */
+/** `web, Firefox 141 on Linux`, `API, curl 8.5.0`, `command line`: the entry point and program of an action. */
 export function clientWords({ door, userAgent }: Pick<AuditEntry, "door" | "userAgent">): string {
   const way = entryPointWords[door] ?? door;
   if (userAgent === null || userAgent.trim() === "") return way;

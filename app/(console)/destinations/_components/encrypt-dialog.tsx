@@ -89,7 +89,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
   );
 }
 
-/** Everything needed to restore a datacenter from a copy, for a person who doesn't know Snapkeep. */
+/** Everything needed to restore a datacenter from a copy, for an engineer who doesn't know Snapkeep. */
 const kitText = (
   { name, place: location }: Destination,
   key: string,

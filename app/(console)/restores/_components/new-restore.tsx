@@ -9,7 +9,7 @@ import { newRestoreParams } from "../_lib/url.ts";
 
 const Review = lazy(() => import("./review.tsx").then((module) => ({ default: module.Review })));
 
-/** A restore before it starts. The URL contains snapshot and preflight, so a second person sees the same. */
+/** A restore before it starts. The URL contains snapshot and preflight, so the approver sees the same. */
 export function NewRestore() {
   const [{ snapshot, preflight }, setParams] = useUrlState(newRestoreParams);
   const onPreflight = useCallback(

@@ -111,7 +111,7 @@ function recordsOf(all: readonly (readonly [string, Step])[], side: "before" | "
     });
 }
 
-it("counts any changes of keys as the full comparison does, and finds each removed one in a place", async () => {
+it("counts any changes of keys as the full comparison does, and finds each removed one in a path", async () => {
   await fc.assert(
     fc.asyncProperty(steps, async (all) => {
       const [before, after] = (["before", "after"] as const).map((side) =>

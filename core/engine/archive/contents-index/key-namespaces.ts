@@ -28,7 +28,7 @@ export function byNamespace(records: readonly KvEntry[]): KvEntry[] {
 export const keyIdIn = (keyId: string, ns: Namespace): string =>
   `${keyId}.${Buffer.from(namespaceOf(ns)).toString("base64url")}`;
 
-/** `place` is null unless the ID contains one. */
+/** `ns` is null unless the ID contains one. */
 export type WantedKey = { key: Buffer; ns: Namespace | null };
 
 /** Parses a `keyId`. @throws ContentsQueryError if it is invalid */

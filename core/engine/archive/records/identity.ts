@@ -21,7 +21,7 @@ export function listIn(fields: RecordFields | null, name: string): readonly Fiel
 }
 
 /**
- * The name of a record: its parts, after its partition, namespace and peer. `places` are searched in turn for them.
+ * The name of a record: its parts, after its partition, namespace and peer. `namespaces` are searched in turn for them.
  * Default values are left out.
  */
 export function toIdentity(parts: readonly string[], ...namespaces: readonly (RecordFields | null)[]): string {

@@ -1,4 +1,4 @@
-// Browser-safe, but the seal's key must never reach a browser.
+// Browser-safe, but the fingerprints' key must never reach a browser.
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
 import { type RedactedValue, redactValue, type Fingerprinter } from "./redacted-value.ts";
 import { replaceSecrets } from "./walk-secrets.ts";

@@ -107,7 +107,7 @@ export function commonFolder(keyPaths: readonly KeyPath[]): KeyPath {
   return toFolder(sharedFolder(shared, Buffer.from(text)).toString("utf8"));
 }
 
-/** One place for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
+/** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
 export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
   const groups = groupBy(keyPaths, ({ text, keyId }) => (/\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`));
   const joined = [...groups.values()].flatMap(([first, ...others]): KeyPath[] => {
