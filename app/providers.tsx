@@ -4,9 +4,9 @@ import { QueryClientProvider } from "@tanstack/react-query";
 import { setNonce } from "get-nonce";
 import { type ReactNode, useState } from "react";
 import { createQueryClient } from "./_client/query-client.ts";
-import { cssVariablesResolver, theme } from "./_ui/theme/theme.ts";
-import { TimeProvider } from "./_ui/text/time.tsx";
 import { ToastHost } from "./_ui/status/toast-host.tsx";
+import { TimeProvider } from "./_ui/text/time.tsx";
+import { cssVariablesResolver, theme } from "./_ui/theme/theme.ts";
 import { ConfirmHost } from "./sign-in/confirm/confirm-host.tsx";
 
 type Props = { nonce: string | undefined; nowMs: number; children: ReactNode };

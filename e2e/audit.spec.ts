@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { AuditFacets, AuditPage, Activity } from "#core/platform/audit/contract.ts";
 import { evidence } from "#core/monitoring/evidence/contract.ts";
 import { exceptionKinds } from "#core/monitoring/evidence/names.ts";
 import { evidencePage } from "#core/monitoring/evidence/page.ts";
+import type { Activity, AuditFacets, AuditPage } from "#core/platform/audit/contract.ts";
 import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import type { DrillPage, DrillRow, DrillSchedule } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { DrillPage, DrillRow, DrillSchedule } from "#core/restore/drills/contract.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { chooseDatacenter, stored, take } from "./support/acts.ts";
 import { test as base, expect, watchConsole } from "./support/fixtures.ts";

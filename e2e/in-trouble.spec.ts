@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { stored, take } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";

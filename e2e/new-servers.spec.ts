@@ -1,5 +1,5 @@
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import {
   buildCluster,
   type Generation,

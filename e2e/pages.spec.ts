@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "@playwright/test";
+import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
-import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { untilComplete } from "./support/accessible.ts";
@@ -45,7 +45,10 @@ const pages: Record<string, Row> = {
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Drill Consul version" },
   keys: { address: "keys?cluster=c-environment&datacenter=dc1&name=removed/", says: "Would come back" },
   recoveries: { address: "recoveries", says: "dc1" },
-  "recoveries/[id]": { address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`, says: "read/without/scripts" },
+  "recoveries/[id]": {
+    address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
+    says: "read/without/scripts",
+  },
   restores: { address: "restores", says: "dc1" },
   "restores/[id]": { address: ({ restore }) => `restores/${restore}`, says: "Accepted warnings" },
   "restores/new": {

@@ -35,7 +35,9 @@ test("a question about backups is answered within three clicks of the overview",
   await page.goto("/");
   const set = (path: string, data: object) => send(page, "put", path, data);
   const datacenters = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).places;
-  await expect.poll(async () => (await datacenters()).map(({ datacenter }) => datacenter)).toEqual(["dc1", "dc2"]);
+  await expect
+    .poll(async () => (await datacenters()).map(({ datacenter }) => datacenter))
+    .toEqual(["dc1", "dc2"]);
   const [first] = await datacenters();
   const clusterId = first?.clusterId ?? "";
   const askSchedules = async () => {

@@ -28,7 +28,8 @@ const files = {
   "core/runtime/strange.ts": 'import { u } from "#core/strange/index.ts"; export const v = u;',
   "core/platform/clusters/one.ts":
     'import { two } from "./two.ts"; export type One = 1; export const one = () => two;',
-  "core/platform/clusters/two.ts": 'import type { One } from "./one.ts"; export const two = (one: One) => one;',
+  "core/platform/clusters/two.ts":
+    'import type { One } from "./one.ts"; export const two = (one: One) => one;',
   "core/platform/clusters/lost.ts": 'import { l } from "#core/engine/archive/gone.ts"; export const m = l;',
   "app/page.tsx": 'import { d } from "#core/engine/db/index.ts"; export const y = d;',
   "app/_server/runtime.ts": 'import { d } from "#core/engine/db/index.ts"; export const z = d;',

@@ -212,7 +212,11 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     });
   }
   if (wanted("audit")) {
-    const options = { entries: size.auditEntries, folder: sandbox.folder, environment: sandbox.environment() };
+    const options = {
+      entries: size.auditEntries,
+      folder: sandbox.folder,
+      environment: sandbox.environment(),
+    };
     await add("The audit log", (step) => measureAudit(options, step));
   }
   if (wanted("history")) {
@@ -223,7 +227,12 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
   }
   if (wanted("fleet")) {
     const environment = { ...sandbox.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
-    const options = { ...fleet, programs: await findPostgresql({ say }), folder: sandbox.folder, environment };
+    const options = {
+      ...fleet,
+      programs: await findPostgresql({ say }),
+      folder: sandbox.folder,
+      environment,
+    };
     await add("A year of a fleet", (step) => measureFleet(options, step));
   }
   if (wanted("take-over")) {

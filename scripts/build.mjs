@@ -41,7 +41,9 @@ const sources = [
 
 /** Tests and generated files don't affect the build. */
 function isBesideThePoint(name) {
-  return name === "testing" || name === "core/engine/db/generated" || /\.test\.(?:tsx?|mjs)$|\.md$/.test(name);
+  return (
+    name === "testing" || name === "core/engine/db/generated" || /\.test\.(?:tsx?|mjs)$|\.md$/.test(name)
+  );
 }
 
 function wantedBuild() {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { changesPath } from "./changes.ts";
 
 let consul: SingleServer;

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { AgentAnswer } from "#core/platform/clusters/contract.ts";
 import { type AppError, type ErrorCode, toPublicError } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
+import type { AgentAnswer } from "#core/platform/clusters/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 
 export type ConsulExchange = {

@@ -6,12 +6,12 @@ import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const onSnapshot = { path: "/v1/snapshot" };

@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
-import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { makeFileLimit, makeSmallDisk } from "#testing/faults/small-disk.ts";
+import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** Larger than the database, less than half of the archive. */

@@ -5,15 +5,15 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { savesPerHourMax } from "#core/backup/snapshots/contract.ts";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 
 let consul: SingleServer;
 let proxy: FaultProxy;

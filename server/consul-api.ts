@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
-import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { TicketOwner } from "#core/kernel/operation.ts";
+import { agentPaths, agentQuestion } from "#core/platform/clusters/contract.ts";
 import {
   type ConsulExchange,
   notServed,

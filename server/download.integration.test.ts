@@ -1,16 +1,16 @@
 import { readFileSync, truncateSync } from "node:fs";
 import { type ClientRequest, request } from "node:http";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
-import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
-import { type UserCaller, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
+import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
+import { startRuntime, type TestRuntime, type UserCaller } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;

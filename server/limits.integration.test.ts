@@ -2,8 +2,8 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Load, limits } from "#core/kernel/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { changesPath } from "./changes.ts";
 
 const endpoints = await listEndpoints();
@@ -49,7 +49,9 @@ it.each(connections)(
     const { each, words } = limits[load];
     const shares = Array.from({ length: each }, () => snapkeep.runtime.limits.take(load, userId));
     const headers: Record<string, string> =
-      by === "cookie" ? { cookie: server.cookie, origin: server.origin } : { authorization: `Bearer ${token}` };
+      by === "cookie"
+        ? { cookie: server.cookie, origin: server.origin }
+        : { authorization: `Bearer ${token}` };
     const answer = await fetch(`${server.origin}${path}`, {
       method,
       headers,

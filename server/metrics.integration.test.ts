@@ -3,8 +3,8 @@ import { request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { openTestServer } from "#testing/test-server.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { openTestServer } from "#testing/test-server.ts";
 import { createMetricsServer } from "./metrics.ts";
 
 let consul: SingleServer;

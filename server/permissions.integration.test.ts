@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Role, roles } from "#core/platform/access/contract.ts";
 import type { Endpoint } from "#core/runtime/endpoints.ts";
-import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
-import { listEndpoints } from "#testing/endpoints.ts";
-import { reservePorts } from "#testing/free-ports.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationTable } from "#testing/data/operation-table.ts";
+import { listEndpoints } from "#testing/endpoints.ts";
+import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
+import { reservePorts } from "#testing/free-ports.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { makeToken } from "#testing/records-command.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";

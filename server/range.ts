@@ -1,5 +1,5 @@
-import { AppError } from "#core/kernel/errors.ts";
 import type { ByteRange } from "#core/engine/storage/contract.ts";
+import { AppError } from "#core/kernel/errors.ts";
 
 /**
  * Parses a single `Range` of bytes. Several ranges and other units are ignored, as the standard allows, and the whole

@@ -4,10 +4,10 @@ import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
-import { noteSecret } from "#testing/evidence.ts";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
+import { noteSecret } from "#testing/evidence.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -54,7 +54,11 @@ const fresh = () => {
   addresses += 1;
   return `10.1.0.${addresses}`;
 };
-async function open(url: string, address: string, headers: Record<string, string> = { Cookie: server.cookie }) {
+async function open(
+  url: string,
+  address: string,
+  headers: Record<string, string> = { Cookie: server.cookie },
+) {
   const answer = await fetch(`${server.origin}${url}`, {
     headers: { ...headers, "X-Forwarded-For": address },
   });

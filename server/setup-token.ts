@@ -1,8 +1,8 @@
 import { fstatSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { setupLink } from "#core/platform/access/contract.ts";
 import { reachable } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { setupLink } from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 
 /** systemd names the journal by device and inode, and processes below a service inherit the name: only a match counts. */

@@ -1,7 +1,7 @@
 import { request } from "node:http";
 import { afterEach, describe, expect, it } from "vitest";
-import { type TestServer, openTestServer } from "#testing/test-server.ts";
-import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { openTestServer, type TestServer } from "#testing/test-server.ts";
 
 let snapkeep: TestRuntime | undefined;
 let server: TestServer | undefined;

@@ -1,6 +1,9 @@
 import { existsSync } from "node:fs";
 import { request } from "node:https";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { makeKeys, seedKeys } from "./consul/consul-seed.ts";
+import { seedWorld } from "./consul/consul-seed-world.ts";
+import { type ConsulCertificates, createConsulCertificates } from "./consul/consul-tls.ts";
 import {
   type ConsulCluster,
   startConsulClient,
@@ -8,9 +11,6 @@ import {
   startConsulServer,
 } from "./consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "./consul-http.ts";
-import { makeKeys, seedKeys } from "./consul/consul-seed.ts";
-import { seedWorld } from "./consul/consul-seed-world.ts";
-import { type ConsulCertificates, createConsulCertificates } from "./consul/consul-tls.ts";
 import { joinWan, startConsulFederation } from "./consul-wan.ts";
 import { waitFor } from "./wait-for.ts";
 

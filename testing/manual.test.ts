@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { commandTable } from "#core/cli/commands/index.ts";
+import { archiveFindingCodes } from "#core/engine/archive/contract.ts";
 import { unknownVariables } from "#core/kernel/env.ts";
 import { errorTable } from "#core/kernel/errors.ts";
 import { conditions } from "#core/monitoring/alerts/conditions.ts";
-import { partialRestore } from "#core/restore/partial/contract.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
+import { partialRestore } from "#core/restore/partial/contract.ts";
 import { readPage } from "./manual.ts";
 
 // The manual says what the code does. Commands are run by disaster-recovery.integration.test.ts and

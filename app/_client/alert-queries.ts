@@ -1,4 +1,4 @@
-import type { AlertView, AlertList } from "#core/monitoring/alerts/contract.ts";
+import type { AlertList, AlertView } from "#core/monitoring/alerts/contract.ts";
 import { apiQuery } from "./api-query.ts";
 import { datacenterLabel } from "./datacenter-label.ts";
 
@@ -9,4 +9,7 @@ export const alertsQuery = apiQuery<AlertList>("alerts", "/alerts", { every: 15_
 export const shortTitle = ({ title, clusterId, clusterName, datacenter }: AlertView): string =>
   clusterId === null || datacenter === null
     ? title
-    : title.replace(`${datacenter} in ${clusterName}`, datacenterLabel({ clusterId, clusterName, datacenter }));
+    : title.replace(
+        `${datacenter} in ${clusterName}`,
+        datacenterLabel({ clusterId, clusterName, datacenter }),
+      );

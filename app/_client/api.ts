@@ -1,5 +1,5 @@
-import { backgroundHeader } from "#core/platform/access/names.ts";
 import type { PublicError } from "#core/kernel/errors.ts";
+import { backgroundHeader } from "#core/platform/access/names.ts";
 import { endSession, sessionEnded } from "./session-end.ts";
 
 /** An error from the server: its message for users, and the ID of the request in the log. */

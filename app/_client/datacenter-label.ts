@@ -1,5 +1,5 @@
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 
 type Listed = Pick<DatacenterHealth, "clusterId" | "clusterName" | "datacenter">;
 type Labelled = { datacenter: string } & ({ clusterName: string } | { clusterId: string | null });

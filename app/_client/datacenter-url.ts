@@ -1,5 +1,5 @@
-import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { fieldParam, oneOf, textParam } from "./url-params.ts";
 import { withQuery } from "./with-query.ts";
 

@@ -1,4 +1,3 @@
-import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import type {
   ChartsInput,
   ListInput,
@@ -8,6 +7,7 @@ import type {
   SnapshotRow,
   SnapshotStatus,
 } from "#core/backup/snapshots/contract.ts";
+import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
 import { isInProgress } from "./snapshot-facts.ts";

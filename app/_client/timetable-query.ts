@@ -1,5 +1,5 @@
-import { minuteMs } from "#core/kernel/durations.ts";
 import type { Preview } from "#core/backup/schedules/contract.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
 import { apiListQuery } from "./api-query.ts";
 
 export type Timetable = { cron: string; timeZone: string };

@@ -1,6 +1,6 @@
 "use client";
-import type { Verdict } from "#core/platform/access/contract.ts";
 import type { Scope } from "#core/kernel/permission.ts";
+import type { Verdict } from "#core/platform/access/contract.ts";
 import { type Permission, useCan, useCanIn } from "./viewer.tsx";
 
 /** `useCan` for several scopes, which all have to allow it. Without any, one allowed scope is enough. */

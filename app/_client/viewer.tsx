@@ -1,7 +1,7 @@
 "use client";
 import { createContext, type ReactNode, useContext } from "react";
-import type { evaluate, Verdict, Viewer } from "#core/platform/access/contract.ts";
 import { covers, type Scope } from "#core/kernel/permission.ts";
+import type { evaluate, Verdict, Viewer } from "#core/platform/access/contract.ts";
 
 export type Permission = NonNullable<Parameters<typeof evaluate>[1]>;
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */

@@ -1,7 +1,7 @@
 import { ApiError } from "#app/_client/api.ts";
 import { isUpgradeError } from "#app/_client/upgrade.ts";
-import { Note } from "#app/_ui/status/note.tsx";
 import { ReloadButton } from "#app/_ui/controls/reload-button.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 
 export function SignInError({ error }: { error: unknown }) {
   if (error === null) return null;

@@ -1,4 +1,9 @@
-import type { ContentsIndex, KvChild, KvChildrenPage, KvEntry } from "#core/engine/archive/contents-index/index.ts";
+import type {
+  ContentsIndex,
+  KvChild,
+  KvChildrenPage,
+  KvEntry,
+} from "#core/engine/archive/contents-index/index.ts";
 import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isElsewhere, isOneOfSeveral, namespaceWords } from "#core/inspect/contents/names.ts";

@@ -6,11 +6,11 @@ import type { ArchiveFile } from "./archive-file.ts";
 import { openBeside } from "./contents.ts";
 import { type ExitCode, exitCodes } from "./exit.ts";
 import { complainOfFindings } from "./findings-text.ts";
+import { createRunFingerprinter } from "./fingerprinter.ts";
 import { createHeldOutput } from "./held-output.ts";
 import type { CommandIo } from "./io.ts";
 import { createJsonList } from "./json-list.ts";
 import { headingsOf, type ShownRecord, toRecordRow } from "./record-columns.ts";
-import { createRunFingerprinter } from "./fingerprinter.ts";
 import { createTable } from "./table.ts";
 
 export type RecordsQuestion = {
@@ -75,7 +75,8 @@ async function readRecords(
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
-        if (record.kind === kind) found.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
+        if (record.kind === kind)
+          found.push(reveal ? record : { ...record, ...redactRecord(record, fingerprintOf) });
       },
     },
   });

@@ -1,8 +1,8 @@
 import { createHmac } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { createContentsIndexWriter } from "../engine/archive/contents-index/index.ts";
 import { verifyArchive } from "../engine/archive/index.ts";
 
@@ -123,7 +123,9 @@ describe("snapkeep diff", slow, () => {
     expect(JSON.parse(tokens.out).differences).toHaveLength(1);
     const text = await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/text"]);
     expect(text.out).toMatch(/^- kv +app\/text {2}8 B\n\n.*1 listed\n$/);
-    expect(await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({ code: 0 });
+    expect(await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({
+      code: 0,
+    });
   });
 
   it("lists nothing of an archive that is not good, from a file or a pipe", async () => {
@@ -135,7 +137,9 @@ describe("snapkeep diff", slow, () => {
       else expect(JSON.parse(out)).toMatchObject({ differences: [], outcome: "not-verified", summary: null });
     }
     const piped = { stdin: writeArchive({ records: recordsB }) };
-    expect(await fixture.run(["diff", "a.snap", "-", "--prefix", "app/text"], piped)).toMatchObject({ code: 1 });
+    expect(await fixture.run(["diff", "a.snap", "-", "--prefix", "app/text"], piped)).toMatchObject({
+      code: 1,
+    });
     const twice = await fixture.run(["diff", "a.snap", "-", "--values"], piped);
     expect(twice).toMatchObject({ code: 2, out: "" });
     expect(twice.errors).toContain("--values reads each archive twice, so - can't be a pipe");
@@ -216,7 +220,10 @@ describe("snapkeep browse", slow, () => {
     const keyId = Buffer.from("app/text").toString("base64url");
     expect((await fixture.run(["browse", "a.snap", "--get-id", keyId])).out).toBe("one\ntwo\n");
     expect(await fixture.run(["browse", "a.snap", "--get-id", "no id"])).toMatchObject({ code: 2, out: "" });
-    expect(await fixture.run(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({ code: 1, out: "" });
+    expect(await fixture.run(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({
+      code: 1,
+      out: "",
+    });
     expect(
       await fixture.run(["browse", "-", "--get", "app/same"], { stdin: writeArchive({ records: recordsA }) }),
     ).toMatchObject({ code: 0, out: "x" });
@@ -225,7 +232,15 @@ describe("snapkeep browse", slow, () => {
   it("lists records of every kind without a secret, until one is to be revealed", async () => {
     const table = await fixture.run(["browse", "a.snap", "--records", "tokens"]);
     expect(table.out).toMatch(/^IDENTITY +SECRETID .*\nt-1 +redacted \w{12} .*robot\n\n1 record\n$/);
-    const open = await fixture.run(["browse", "a.snap", "--records", "tokens", "--reveal", "--format", "json"]);
+    const open = await fixture.run([
+      "browse",
+      "a.snap",
+      "--records",
+      "tokens",
+      "--reveal",
+      "--format",
+      "json",
+    ]);
     expect(JSON.parse(open.out)).toMatchObject({
       records: [{ identity: "t-1", fields: { SecretID: "secret-one-of-a-token" } }],
     });
@@ -246,7 +261,10 @@ describe("snapkeep browse", slow, () => {
         errors: "",
       });
     }
-    expect(await fixture.run(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({ code: 1, out: "" });
+    expect(await fixture.run(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({
+      code: 1,
+      out: "",
+    });
   });
 
   it("uses the index beside an archive, and no other one's", async () => {
@@ -268,7 +286,8 @@ describe("snapkeep browse", slow, () => {
   });
 });
 
-const fingerprintOf = (secret: Uint8Array) => createHmac("sha256", "test").update(secret).digest("hex").slice(0, 12);
+const fingerprintOf = (secret: Uint8Array) =>
+  createHmac("sha256", "test").update(secret).digest("hex").slice(0, 12);
 
 async function makeIndex(archive: Buffer): Promise<Buffer> {
   const chunks: Uint8Array[] = [];

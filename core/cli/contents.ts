@@ -82,7 +82,10 @@ async function isOf(index: ContentsIndex, archive: ArchiveFile): Promise<boolean
 
 async function makeInMemory(archive: ArchiveFile): Promise<OpenContents> {
   const chunks: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf: createRunFingerprinter() });
+  const writer = createContentsIndexWriter({
+    onBytes: (chunk) => chunks.push(chunk),
+    fingerprintOf: createRunFingerprinter(),
+  });
   const report = await verifyArchive(archive.open(), { visitor: writer });
   const close = async () => undefined;
   if (!report.ok) return { index: null, report, close };

@@ -1,5 +1,5 @@
 import { type Difference, diffFields, type FieldDifference } from "#core/engine/archive/compare/index.ts";
-import { credentialRule, redactFields, type Fingerprinter } from "#core/engine/archive/redaction/index.ts";
+import { credentialRule, type Fingerprinter, redactFields } from "#core/engine/archive/redaction/index.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import type { DiffQuestion } from "./diff-question.ts";
 import { createSideReader, type FoundRecord, type SideReader } from "./diff-side.ts";
@@ -75,7 +75,11 @@ function toValues(
   return { of: "record", fields: differing.filter(({ churn }) => includeChurn || !churn) };
 }
 
-function toShownValue(record: FoundRecord, rule: string | null, fingerprintOf: Fingerprinter): ShownValue | null {
+function toShownValue(
+  record: FoundRecord,
+  rule: string | null,
+  fingerprintOf: Fingerprinter,
+): ShownValue | null {
   if (record.of !== "key") return null;
   const { value, valueBytes: bytes } = record;
   if (value === null) return { state: "too-large", bytes };

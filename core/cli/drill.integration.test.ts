@@ -1,13 +1,13 @@
 import { mkdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { writeArchive } from "#testing/data/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { noTraces, tracesIn } from "#testing/drill-traces.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: CommandFixture;

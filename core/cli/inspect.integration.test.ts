@@ -1,11 +1,11 @@
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
 let server: SingleServer;
 let fixture: CommandFixture;
@@ -109,7 +109,9 @@ describe("browse --export", () => {
     const { code, out } = await fixture.run(["browse", "export.snap", "/export/", "--export"]);
     expect({ code, out }).toEqual({ code: 0, out: before });
     await runConsul(["kv", "delete", "-recurse", "export/"], server.target());
-    expect((await fixture.run(["browse", "export.snap", "none/", "--export"])).out).toBe(await consulExport());
+    expect((await fixture.run(["browse", "export.snap", "none/", "--export"])).out).toBe(
+      await consulExport(),
+    );
     await fixture.write("keys.json", out);
     await runConsul(["kv", "import", `@${path.join(fixture.folder, "keys.json")}`], server.target());
     expect(await consulExport()).toBe(before);

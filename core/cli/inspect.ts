@@ -1,6 +1,11 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { type Inspection, inspectArchive, inspectState, toConsulInspectJson } from "#core/engine/archive/index.ts";
+import {
+  type Inspection,
+  inspectArchive,
+  inspectState,
+  toConsulInspectJson,
+} from "#core/engine/archive/index.ts";
 import { type ArchiveFile, findArchive, unreadable } from "./archive-file.ts";
 import { formatOf, names, parseArguments, wholeNumber } from "./arguments.ts";
 import { inspect } from "./commands/files.ts";

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openPostgresql, writeKeyMark } from "#core/engine/db/index.ts";
+import { markOf, openPostgresql, writeKeyMark } from "#core/engine/db/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
@@ -7,7 +7,6 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { becomeActive } from "./active-instance.ts";
-import { markOf } from "#core/engine/db/index.ts";
 import { postgresqlMigrationsOf } from "./open-records.ts";
 
 const secret = "a secret that all instances share";

@@ -3,10 +3,10 @@ import { operationNames, operationTable } from "#testing/data/operation-table.ts
 import {
   administrator,
   type OperationName,
-  userWith,
   startRuntime,
   type TestRuntime,
   testRequest,
+  userWith,
 } from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime;

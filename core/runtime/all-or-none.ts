@@ -1,5 +1,5 @@
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import { createExecute } from "./execute.ts";
 
 type Deps = Parameters<typeof createExecute>[0];

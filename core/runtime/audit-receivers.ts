@@ -1,7 +1,7 @@
-import type { Receiver } from "#core/platform/audit/index.ts";
-import { sendHttp } from "#core/monitoring/channels/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { sendHttp } from "#core/monitoring/channels/index.ts";
+import type { Receiver } from "#core/platform/audit/index.ts";
 
 /** The receivers of audit entries that the settings name. */
 export function auditReceivers(env: Env, targets: TargetPolicy): Receiver[] {

@@ -2,9 +2,9 @@ import path from "node:path";
 import { rootCertificates } from "node:tls";
 import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
-import { editText } from "#core/platform/audit/contract.ts";
-import { channelKinds } from "#core/monitoring/channels/contract.ts";
 import { destinationKinds } from "#core/engine/storage/contract.ts";
+import { channelKinds } from "#core/monitoring/channels/contract.ts";
+import { editText } from "#core/platform/audit/contract.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, type OperationName, startRuntime, systemCaller } from "#testing/runtime.ts";
@@ -127,7 +127,9 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
   ["drills.saveSchedule", "", () => datacenter],
   ["people.setGrants", "", () => user("ann")],
   ["people.setBreakGlass", "", () => user("bob")],
-  ...destinationKinds.map((kind) => ["copies.saveDestination", kind, added("copies.saveDestination")] as const),
+  ...destinationKinds.map(
+    (kind) => ["copies.saveDestination", kind, added("copies.saveDestination")] as const,
+  ),
   ...channelKinds.map((kind) => ["alerts.saveChannel", kind, added("alerts.saveChannel")] as const),
   ["people.setSignInPolicy", "", () => ({})],
 ];

@@ -1,8 +1,8 @@
-import { createApprovalService } from "#core/platform/approvals/index.ts";
-import { systemRequest } from "#core/platform/audit/index.ts";
 import { explainDamage } from "#core/engine/db/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
+import { createApprovalService } from "#core/platform/approvals/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
 import { allOrNone } from "./all-or-none.ts";
 import { openBase, type RuntimeOptions } from "./base.ts";
 import { createCallerOf } from "./caller-of.ts";
@@ -178,7 +178,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       await scheduler.halt();
       await comparisons.stop();
       await Promise.all([
-        ...[drills, reserve, health, openActs, chainWatch, snapshots, partialRestores].map((one) => one.stop()),
+        ...[drills, reserve, health, openActs, chainWatch, snapshots, partialRestores].map((one) =>
+          one.stop(),
+        ),
         restoring,
       ]);
       await scheduler.stop();

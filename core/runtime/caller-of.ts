@@ -1,9 +1,9 @@
-import { refusalOfSession } from "#core/platform/access/index.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
-import type { UserCaller, TicketOwner } from "#core/kernel/operation.ts";
+import type { TicketOwner, UserCaller } from "#core/kernel/operation.ts";
+import { refusalOfSession } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { CommandCaller } from "./command-caller.ts";

@@ -1,5 +1,5 @@
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 
 const firstAfterMs = 5_000;
 const everyMs = 3_600_000;
@@ -29,7 +29,9 @@ export function createChainWatch(deps: { audit: AuditService; keepDays: number |
 
   function next(afterMs: number): void {
     timer = setTimeout(() => {
-      round = verifyAndArchive().catch((error: unknown) => log.warn({ err: error }, "audit log could not be verified"));
+      round = verifyAndArchive().catch((error: unknown) =>
+        log.warn({ err: error }, "audit log could not be verified"),
+      );
       next(everyMs);
     }, afterMs);
     timer.unref();

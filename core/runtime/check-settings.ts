@@ -1,6 +1,6 @@
-import { readOidcSettings } from "#core/platform/access/index.ts";
 import { renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { readOidcSettings } from "#core/platform/access/index.ts";
 import { readSettings } from "./settings-file/form.ts";
 
 /**

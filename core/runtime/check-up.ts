@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import path from "node:path";
-import { checkDatabase, damagedWords } from "#core/engine/db/index.ts";
+import { checkDatabase, damagedWords, databaseUrl } from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import { reachable } from "#core/kernel/command-access.ts";
 import { type Env, keptOddPaths, unknownVariables } from "#core/kernel/env.ts";
@@ -10,7 +10,6 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import { openToOthers, prepareDataFolder } from "./data-folder.ts";
-import { databaseUrl } from "#core/engine/db/index.ts";
 import type { Finding } from "./finding.ts";
 import { type LocalRuntime, openLocal } from "./local.ts";
 import { databaseOf } from "./open-records.ts";

@@ -1,15 +1,15 @@
-import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
-import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { ActSubject, Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { evaluate, reachOf, touches } from "#core/platform/access/contract.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { AgentQuestion } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { ExecuteByName } from "./operations.ts";
 
@@ -71,7 +71,10 @@ export function createConsulApi(deps: {
     return clusterId;
   }
 
-  async function addressedDatacenter(caller: TicketOwner, { cluster, datacenter }: Addressed): Promise<Datacenter> {
+  async function addressedDatacenter(
+    caller: TicketOwner,
+    { cluster, datacenter }: Addressed,
+  ): Promise<Datacenter> {
     const clusterId = await clusterOf(caller, cluster);
     return { clusterId, datacenter: await datacenterOf(caller, clusterId, datacenter) };
   }
@@ -97,7 +100,12 @@ export function createConsulApi(deps: {
     async agent(caller: TicketOwner, { path, query, ...where }: Addressed & Asked, request: RequestContext) {
       await assertRole("clusters.agent", caller, request);
       if (path !== "catalog/datacenters")
-        return execute("clusters.agent", caller, { ...(await addressedDatacenter(caller, where)), path, query }, request);
+        return execute(
+          "clusters.agent",
+          caller,
+          { ...(await addressedDatacenter(caller, where)), path, query },
+          request,
+        );
       const reach = reachOf(caller, "snapshot.save");
       const clusterId = await clusterOf(caller, where.cluster);
       // The list is the same in every datacenter, so any that the caller has will do.

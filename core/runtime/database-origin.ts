@@ -1,8 +1,8 @@
 import { readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { z } from "zod";
-import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import type { OldDatabase, OldDatabaseCause } from "#core/backup/retention/index.ts";
+import { postgresqlIdentity, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import type { Base } from "./base.ts";
 import { databaseOf } from "./open-records.ts";
 

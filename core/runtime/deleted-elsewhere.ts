@@ -1,10 +1,10 @@
 import path from "node:path";
 import { createDeletion, type Deletion } from "#core/backup/deletion/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { openBesideServer } from "./open-records.ts";
 
 // Without a shared folder, the active instance can only delete the archives of its own host.

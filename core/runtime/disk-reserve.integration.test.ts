@@ -3,10 +3,10 @@ import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId } from "#testing/runtime.ts";
-import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const diskBytes = 64 * 1024 * 1024;

@@ -2,8 +2,8 @@ import { Validator } from "@seriousme/openapi-schema-validator";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import { operationNames } from "#testing/data/operation-table.ts";
-import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { unboundedInputs } from "#testing/data/unbounded-inputs.ts";
+import { type OperationName, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type Endpoint, withoutEndpoint } from "./endpoints.ts";
 
 let snapkeep: TestRuntime;

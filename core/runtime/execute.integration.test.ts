@@ -2,20 +2,20 @@ import { createServer } from "node:net";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { roles } from "#core/platform/access/contract.ts";
-import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import { reservePorts } from "#testing/free-ports.ts";
+import { roles } from "#core/platform/access/contract.ts";
+import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import {
   administrator,
   type OperationName,
-  userWith,
   startRuntime,
   systemCaller,
   type TestRuntime,
   testRequest,
+  userWith,
 } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { AnyOperation } from "./execute.ts";

@@ -1,7 +1,4 @@
 import type { z } from "zod";
-import { evaluate, type Reach, reachOf, readsForeignWords, type Verdict } from "#core/platform/access/contract.ts";
-import { refusalOfSession } from "#core/platform/access/index.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ActContext, Database, Tx } from "#core/engine/db/index.ts";
 import { toChanges } from "#core/kernel/audit-changes.ts";
 import { AppError, inFull, noSuch, toAppError } from "#core/kernel/errors.ts";
@@ -19,6 +16,15 @@ import {
   sharesAs,
 } from "#core/kernel/operation.ts";
 import type { Permission, Scope } from "#core/kernel/permission.ts";
+import {
+  evaluate,
+  type Reach,
+  reachOf,
+  readsForeignWords,
+  type Verdict,
+} from "#core/platform/access/contract.ts";
+import { refusalOfSession } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
 import type { Refusal, RepeatedRefusals } from "./repeated-refusals.ts";
 import { runShared } from "./run-shared.ts";

@@ -1,22 +1,22 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type ChannelKind, channelKinds } from "#core/monitoring/channels/names.ts";
 import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
+import { type DestinationKind, destinationKinds } from "#core/engine/storage/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
-import { type DestinationKind, destinationKinds } from "#core/engine/storage/names.ts";
+import { type ChannelKind, channelKinds } from "#core/monitoring/channels/names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { echoWord, inAllForms, startEchoServer } from "#testing/servers/echo-server.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   administrator,
   clusterId,
   type OperationName,
-  userWith,
   startRuntime,
   type TestRuntime,
+  userWith,
 } from "#testing/runtime.ts";
+import { echoWord, inAllForms, startEchoServer } from "#testing/servers/echo-server.ts";
 
 const signingKey = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 const aclToken = "5f1c1d6e-ACL+token/0001";
@@ -144,15 +144,18 @@ it.each(channelKinds)("the %s channel shows the server's message, but none of it
   await snapkeep.execute("alerts.removeChannel", { id });
 });
 
-it.each(destinationKinds)("the %s destination says why to administrators, without its secrets", async (kind) => {
-  const { destinations: all } = await snapkeep.execute("copies.destinations", {});
-  const { id = "", fault } = all.find((one) => one.kind === kind) ?? {};
-  const texts = [fault ?? "", await failureOf(snapkeep.execute("copies.test", { id }))];
-  for (const said of texts) {
-    expect(said).toContain(kind === "folder" ? "/proc/nowhere" : echoWord);
-    expect(secretIn(said)).toBeUndefined();
-  }
-});
+it.each(destinationKinds)(
+  "the %s destination says why to administrators, without its secrets",
+  async (kind) => {
+    const { destinations: all } = await snapkeep.execute("copies.destinations", {});
+    const { id = "", fault } = all.find((one) => one.kind === kind) ?? {};
+    const texts = [fault ?? "", await failureOf(snapkeep.execute("copies.test", { id }))];
+    for (const said of texts) {
+      expect(said).toContain(kind === "folder" ? "/proc/nowhere" : echoWord);
+      expect(secretIn(said)).toBeUndefined();
+    }
+  },
+);
 
 describe("after a day in which copies failed and a gateway repeats the token", () => {
   beforeAll(async () => {

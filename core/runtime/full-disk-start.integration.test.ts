@@ -2,9 +2,9 @@ import { cpSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 
 const consulAddress = "http://127.0.0.1:1";
 

@@ -1,16 +1,20 @@
-export { networkOf } from "#core/platform/access/index.ts";
+export {
+  type BackupOptions,
+  type DestinationRestore,
+  restoreBackup,
+  restoreFromDestination,
+  writeBackup,
+} from "#core/backup/self/index.ts";
 export type { Lease, Seen } from "#core/engine/db/index.ts";
+export { databaseUrl } from "#core/engine/db/index.ts";
 export { renderInactiveMetrics } from "#core/monitoring/metrics/index.ts";
+export { networkOf } from "#core/platform/access/index.ts";
 export { becomeActive, tunnelMarks } from "./active-instance.ts";
-export { type DestinationRestore, restoreFromDestination } from "#core/backup/self/index.ts";
-export { restoreBackup } from "#core/backup/self/index.ts";
-export { type BackupOptions, writeBackup } from "#core/backup/self/index.ts";
 export type { RuntimeOptions } from "./base.ts";
 export { buildRuntime, type Runtime } from "./build.ts";
 export { bearerIn } from "./caller-of.ts";
 export { checkUp } from "./check-up.ts";
 export { removeFormerPrograms } from "./data-folder.ts";
-export { databaseUrl } from "#core/engine/db/index.ts";
 export { createInstanceSignature } from "./instance-signature.ts";
 export { type Rotation, rotateKey } from "./keyring/rotate.ts";
 export { type LocalRuntime, openLocal } from "./local.ts";

@@ -3,17 +3,17 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
+import { inputsFor } from "#testing/data/operation-inputs.ts";
+import { operationTable } from "#testing/data/operation-table.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { inputsFor } from "#testing/data/operation-inputs.ts";
-import { operationTable } from "#testing/data/operation-table.ts";
 import {
   administrator,
   type OperationName,
-  userWith,
   startRuntime,
   type TestRuntime,
+  userWith,
 } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -1,16 +1,10 @@
-import { createClusterOperations } from "#core/platform/clusters/index.ts";
+import type { Deletion } from "#core/backup/deletion/index.ts";
 import {
   createCopyOperations,
   createCopyService,
   createCopyStore,
   createDrivers,
 } from "#core/backup/destinations/index.ts";
-import type { Database } from "#core/engine/db/index.ts";
-import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import type { Env } from "#core/kernel/env.ts";
-import { noSuch } from "#core/kernel/errors.ts";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
 import {
   createRetentionOperations,
   createRetentionService,
@@ -22,7 +16,13 @@ import {
   createScheduleStore,
 } from "#core/backup/schedules/index.ts";
 import { createBackupStates } from "#core/backup/self/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
 import { databaseUrl } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { noSuch } from "#core/kernel/errors.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import type { createRecords } from "./records.ts";
 
 const nobody = () => Promise.reject(noSuch("snapshot"));

@@ -1,8 +1,15 @@
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { z } from "zod";
-import { createUserOperations } from "#core/platform/access/index.ts";
-import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
+import { createDeletion } from "#core/backup/deletion/index.ts";
+import {
+  createImporter,
+  type Imported,
+  type ImportOptions,
+  snapshotDatacenters,
+} from "#core/backup/snapshots/index.ts";
+import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeOperations,
   createChangeService,
@@ -12,9 +19,6 @@ import {
   createLossStore,
   createRemovalStore,
 } from "#core/inspect/changes/index.ts";
-import { createSeenTime, lockInstance, openFault } from "#core/engine/db/index.ts";
-import { createDeletion } from "#core/backup/deletion/index.ts";
-import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
@@ -24,8 +28,9 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { userName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
-import { createImporter, type Imported, type ImportOptions, snapshotDatacenters } from "#core/backup/snapshots/index.ts";
-import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
+import { createUserOperations } from "#core/platform/access/index.ts";
+import { createAuditOperations, verifyArchive } from "#core/platform/audit/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";

@@ -1,12 +1,21 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { type Database, readKeyMark, writeKeyMark } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  isKeyFileOf,
+  keyFileOf,
+  markInFile,
+  markOfKey,
+  oldKeyFiles,
+  readKeyMark,
+  settleKeyFile,
+  writeKeyMark,
+} from "#core/engine/db/index.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/secret-box.ts";
-import { isKeyFileOf, markOfKey, keyFileOf, markInFile, oldKeyFiles, settleKeyFile } from "#core/engine/db/index.ts";
 import { type Keyring, readKeyring } from "./keyring/keyring.ts";
 
 type Installation = { env: Env; dataFolder: string };
@@ -18,7 +27,9 @@ export const newKey = (): string => randomBytes(32).toString("base64url");
  * audit log sealed with another key would break the chain forever, like manipulated ones.
  * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
  */
-export async function keyOfServer(installation: Installation & { db: Database; log: Logger }): Promise<Keyring> {
+export async function keyOfServer(
+  installation: Installation & { db: Database; log: Logger },
+): Promise<Keyring> {
   const { env, dataFolder, db, log } = installation;
   const known = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;

@@ -1,21 +1,21 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { evaluate, roles } from "#core/platform/access/contract.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import type { Caller, RequestContext, TicketOwner } from "#core/kernel/operation.ts";
 import type { Grant } from "#core/kernel/permission.ts";
-import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
-import { noteSecret } from "#testing/evidence.ts";
-import { reservePorts } from "#testing/free-ports.ts";
+import { evaluate, roles } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
+import { noteSecret } from "#testing/evidence.ts";
+import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import {
   type OperationName,
-  userWith,
   startRuntime,
   type TestRuntime,
   testRequest,
+  userWith,
 } from "#testing/runtime.ts";
 import { type AnyOperation, createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";

@@ -7,8 +7,8 @@ import { bundledProgram } from "#testing/bundled-programs.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { layFreshRecords } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
+import { hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 
 const run = promisify(execFile);
 const dc = { clusterId, datacenter: "dc1" };

@@ -1,19 +1,20 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { systemSubject } from "#core/platform/audit/index.ts";
 import {
   copyToPostgresql,
   type Database,
+  databaseUrl,
   lockInstance,
   openDatabase,
   openPostgresql,
+  saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import { databaseUrl, saveDatabaseUrl } from "#core/engine/db/index.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
 import { assertKeyOf, keyOfCommand } from "./master-key.ts";
 import { databaseOf, postgresqlMigrationsOf } from "./open-records.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";

@@ -1,7 +1,7 @@
-import type { TicketService } from "#core/platform/access/index.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 
 const sweepEveryMs = 3_600_000;
 const neverUsed = "The link was not used.";

@@ -6,6 +6,7 @@ import {
   type Database,
   type DatabaseImages,
   damagedWords,
+  databaseUrl,
   type Lease,
   lockInstance,
   openDatabase,
@@ -14,7 +15,6 @@ import {
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { databaseUrl } from "#core/engine/db/index.ts";
 import { assertKeyOf } from "./master-key.ts";
 import { markPostgresqlUsed, postgresqlSource } from "./postgresql-marks.ts";
 import { newDatabaseWarning } from "./whole-database.ts";

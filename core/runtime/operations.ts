@@ -1,28 +1,28 @@
 import type { z } from "zod";
-import { createAccountOperations, createUserOperations } from "#core/platform/access/index.ts";
-import { type ApprovalService, createApprovalOperations } from "#core/platform/approvals/index.ts";
-import { createAuditOperations } from "#core/platform/audit/index.ts";
+import { createCopyOperations } from "#core/backup/destinations/index.ts";
+import { createOutlookOperations, createRetentionOperations } from "#core/backup/retention/index.ts";
+import { createScheduleOperations } from "#core/backup/schedules/index.ts";
+import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import {
   createChangeOperations,
   createLossOperations,
   createRemovalOperations,
 } from "#core/inspect/changes/index.ts";
-import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
 import { createContentsOperations } from "#core/inspect/contents/index.ts";
-import { createCopyOperations } from "#core/backup/destinations/index.ts";
-import { createDatacenterOperations } from "#core/monitoring/datacenters/index.ts";
-import { createDrillOperations } from "#core/restore/drills/index.ts";
-import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createAlertOperations, createSilenceOperations } from "#core/monitoring/alerts/index.ts";
+import { createDatacenterOperations } from "#core/monitoring/datacenters/index.ts";
+import { createEvidenceOperations } from "#core/monitoring/evidence/index.ts";
 import { createProtectionOperations } from "#core/monitoring/protection/index.ts";
-import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
-import { createRestoreOperations } from "#core/restore/full/index.ts";
-import { createOutlookOperations, createRetentionOperations } from "#core/backup/retention/index.ts";
-import { createScheduleOperations } from "#core/backup/schedules/index.ts";
-import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createAccountOperations, createUserOperations } from "#core/platform/access/index.ts";
+import { type ApprovalService, createApprovalOperations } from "#core/platform/approvals/index.ts";
+import { createAuditOperations } from "#core/platform/audit/index.ts";
+import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
+import { createDrillOperations } from "#core/restore/drills/index.ts";
+import { createRestoreOperations } from "#core/restore/full/index.ts";
+import { createPartialRestoreOperations } from "#core/restore/partial/index.ts";
 import { named } from "./named.ts";
 import type { Services } from "./services.ts";
 

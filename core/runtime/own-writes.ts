@@ -1,7 +1,7 @@
 import type { OwnWrites } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { type PartialRestoreStore, removedByUndo } from "#core/restore/partial/index.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
+import { type PartialRestoreStore, removedByUndo } from "#core/restore/partial/index.ts";
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWrites({

@@ -1,7 +1,7 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type Database, probeRecords } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 
 /** These checks need no permission, so the disk is checked only this often. */
 const freshMs = 5_000;

@@ -1,18 +1,22 @@
 import { isIPv6 } from "node:net";
 import path from "node:path";
-import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
-import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
-import { postJson } from "#core/monitoring/channels/index.ts";
-import { createClusterService, createClusterStore, createSeenDatacenters } from "#core/platform/clusters/index.ts";
 import { readProxies } from "#core/engine/consul/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createManagedSettings } from "#core/kernel/managed-settings.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { postJson } from "#core/monitoring/channels/index.ts";
+import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
+import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
+import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import {
+  createClusterService,
+  createClusterStore,
+  createSeenDatacenters,
+} from "#core/platform/clusters/index.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
 import { auditReceivers } from "./audit-receivers.ts";
 import { assertCurrent, chainKeysOf, fingerprintKeyOf, type Keyring } from "./keyring/keyring.ts";

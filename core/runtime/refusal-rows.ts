@@ -1,5 +1,5 @@
-import { networkOf } from "#core/platform/access/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { networkOf } from "#core/platform/access/index.ts";
 
 const windowMs = 5 * 60_000;
 /** More than the rate limit for sign-ins allows in that time. */

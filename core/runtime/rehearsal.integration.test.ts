@@ -8,12 +8,12 @@ import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { copyDataFolder } from "#testing/fixtures/copy-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { copyDataFolder } from "#testing/fixtures/copy-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
-import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { openLocal } from "./local.ts";
 

@@ -1,10 +1,10 @@
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type ActSubject, ticketOwnerId } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { countOf } from "#core/kernel/words.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 
 const singleEntriesMax = 50;
 const summaryEveryMs = 10 * minuteMs;

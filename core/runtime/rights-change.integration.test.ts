@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { SignedIn } from "#core/platform/access/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import type { SignedIn } from "#core/platform/access/index.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { administrator, startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 

@@ -1,11 +1,11 @@
-import { systemRequest } from "#core/platform/audit/index.ts";
-import { createRemovalChecks } from "#core/inspect/changes/index.ts";
 import { createCopier } from "#core/backup/destinations/index.ts";
-import { createDrillSchedule } from "#core/restore/drills/index.ts";
-import type { Caller } from "#core/kernel/operation.ts";
-import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleClock } from "#core/backup/schedules/index.ts";
+import { createRemovalChecks } from "#core/inspect/changes/index.ts";
+import type { Caller } from "#core/kernel/operation.ts";
+import { createWatch } from "#core/monitoring/alerts/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import type { RuntimeOptions } from "./base.ts";
 import type { Topic } from "./changes.ts";
 import type { ExecuteByName } from "./operations.ts";

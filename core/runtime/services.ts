@@ -1,5 +1,23 @@
 import path from "node:path";
-import { createApprovalStore } from "#core/platform/approvals/index.ts";
+import {
+  createCopyService,
+  createCopyStore,
+  createDrivers,
+  createFoundStore,
+  createListingTimes,
+  createOwnership,
+  homeOf,
+} from "#core/backup/destinations/index.ts";
+import {
+  createOldDatabase,
+  createOutlook,
+  createRetentionService,
+  createRetentionStore,
+} from "#core/backup/retention/index.ts";
+import { createScheduleService, createScheduleStore } from "#core/backup/schedules/index.ts";
+import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
+import { createSnapshotService } from "#core/backup/snapshots/index.ts";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeService,
   createChangeStore,
@@ -10,51 +28,33 @@ import {
   createRemovals,
   createSummaries,
 } from "#core/inspect/changes/index.ts";
-import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import {
-  createCopyService,
-  createCopyStore,
-  createFoundStore,
-  createListingTimes,
-  createOwnership,
-  createDrivers,
-  homeOf,
-} from "#core/backup/destinations/index.ts";
-import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
-import { createDrillService, createDrillStore } from "#core/restore/drills/index.ts";
-import {
-  createDeliveries,
-  createHeartbeats,
   createAlertService,
   createAlertStore,
+  createDeliveries,
+  createHeartbeats,
   createSilences,
   createSnapshotSummaries,
   createStatusReader,
 } from "#core/monitoring/alerts/index.ts";
+import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
 import {
   createProtectionService,
   createProtectionStore,
   createSettingsReader,
 } from "#core/monitoring/protection/index.ts";
-import { createPartialRestoreService, createPartialRestoreStore } from "#core/restore/partial/index.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
+import { createHealthMonitor, createSeenDatacenters } from "#core/platform/clusters/index.ts";
+import { createDrillService, createDrillStore } from "#core/restore/drills/index.ts";
 import {
   createPreflightChecks,
   createPreflights,
   createRestoreService,
   createRestoreStore,
 } from "#core/restore/full/index.ts";
-import {
-  createOldDatabase,
-  createOutlook,
-  createRetentionService,
-  createRetentionStore,
-} from "#core/backup/retention/index.ts";
-import { createScheduleService, createScheduleStore } from "#core/backup/schedules/index.ts";
-import { createSnapshotService } from "#core/backup/snapshots/index.ts";
-import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { createDestinationBackups, noBackups } from "#core/backup/self/index.ts";
+import { createPartialRestoreService, createPartialRestoreStore } from "#core/restore/partial/index.ts";
 import type { Base, RuntimeOptions } from "./base.ts";
 import { createOwnWrites } from "./own-writes.ts";
 import { createProxyWatch } from "./proxy-watch.ts";
@@ -114,7 +114,10 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
   snapshots.addChangeGuard(removals.whyNeeded);
   const restoringDatacenters = async (): Promise<ReadonlySet<string>> =>
-    new Set([...(await stores.restores.busyDatacenters()), ...(await stores.partialRestores.writingDatacenters())]);
+    new Set([
+      ...(await stores.restores.busyDatacenters()),
+      ...(await stores.partialRestores.writingDatacenters()),
+    ]);
   const losses = createLosses({
     ...shared,
     store: createLossStore(db),

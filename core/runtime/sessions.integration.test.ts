@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import type { SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
 
 const password = "correct-horse-battery";

@@ -1,3 +1,8 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { noSuch, toAppError } from "#core/kernel/errors.ts";
+import { newCorrelationId } from "#core/kernel/ids.ts";
+import { parseInput } from "#core/kernel/input-words.ts";
+import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import {
   nextPath,
   type PasskeySignInInput,
@@ -12,11 +17,6 @@ import {
 } from "#core/platform/access/contract.ts";
 import type { AccessService, SignedIn, SignInAnswer } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { noSuch, toAppError } from "#core/kernel/errors.ts";
-import { newCorrelationId } from "#core/kernel/ids.ts";
-import { parseInput } from "#core/kernel/input-words.ts";
-import type { ActSubject, Caller, RequestContext } from "#core/kernel/operation.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
 
 const refusals = ["unauthenticated", "forbidden", "rate_limited"];

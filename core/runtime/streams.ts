@@ -1,14 +1,10 @@
 import type { Readable } from "node:stream";
-import { evaluate } from "#core/platform/access/contract.ts";
 import {
-  type Redeemed,
-  type TicketKind,
-  TicketRefused,
-  type TicketService,
-  type TicketUse,
-} from "#core/platform/access/index.ts";
-import { exportInput } from "#core/platform/audit/contract.ts";
-import { type AuditService, exportName, exportTypes } from "#core/platform/audit/index.ts";
+  lengthDiffers,
+  type SnapshotService,
+  snapshotLabel,
+  uploadContext,
+} from "#core/backup/snapshots/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
@@ -21,7 +17,16 @@ import {
 } from "#core/kernel/operation.ts";
 import { everywhere, type Permission, type Scope } from "#core/kernel/permission.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import { lengthDiffers, type SnapshotService, snapshotLabel, uploadContext } from "#core/backup/snapshots/index.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import {
+  type Redeemed,
+  type TicketKind,
+  TicketRefused,
+  type TicketService,
+  type TicketUse,
+} from "#core/platform/access/index.ts";
+import { exportInput } from "#core/platform/audit/contract.ts";
+import { type AuditService, exportName, exportTypes } from "#core/platform/audit/index.ts";
 import { createRefusalRows } from "./refusal-rows.ts";
 
 const actions: Record<TicketKind, string> = {

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import type { AuditEntry } from "#core/platform/audit/contract.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { get, put, restoreWords } from "#testing/fixtures/killable-fixture.ts";
 import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
-import { removeTempFolder } from "#testing/leftovers.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { startTcpProxy, type TcpProxy } from "#testing/faults/tcp-proxy.ts";
+import { get, put, restoreWords } from "#testing/fixtures/killable-fixture.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
+import { removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, newDataFolder } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { startTcpProxy, type TcpProxy } from "#testing/faults/tcp-proxy.ts";
+import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const bucket = "copies";

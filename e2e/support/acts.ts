@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** User actions, found by the visible names. */

@@ -1,6 +1,6 @@
 import { test as base, expect, type Page } from "@playwright/test";
-import type { ConsulTarget } from "#testing/consul-http.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import type { ConsulTarget } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./snapkeep.ts";
 

@@ -3,11 +3,11 @@
 import { statSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
+import { packPart } from "#core/backup/self/pack-part.ts";
 import { createDatabaseImages, openDatabase } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { packPart } from "#core/backup/self/pack-part.ts";
+import { createAuditService, systemSubject } from "#core/platform/audit/index.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 
 const folder = process.argv[2] ?? "";

@@ -2,9 +2,10 @@
  * The Consul of one stage: a single server with its state on disk, filled according to the arguments. Runs as a child
  * of scripts/bench.mjs, sends it its address, and ends with it.
  */
+
+import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { startConsulServer } from "../../testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
-import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { seedBytes } from "../../testing/data/seed-bytes.ts";
 
 const [kind = "text", keyCount = "200"] = process.argv.slice(2);

@@ -6,9 +6,9 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
-import { createEncryptingDriver, openDriver, encryptedSuffix } from "#core/engine/storage/index.ts";
+import { createEncryptingDriver, encryptedSuffix, openDriver } from "#core/engine/storage/index.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startS3Server } from "#testing/s3-server.ts";
 

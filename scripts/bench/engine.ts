@@ -52,7 +52,10 @@ async function compare() {
 /** Makes the index of an archive in memory. */
 async function makeIndex(file: string) {
   const pieces: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (bytes) => pieces.push(bytes), fingerprintOf: () => "" });
+  const writer = createContentsIndexWriter({
+    onBytes: (bytes) => pieces.push(bytes),
+    fingerprintOf: () => "",
+  });
   const report = await verifyArchive(open(file), { visitor: writer });
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
   const index = Buffer.concat(pieces);
@@ -102,7 +105,10 @@ async function large() {
 
 async function indexOfKeys(count: number) {
   const pieces: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (bytes) => pieces.push(bytes), fingerprintOf: () => "" });
+  const writer = createContentsIndexWriter({
+    onBytes: (bytes) => pieces.push(bytes),
+    fingerprintOf: () => "",
+  });
   const common = { type: 2, value: null, flags: 0n, lockIndex: 0, session: "", namespace: "", partition: "" };
   for (let at = 0; at < count; at++) {
     const key = Buffer.from(`large/key-${String(at).padStart(6, "0")}`);

@@ -25,7 +25,10 @@ export async function addIndexedSnapshots(db: Sqlite.Database, folder: string, c
   }));
   const archive = writeArchive({ records });
   const pieces: Uint8Array[] = [];
-  const writer = createContentsIndexWriter({ onBytes: (bytes) => pieces.push(bytes), fingerprintOf: () => "" });
+  const writer = createContentsIndexWriter({
+    onBytes: (bytes) => pieces.push(bytes),
+    fingerprintOf: () => "",
+  });
   const report = await verifyArchive(Readable.from([archive]), { visitor: writer });
   const stateSha256 = report.digests.stateSha256 ?? "";
   const inspection = JSON.parse(JSON.stringify(createInspector({ kvDepth: 0 }).result(report)));

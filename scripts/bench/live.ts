@@ -1,9 +1,9 @@
 // Measures the CPU time of a live check in Consul and in this process, which runs Snapkeep. Needs Linux.
 // Arguments: the number of rounds, then the numbers of keys, lowest first. Prints all times in ms.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { inParallel } from "#testing/consul/consul-seed.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { inParallel } from "#testing/consul/consul-seed.ts";
 import { deleteTree } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 

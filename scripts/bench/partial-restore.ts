@@ -4,8 +4,13 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
+import {
+  deleteTree,
+  partialRestoreWords,
+  readTree,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 
 const [keyCount = 10_000, runs = 3] = process.argv.slice(2).map(Number);

@@ -2,12 +2,12 @@
 // snapshot when all are due at once, and the planning of retention for many snapshots.
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { openDatabase } from "#core/engine/db/index.ts";
-import { systemClock } from "#core/kernel/clock.ts";
-import { createLogger } from "#core/kernel/logger.ts";
 import { type Candidate, plan } from "#core/backup/retention/plan.ts";
 import { createScheduleClock, createScheduleStore } from "#core/backup/schedules/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { openDatabase } from "#core/engine/db/index.ts";
+import { systemClock } from "#core/kernel/clock.ts";
+import { createLogger } from "#core/kernel/logger.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 
 const schedules = Number(process.argv[2]);
@@ -77,7 +77,14 @@ function measurePlan(): number {
   const now = Date.now();
   const all = Array.from({ length: snapshots }, (_, index): Candidate => {
     const takenAt = now - index * 5 * 60_000;
-    return { id: `s-${index}`, state: "verified", takenAt, receivedAt: takenAt, pinned: false, isProven: false };
+    return {
+      id: `s-${index}`,
+      state: "verified",
+      takenAt,
+      receivedAt: takenAt,
+      pinned: false,
+      isProven: false,
+    };
   });
   const rules = { last: 24, hourly: 48, daily: 30, weekly: 12, monthly: 12, yearly: 3, leastDays: 1 };
   const times = Array.from({ length: 9 }, () => {

@@ -69,7 +69,8 @@ export async function prepare(name) {
   // If the sources are newer but this user can't write here, the existing build is used.
   if (isThere && !mayWrite()) return;
   try {
-    if (name === recordsProgram && !existsSync(inRepo("core", "engine", "db", "generated"))) await generateClient();
+    if (name === recordsProgram && !existsSync(inRepo("core", "engine", "db", "generated")))
+      await generateClient();
     await bundleAnew(name, stamp);
   } catch (error) {
     const isBare = error.code === "ERR_MODULE_NOT_FOUND";

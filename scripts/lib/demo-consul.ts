@@ -3,9 +3,9 @@
  * child of scripts/demo.mjs, reports its progress in messages, and ends with it.
  */
 import { randomUUID } from "node:crypto";
-import { type ConsulCluster, startConsulCluster } from "../../testing/consul-cluster.ts";
 import { seedKeys } from "../../testing/consul/consul-seed.ts";
 import { seedCatalog, seedSessions, seedWorld } from "../../testing/consul/consul-seed-world.ts";
+import { type ConsulCluster, startConsulCluster } from "../../testing/consul-cluster.ts";
 import { joinWan } from "../../testing/consul-wan.ts";
 
 type Message =

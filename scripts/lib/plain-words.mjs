@@ -159,7 +159,11 @@ export function checkWords(name) {
   const inCode = filesIn(["app", "core", "server", "scripts", "testing", "e2e"], isRead).flatMap((file) => {
     const source = readFileSync(inRepo(file), "utf8");
     const isShown = !isTest(file) && !/^(?:testing|e2e)/.test(file);
-    return [...(isShown ? findOldWords(file, source) : []), ...findVagueComments(file, source), ...findOldNames(file, source)];
+    return [
+      ...(isShown ? findOldWords(file, source) : []),
+      ...findVagueComments(file, source),
+      ...findOldNames(file, source),
+    ];
   });
   const found = [...inManual, ...inCode];
   return found.length === 0 ? passedOnce() : failedOnce(name, found.join("\n"));

@@ -47,7 +47,11 @@ async function writeStarter() {
 
 /** @param {string} file */
 async function faultOf(file) {
-  const args = [inRepo("testing/faults/system-call-filter.py"), inRepo("deploy/systemd/snapkeep.service"), "true"];
+  const args = [
+    inRepo("testing/faults/system-call-filter.py"),
+    inRepo("deploy/systemd/snapkeep.service"),
+    "true",
+  ];
   const env = { ...process.env, SYSTEMD_ANALYZE: file };
   return run("python3", args, { env, timeout: 60_000 }).then(
     () => null,

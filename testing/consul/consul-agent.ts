@@ -2,11 +2,11 @@ import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_pro
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { findConsul, findOnPath } from "#testing/consul-binary.mjs";
-import { type AgentConfigInput, type ConsulPorts, toAgentConfig } from "./consul-config.ts";
 import { askConsul } from "../consul-http.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
 import { StopWaiting, waitFor } from "../wait-for.ts";
+import { type AgentConfigInput, type ConsulPorts, toAgentConfig } from "./consul-config.ts";
 
 const logCharsMax = 256 * 1024;
 

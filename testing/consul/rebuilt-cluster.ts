@@ -1,8 +1,8 @@
-import type { ConsulAgent } from "./consul-agent.ts";
 import { type ConsulCluster, startConsulClient, startConsulCluster } from "../consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "../consul-http.ts";
 import { noteSecret } from "../evidence.ts";
 import { waitFor } from "../wait-for.ts";
+import type { ConsulAgent } from "./consul-agent.ts";
 
 export const oldAddress = "127.0.0.2";
 export const newAddress = "127.0.0.1";

@@ -1,3 +1,5 @@
+import type { Database } from "#core/engine/db/index.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
 import {
   type Columns,
   canonicalOf,
@@ -10,8 +12,6 @@ import {
 import { firstPreviousHash } from "#core/platform/audit/contract.ts";
 import { toStoredTime } from "#core/platform/audit/rows.ts";
 import { createAuditStore } from "#core/platform/audit/store.ts";
-import type { Database } from "#core/engine/db/index.ts";
-import { minuteMs } from "#core/kernel/durations.ts";
 
 export const testChainKey = "a key for tests and benchmarks, and for nothing else";
 

@@ -1,6 +1,6 @@
-import type { Role } from "#core/platform/access/contract.ts";
 import type { Load } from "#core/kernel/limits.ts";
 import type { AuditMode } from "#core/kernel/operation.ts";
+import type { Role } from "#core/platform/access/contract.ts";
 import type { OperationName } from "../runtime.ts";
 
 /**

@@ -1,3 +1,4 @@
+import { noRules } from "#core/backup/retention/names.ts";
 import type {
   ChannelSettings,
   ClusterSettings,
@@ -6,7 +7,6 @@ import type {
   ScheduleSettings,
   Settings,
 } from "#core/monitoring/protection/protection.ts";
-import { noRules } from "#core/backup/retention/names.ts";
 
 const stored = { updatedAt: "2027-01-01T00:00:00.000Z", clusterId: "c", datacenter: null, enabled: true };
 

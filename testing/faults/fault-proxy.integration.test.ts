@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { seedKeys } from "../consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "../consul-cluster.ts";
 import { fetchArchive, readKey, writeKey } from "../consul-http.ts";
-import { seedKeys } from "../consul/consul-seed.ts";
+import { waitFor } from "../wait-for.ts";
 import { type FaultProxy, startFaultProxy } from "./fault-proxy.ts";
 import { exchangeRaw } from "./raw-exchange.ts";
-import { waitFor } from "../wait-for.ts";
 
 /** This value is the same for all requests, unlike an archive, which Consul creates anew each time. */
 const value = Buffer.from(Array.from({ length: 200_000 }, (_, index) => (index * 31 + (index >> 8)) & 0xff));

@@ -6,10 +6,10 @@ import {
   type ServerResponse,
 } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import { reservePorts } from "../free-ports.ts";
 import { type Body, CutConnection, changesLength, faultyBody } from "./fault-body.ts";
 import { createHolds, type Held, standStill } from "./fault-hold.ts";
 import type { Fault, FaultScope, HoldExchange, SeenRequest } from "./fault-types.ts";
-import { reservePorts } from "../free-ports.ts";
 
 export interface FaultProxy {
   /** `http://127.0.0.1:<port>`, the same for the proxy's whole life. */

@@ -6,10 +6,10 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { becomeActive, buildRuntime } from "#core/runtime/index.ts";
 import { migrationsFolder } from "../fresh-records.ts";
-import { createHold } from "./hold.ts";
-import { openTestServer } from "../test-server.ts";
-import type { FromServer, ToServer } from "./killable-messages.ts";
 import { testRequest } from "../runtime.ts";
+import { openTestServer } from "../test-server.ts";
+import { createHold } from "./hold.ts";
+import type { FromServer, ToServer } from "./killable-messages.ts";
 
 function tell(message: FromServer): void {
   process.send?.(message);

@@ -1,6 +1,6 @@
 import type { Caller } from "#core/kernel/operation.ts";
-import type { HoldPoint } from "./hold.ts";
 import type { OperationName, UserCaller } from "../runtime.ts";
+import type { HoldPoint } from "./hold.ts";
 
 /** The messages between a test and its server process. */
 export type ToServer =

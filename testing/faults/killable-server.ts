@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { AppError, type ErrorCode, errorTable } from "#core/kernel/errors.ts";
 import { bundledProgram } from "../bundled-programs.ts";
-import type { HoldPoint } from "./hold.ts";
-import type { FromServer, ToServer } from "./killable-messages.ts";
 import { registerChild, removeTempFolder } from "../leftovers.ts";
 import { createAsk, listArchiveFiles, newDataFolder, type TestRuntimeOptions, testEnv } from "../runtime.ts";
+import type { HoldPoint } from "./hold.ts";
+import type { FromServer, ToServer } from "./killable-messages.ts";
 
 const outputCharsMax = 256 * 1024;
 

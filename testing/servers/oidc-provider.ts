@@ -88,11 +88,7 @@ export async function startOidcProvider(redirectUris: string[]) {
   };
 }
 
-function createProvider(
-  issuer: string,
-  redirectUris: string[],
-  users: Record<string, OidcUser>,
-): Provider {
+function createProvider(issuer: string, redirectUris: string[], users: Record<string, OidcUser>): Provider {
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2_048 });
   const provider: Provider = new Provider(issuer, {
     clients: [

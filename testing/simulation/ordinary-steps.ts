@@ -2,11 +2,11 @@ import { copyFileSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import fc from "fast-check";
 import { expect } from "vitest";
+import { waitFor } from "../wait-for.ts";
 import { change, disk, note, one, pick, type Step, step, take, unlessRefused } from "./ordinary-commands.ts";
 import { misfortunes } from "./ordinary-misfortunes.ts";
 import { destinationsOf } from "./ordinary-truths.ts";
 import { copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary-world.ts";
-import { waitFor } from "../wait-for.ts";
 
 // Actions of administrators in any order.
 

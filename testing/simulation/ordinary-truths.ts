@@ -2,8 +2,8 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
 import type { DestinationList } from "#core/backup/destinations/contract.ts";
-import { archivesIn, copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary-world.ts";
 import { waitFor } from "../wait-for.ts";
+import { archivesIn, copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary-world.ts";
 
 // The conditions that must always be true, whatever administrators do.
 

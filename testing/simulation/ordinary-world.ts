@@ -12,18 +12,18 @@ import {
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Decrypter } from "age-encryption";
+import { restoreFromDestination } from "#core/backup/self/from-destination.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { restoreFromDestination } from "#core/backup/self/from-destination.ts";
 import { type ConsulCluster, type SingleServer, startConsulCluster } from "../consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "../consul-http.ts";
 import { joinWan } from "../consul-wan.ts";
-import { copyDataFolder, rebootHost } from "../fixtures/copy-fixture.ts";
 import { datedArchive } from "../data/dated-archive.ts";
 import { createHold } from "../faults/hold.ts";
 import { startKillableServer } from "../faults/killable-server.ts";
-import { makeTempFolder, removeTempFolder } from "../leftovers.ts";
+import { copyDataFolder, rebootHost } from "../fixtures/copy-fixture.ts";
 import { writeKeys } from "../fixtures/partial-restore-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "../leftovers.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "../runtime.ts";
 import { copyTestDatabase } from "../test-records.ts";
 

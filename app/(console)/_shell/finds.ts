@@ -1,12 +1,12 @@
-import { keyOf } from "#core/kernel/permission.ts";
-import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { timelineHref } from "#app/_client/datacenter-url.ts";
 import { withQuery } from "#app/_client/with-query.ts";
+import { plainText } from "#app/_ui/table/arrange.ts";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { utcShort } from "#app/_ui/text/format-time.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { plainText } from "#app/_ui/table/arrange.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { areas, settings } from "./areas.ts";

@@ -1,12 +1,12 @@
 "use client";
-import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import { worstVerdictsQuery } from "#app/_client/verdict-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./shell.module.css";
 
 type Line = { id: string; href: string; name: string; cluster: string; label: string };

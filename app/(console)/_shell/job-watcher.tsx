@@ -3,9 +3,9 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
 import { useViewer } from "#app/_client/use-viewer.ts";
+import { toast } from "#app/_ui/status/toast.ts";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import { toast } from "#app/_ui/status/toast.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing } from "#core/backup/snapshots/names.ts";
 

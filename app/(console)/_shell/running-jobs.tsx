@@ -2,11 +2,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { newestRestoresQuery, runningRestores } from "#app/_client/restore-queries.ts";
 import { runningSnapshots, snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
-import { formatCount, percentOf } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { jobWords } from "#app/_ui/restores/job-words.ts";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { formatCount, percentOf } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 

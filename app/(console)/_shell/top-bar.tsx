@@ -2,9 +2,9 @@
 import { ActionIcon } from "@mantine/core";
 import { IconChevronRight, IconSearch } from "@tabler/icons-react";
 import { usePathname } from "next/navigation";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
-import { Link } from "#app/_ui/controls/link.tsx";
 import { Clock } from "#app/_ui/text/time.tsx";
 import { areaOf } from "./areas.ts";
 import { FindField, useFind } from "./find-field.tsx";

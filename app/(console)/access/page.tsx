@@ -5,12 +5,12 @@ import { getRuntime } from "#app/_server/runtime.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { callbackPath } from "#core/platform/access/contract.ts";
 import { type AccessTab, accessTabs } from "./_components/access-frame.tsx";
-import { UsersView } from "./_components/users-view.tsx";
 import { RolesMatrix } from "./_components/roles-matrix.tsx";
 import { SignInFacts } from "./_components/sign-in-facts.tsx";
 import { TokensView } from "./_components/tokens-view.tsx";
+import { UsersView } from "./_components/users-view.tsx";
 import { givableBy } from "./_lib/givable.ts";
-import { usersQuery, policyQuery, tokensQuery } from "./queries.ts";
+import { policyQuery, tokensQuery, usersQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Access" };
 

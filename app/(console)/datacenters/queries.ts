@@ -2,8 +2,8 @@ import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
-import type { DatacenterPage, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterPage, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 const pathOf = ({ clusterId, datacenter }: Datacenter): string =>
   apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;

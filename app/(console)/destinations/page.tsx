@@ -12,7 +12,8 @@ export const metadata: Metadata = { title: "Destinations" };
 export default async function DestinationsPage(props: Search) {
   const params = Object.entries(await readUrl(listParams, props)).filter(([, value]) => value !== null);
   // Old links: the copies were on this page before they had their own.
-  if (params.length > 0) redirect(`/destinations/copies?${new URLSearchParams(params as [string, string][])}`);
+  if (params.length > 0)
+    redirect(`/destinations/copies?${new URLSearchParams(params as [string, string][])}`);
   return (
     <Prefetch queries={[coverageQuery, destinationsQuery, approvalsQuery]}>
       <DestinationsView />

@@ -1,10 +1,15 @@
 import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { type Timetable, timetableQuery } from "#app/_client/timetable-query.ts";
-import type { ApprovalList } from "#core/platform/approvals/contract.ts";
-import type { SchedulesAnswer } from "#core/monitoring/datacenters/contract.ts";
-import type { Outlook, PreviewInput, RetentionList, RetentionPreview } from "#core/backup/retention/contract.ts";
+import type {
+  Outlook,
+  PreviewInput,
+  RetentionList,
+  RetentionPreview,
+} from "#core/backup/retention/contract.ts";
 import type { RecentRuns, RunListInput, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
+import type { SchedulesAnswer } from "#core/monitoring/datacenters/contract.ts";
+import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { type RetentionDraft, rulesAt, type Target, toDraft } from "./_lib/retention-draft.ts";
 
 /** All scheduled runs, newest first. */

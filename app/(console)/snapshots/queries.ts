@@ -1,6 +1,6 @@
 import { apiPath, apiQuery } from "#app/_client/api-query.ts";
-import type { Activity } from "#core/platform/audit/contract.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
+import type { Activity } from "#core/platform/audit/contract.ts";
 
 /** Events of a snapshot from the audit log. */
 export const activityQuery = (id: string) =>

@@ -1,11 +1,11 @@
 "use client";
 
-import { keyOf } from "#core/kernel/permission.ts";
 import { InputBase } from "@mantine/core";
 import { IconChevronDown, IconServer } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useId, useRef } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { Optional } from "../controls/optional.tsx";
 import popup from "../popups/popup.module.css";
@@ -32,7 +32,6 @@ type Props = {
   description?: ReactNode;
   disabled?: boolean;
 };
-
 
 /** Selects a datacenter of a known cluster. Each is shown with its leader or problem. */
 export function DatacenterSelect({ label, value, onChange, optional = false, description, disabled }: Props) {

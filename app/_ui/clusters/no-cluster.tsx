@@ -1,8 +1,8 @@
 import { Button } from "@mantine/core";
 import { IconPlugConnected } from "@tabler/icons-react";
-import { Empty } from "../status/empty.tsx";
 import { Link } from "../controls/link.tsx";
 import { Panel } from "../layout/panel.tsx";
+import { Empty } from "../status/empty.tsx";
 
 /** Replaces the content of a page that needs a cluster. */
 export function NoCluster() {

@@ -1,10 +1,10 @@
 "use client";
 import { IconCheck, IconX } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import css from "./chip.module.css";
-import { inSentence } from "../text/format.ts";
 import popup from "../popups/popup.module.css";
 import { PopupChip } from "../popups/popup-chip.tsx";
+import { inSentence } from "../text/format.ts";
+import css from "./chip.module.css";
 
 export type ChipOption = { value: string; label: string; icon?: ReactNode; hint?: ReactNode };
 

@@ -1,8 +1,8 @@
 "use client";
 import { Button } from "@mantine/core";
 import { type FormEvent, useState } from "react";
-import { utcDayKey } from "../text/format-time.ts";
 import form from "../popups/popup-form.module.css";
+import { utcDayKey } from "../text/format-time.ts";
 import { lastDayMs, parseDays, type TimeRange } from "../text/time-range.ts";
 
 /** A text field, because a date field shows dates in the browser's local format. */

@@ -5,8 +5,8 @@ import type { ReactNode } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import type { Permission } from "#app/_client/use-viewer.ts";
 import type { Scope } from "#core/kernel/permission.ts";
-import { Link } from "./link.tsx";
 import { Tip } from "../popups/tip.tsx";
+import { Link } from "./link.tsx";
 
 type Props = ButtonProps & {
   permission: Permission;

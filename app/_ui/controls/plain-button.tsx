@@ -1,8 +1,8 @@
 "use client";
 import { IconLoader2 } from "@tabler/icons-react";
 import type { ComponentProps, ReactNode } from "react";
-import css from "./plain.module.css";
 import button from "../theme/button.module.css";
+import css from "./plain.module.css";
 
 /* Buttons and fields that look like Mantine's but load none of its code, for the pages outside the console, which
    should open fast. */

@@ -1,8 +1,8 @@
 "use client";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ComponentProps, useId, useState } from "react";
-import css from "./plain.module.css";
 import input from "../theme/input.module.css";
+import css from "./plain.module.css";
 
 type FieldProps = ComponentProps<"input"> & { label: string; description?: string };
 

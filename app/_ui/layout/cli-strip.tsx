@@ -1,8 +1,8 @@
 "use client";
 import { SegmentedControl } from "@mantine/core";
 import { Fragment, useState } from "react";
-import css from "./cli-strip.module.css";
 import { CopyButton } from "../controls/copy-button.tsx";
+import css from "./cli-strip.module.css";
 
 /** A command with colored flags. Copying leaves out the prompt. */
 export function CliStrip({ command, label = "Copy command" }: { command: string; label?: string }) {

@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import { Empty } from "../status/empty.tsx";
 import { Link } from "../controls/link.tsx";
 import { Panel } from "../layout/panel.tsx";
+import { Empty } from "../status/empty.tsx";
 
 /** Replaces an empty list and links to the snapshots, where its jobs start. */
 export function NothingYet({ title, children }: { title: string; children: ReactNode }) {

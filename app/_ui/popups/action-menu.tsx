@@ -4,7 +4,7 @@ import { type Icon, IconDots } from "@tabler/icons-react";
 import { type ReactNode, useId, useRef } from "react";
 import { Link } from "../controls/link.tsx";
 import css from "./popup.module.css";
-import { Popup, type Placement } from "./popup.tsx";
+import { type Placement, Popup } from "./popup.tsx";
 
 export type MenuAction = {
   label: string;

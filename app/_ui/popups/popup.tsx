@@ -103,7 +103,9 @@ function settle(popup: HTMLElement | null, anchor: HTMLElement | null, placement
   const below = at.bottom + gapPx;
   const above = at.top - gapPx - height;
   const up =
-    placement === "top-start" ? above >= edgePx : below + height > window.innerHeight - edgePx && above >= edgePx;
+    placement === "top-start"
+      ? above >= edgePx
+      : below + height > window.innerHeight - edgePx && above >= edgePx;
   popup.style.left = `${Math.max(edgePx, Math.min(left, window.innerWidth - width - edgePx))}px`;
   popup.style.top = `${up ? above : below}px`;
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? items(popup)[0] ?? popup).focus();

@@ -1,6 +1,6 @@
 import { CopyButton } from "../controls/copy-button.tsx";
-import type { Fact } from "../layout/facts.tsx";
 import { Link } from "../controls/link.tsx";
+import type { Fact } from "../layout/facts.tsx";
 
 /** An ID that links to its page. */
 export function IdLink({ href, id }: { href: string; id: string }) {

@@ -1,6 +1,6 @@
 import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
-import { utcShort, utcTime } from "../text/format-time.ts";
 import { type Shown, type StateName, states } from "../status/states.ts";
+import { utcShort, utcTime } from "../text/format-time.ts";
 
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
 

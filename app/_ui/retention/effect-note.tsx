@@ -1,5 +1,5 @@
-import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { Effect } from "#core/backup/retention/contract.ts";
 
 type Props = {

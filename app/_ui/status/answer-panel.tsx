@@ -1,8 +1,8 @@
 import { type Icon, IconAlertTriangle, IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import { Panel } from "../layout/panel.tsx";
 import css from "./answer-panel.module.css";
 import { Glyph } from "./glyph.tsx";
-import { Panel } from "../layout/panel.tsx";
 
 export type AnswerTone = "good" | "warn" | "bad" | "idle";
 const icons: Record<AnswerTone, Icon> = {

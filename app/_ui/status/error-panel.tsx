@@ -5,11 +5,11 @@ import { type ReactNode, useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { isUpgradeError } from "#app/_client/upgrade.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
-import css from "./error-panel.module.css";
 import { ErrorManualLink } from "../controls/manual-link.tsx";
-import { Note } from "./note.tsx";
-import { Panel } from "../layout/panel.tsx";
 import { ReloadButton, reloadHint, upgradeToastId } from "../controls/reload-button.tsx";
+import { Panel } from "../layout/panel.tsx";
+import css from "./error-panel.module.css";
+import { Note } from "./note.tsx";
 import { hideToast } from "./toast.ts";
 
 type Props = {

@@ -1,7 +1,7 @@
 import { Button } from "@mantine/core";
 import { ApiError } from "#app/_client/api.ts";
-import { ErrorPanel } from "./error-panel.tsx";
 import { Link } from "../controls/link.tsx";
+import { ErrorPanel } from "./error-panel.tsx";
 
 type Props = {
   /** "drill" */

@@ -1,8 +1,8 @@
 "use client";
 
+import { Utc } from "../text/time.tsx";
 import { errorText } from "./error-panel.tsx";
 import { Note } from "./note.tsx";
-import { Utc } from "../text/time.tsx";
 
 /** Says that the data is old because loading failed. */
 export function StaleBanner({ error, at }: { error: Error; at: number }) {

@@ -13,8 +13,7 @@ export type RowLook = {
 export const classes = (...names: (string | false | undefined)[]): string | undefined =>
   names.filter(Boolean).join(" ") || undefined;
 
-export const phoneSlot = <Row,>({ phone }: Column<Row>, at: number) =>
-  phone ?? (at === 0 ? "title" : "fact");
+export const phoneSlot = <Row,>({ phone }: Column<Row>, at: number) => phone ?? (at === 0 ? "title" : "fact");
 
 type Props<Row> = RowLook & {
   id: string | number;

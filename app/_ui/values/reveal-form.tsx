@@ -5,9 +5,9 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { reasonCharsMax, reasonCharsMin } from "#core/inspect/contents/names.ts";
 import type { Scope } from "#core/kernel/permission.ts";
+import { Tip } from "../popups/tip.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
 import css from "./reveal-form.module.css";
-import { Tip } from "../popups/tip.tsx";
 
 type Props = {
   /** The reason why it is hidden: "Hidden because the name matches *_key". */

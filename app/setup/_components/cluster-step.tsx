@@ -3,8 +3,8 @@ import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { clustersQuery } from "#app/_client/cluster-queries.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import {

@@ -2,9 +2,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, useEffect, useState } from "react";
 import { watchActivity } from "#app/_client/activity.ts";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Viewer } from "#core/platform/access/contract.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";

@@ -4,14 +4,14 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { useTimetable } from "#app/_client/use-timetable.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatObjective } from "#app/_ui/text/format.ts";
-import { Note } from "#app/_ui/status/note.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatObjective } from "#app/_ui/text/format.ts";
 import { draftOf, ObjectiveField, toInput, updateCluster } from "#app/(console)/clusters/index.ts";
 import { minuteOfDay, saveSchedule } from "#app/(console)/schedules/index.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { cronFor } from "#core/backup/schedules/names.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { SkipAll } from "./skip-all.tsx";
 import { StepActions, StepBody } from "./step.tsx";
 

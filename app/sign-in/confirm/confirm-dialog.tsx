@@ -3,8 +3,8 @@ import { Button, Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { endConfirmation } from "#app/_client/confirmation.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { getConfirmation } from "./actions.ts";
 import { ConfirmWays } from "./confirm-ways.tsx";
 

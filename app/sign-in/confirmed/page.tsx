@@ -2,8 +2,8 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { currentCaller } from "#app/_server/session.ts";
 import { AuthFrame, authCard, Brand } from "#app/_ui/layout/auth-frame.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { CloseTab } from "./close-tab.tsx";
 
 export const metadata: Metadata = { title: "Confirm your identity" };

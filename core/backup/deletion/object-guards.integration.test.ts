@@ -2,10 +2,15 @@ import { existsSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "node:f
 import path from "node:path";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
+import type { Driver, RemovableDriver } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
-import type { Driver, RemovableDriver } from "#core/engine/storage/index.ts";
-import { content, type DeletionFixture, daysAgo, prepareDeletionFixtures } from "../../../testing/fixtures/deletion-fixture.ts";
+import {
+  content,
+  type DeletionFixture,
+  daysAgo,
+  prepareDeletionFixtures,
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { refusal } from "../../../testing/refusal.ts";
 import { createFresh } from "./fresh.ts";
 

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 
 /** The result of reading a whole copy. `sealed`: it is encrypted, and no known key can decrypt it. */
 export type Found = "good" | "damaged" | "gone" | "sealed";

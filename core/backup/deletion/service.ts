@@ -1,6 +1,4 @@
 import type { Database } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type {
   ArchiveStore,
   Driver,
@@ -9,6 +7,8 @@ import type {
   RemovableStore,
   Stored,
 } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { createFresh } from "./fresh.ts";
 import { digestOf, type Found, readBack } from "./read-back.ts";
 import { type CopyRecord, type CopyToDelete, createDeletionStore, type Location } from "./store.ts";

@@ -1,7 +1,13 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
+import {
+  ago,
+  daysAgo,
+  inTurn,
+  prepareDeletionFixtures,
+  type Step,
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
 import { createChecks } from "./checks.ts";
 
@@ -81,6 +87,9 @@ describe("after a check, a copy and its snapshot", () => {
     const fixture = await openFixture();
     await change(fixture);
     await fixture.check();
-    expect([(await fixture.copy("s@a")).state, (await fixture.snapshots.get("s")).state]).toEqual([copy, snapshot]);
+    expect([(await fixture.copy("s@a")).state, (await fixture.snapshots.get("s")).state]).toEqual([
+      copy,
+      snapshot,
+    ]);
   });
 });

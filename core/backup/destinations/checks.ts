@@ -1,10 +1,10 @@
 import type { Deletion, Found } from "#core/backup/deletion/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 import type { Locks } from "./locks.ts";
 import { readStart } from "./read-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";

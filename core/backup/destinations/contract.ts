@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { keepRules, typedRules } from "#core/backup/retention/contract.ts";
-import { driverConfig, destinationKinds } from "#core/engine/storage/contract.ts";
+import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
 import {
   coverageStates,
   databaseUses,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
 import {
   ago,
   type CopyChange,
@@ -52,7 +52,8 @@ async function fixtureWith(others: Record<string, CopyChange>) {
     hooks,
     lookSoon: copyRetention.lookSoon,
     plan: async () => copyRetention.planCopies(await fixture.destination("a")),
-    sweep: async () => copyRetention.deleteExpired(await fixture.destination("a"), await fixture.open("a", around)),
+    sweep: async () =>
+      copyRetention.deleteExpired(await fixture.destination("a"), await fixture.open("a", around)),
   };
 }
 
@@ -211,7 +212,10 @@ describe("a copy of a listed snapshot", () => {
   ])("is read again after an interrupted deletion, because it may be gone, if %s", async (_, change) => {
     const fixture = await swept({ "old@a": {} }, inTurn(change, interrupted));
     expect(fixture.filesIn("a")).toEqual(["new@a", "old@a"]);
-    expect(await fixture.copies.nextWaiting("a", ago(0))).toMatchObject({ id: "old@a", copiedAt: daysAgo(30) });
+    expect(await fixture.copies.nextWaiting("a", ago(0))).toMatchObject({
+      id: "old@a",
+      copiedAt: daysAgo(30),
+    });
   });
 
   it("isn't displaced by a script's saves of one hour, also if their snapshots are deleted", async () => {

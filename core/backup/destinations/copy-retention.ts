@@ -1,18 +1,18 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import { type SharedHoldDeps, sharedHolds } from "#core/backup/retention/index.ts";
+import { graceMs } from "#core/backup/retention/names.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Scope } from "#core/kernel/permission.ts";
-import { type SharedHoldDeps, sharedHolds } from "#core/backup/retention/index.ts";
-import { graceMs } from "#core/backup/retention/names.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 import { copiesToDelete, copiesToMake } from "./copy-rules.ts";
+import type { Drivers } from "./drivers.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import type { Locks } from "./locks.ts";
 import { keepingOf, ownRules } from "./own-rules.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const checkEveryMs = 600_000;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { Rules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf as goodCopy } from "#testing/data/held-copy.ts";
 import { copiesToDelete, copiesToMake, guaranteedUntil, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";
@@ -88,11 +88,14 @@ it.each<[string, Change, number | null]>([
 it.each([
   [hourMs, 0],
   [hourMs + 1, 1],
-])("a copy whose snapshot came %i ms after it was taken counts %i set-backs of the clock", (lateMs, clockSetBacks) => {
-  const beforeSetBack = copyOf("before", now + dayMs, { seenAt: now - dayMs });
-  const late = copyOf("late", now - lateMs, { startedAt: now, seenAt: now });
-  expect(withClocks([beforeSetBack, late], { wallMs: now, seenMs: now })).toMatchObject([
-    { clockSetBacks: 1 },
-    { clockSetBacks },
-  ]);
-});
+])(
+  "a copy whose snapshot came %i ms after it was taken counts %i set-backs of the clock",
+  (lateMs, clockSetBacks) => {
+    const beforeSetBack = copyOf("before", now + dayMs, { seenAt: now - dayMs });
+    const late = copyOf("late", now - lateMs, { startedAt: now, seenAt: now });
+    expect(withClocks([beforeSetBack, late], { wallMs: now, seenMs: now })).toMatchObject([
+      { clockSetBacks: 1 },
+      { clockSetBacks },
+    ]);
+  },
+);

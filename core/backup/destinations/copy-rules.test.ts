@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type Candidate, plan, type Rules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { copyOf } from "#testing/data/held-copy.ts";
 import { copiesToDelete, copiesToMake, guaranteedUntil, type Keeping, withClocks } from "./copy-rules.ts";
 import type { HeldCopy } from "./held-sql.ts";

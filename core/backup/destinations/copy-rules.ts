@@ -1,4 +1,3 @@
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import {
   type Candidate,
   certainUntil,
@@ -8,6 +7,7 @@ import {
   withOwnClocks,
 } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { HeldCopy } from "./held-sql.ts";
 
 /** How long copies stay in a destination. `rules` null: as long as their snapshots, plus `outliveDays`. */
@@ -103,7 +103,12 @@ export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
     const isFile = startedAt - takenAt > hourMs;
     return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
   });
-  const clocks = new Map(withOwnClocks(dated, now).map(({ id, nowByItsClock, clockSetBacks }) => [id, { nowByItsClock, clockSetBacks }]));
+  const clocks = new Map(
+    withOwnClocks(dated, now).map(({ id, nowByItsClock, clockSetBacks }) => [
+      id,
+      { nowByItsClock, clockSetBacks },
+    ]),
+  );
   return copies.map((copy) => {
     const { leftAt, leftSeenAt } = copy;
     const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);

@@ -75,7 +75,9 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
           AND "s"."takenAt" > ${words.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
         WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,
-        JSON.stringify(gaps.map((gap, position) => ({ ...gap, position, latestAt: gap.latestAt ?? longAgo }))),
+        JSON.stringify(
+          gaps.map((gap, position) => ({ ...gap, position, latestAt: gap.latestAt ?? longAgo })),
+        ),
       ),
     /** Copies that are bad or can't be created, by datacenter and state, with the message of the latest one. */
     troubles: () =>

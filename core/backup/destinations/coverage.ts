@@ -1,10 +1,10 @@
-import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { AnsweredCoverage, Coverage } from "./contract.ts";
-import type { Gap, GapRow, DatacenterRow, StoredTime } from "./coverage-store.ts";
+import type { DatacenterRow, Gap, GapRow, StoredTime } from "./coverage-store.ts";
+import type { Drivers } from "./drivers.ts";
 import { hostLoss } from "./host-loss.ts";
 import type { CoverageState, LostWith } from "./names.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { faultText, isOnHold } from "./views.ts";
 

@@ -1,6 +1,6 @@
+import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { archivesLostKey } from "#core/backup/snapshots/names.ts";
 import type { HeldFor } from "./names.ts";
 import { type UnencryptedFiles, unencryptedFiles } from "./unencrypted.ts";
 

@@ -1,12 +1,17 @@
 import { createHash } from "node:crypto";
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import { type DriverConfig, storedConfig } from "#core/engine/storage/contract.ts";
+import {
+  createEncryptingDriver,
+  createReadOnlyDriver,
+  type Driver,
+  openDriver,
+} from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type DriverConfig, storedConfig } from "#core/engine/storage/contract.ts";
-import { type Driver, createReadOnlyDriver, createEncryptingDriver, openDriver } from "#core/engine/storage/index.ts";
-import { type DestinationKeys, lostKeys, driverKeysOf, readKeys } from "./keys.ts";
+import { type DestinationKeys, driverKeysOf, lostKeys, readKeys } from "./keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;

@@ -1,7 +1,7 @@
-import { AppError, toAppError } from "#core/kernel/errors.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import type { FromCopies } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 

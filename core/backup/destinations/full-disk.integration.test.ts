@@ -3,11 +3,11 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder, startRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
-import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 it("a full second disk contains no partial copy, is reported, and gets the copy once there is space", async () => {

@@ -1,6 +1,6 @@
-import { namesAmong } from "#core/platform/clusters/names.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, countOf } from "#core/kernel/words.ts";
+import { namesAmong } from "#core/platform/clusters/names.ts";
 import type { Coverage, HostLoss } from "./contract.ts";
 
 type Datacenter = Coverage["datacenters"][number];

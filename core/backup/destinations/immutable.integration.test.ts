@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
 import { markerName, readMarker, writeMarker } from "./marker.ts";
 import { copyTo, tryDriver } from "./transfer.ts";
 

@@ -1,4 +1,5 @@
 export { createCopier } from "./copier.ts";
+export { createDrivers, type Drivers } from "./drivers.ts";
 export { createFoundStore } from "./found-store.ts";
 export { readKeys, withNewIdentity } from "./keys.ts";
 export { createListingTimes } from "./listing-times.ts";
@@ -8,7 +9,6 @@ export { parseCopyName } from "./object-name.ts";
 export { createCopyOperations } from "./operations.ts";
 export { keepingOf } from "./own-rules.ts";
 export { createOwnership } from "./ownership.ts";
-export { createDrivers, type Drivers } from "./drivers.ts";
 export { createCopyService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
 export { isOnHold } from "./views.ts";

@@ -1,7 +1,7 @@
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { z } from "zod";
-import { AppError, conflict } from "#core/kernel/errors.ts";
 import type { DriverKeys } from "#core/engine/storage/index.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
 
 const pair = z.object({
   /** Decrypts copies on this host. It never leaves it. */

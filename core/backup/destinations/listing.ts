@@ -1,7 +1,7 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import { hourMs, minuteMs } from "#core/kernel/durations.ts";
 import { fullText, toAppError } from "#core/kernel/errors.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 import type { ListingTimes } from "./listing-times.ts";
 import { isCopyName } from "./object-name.ts";
 import { type Listing, type ReconcileDeps, reconcile } from "./reconcile.ts";

@@ -2,9 +2,15 @@ import { createReadStream, rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { ago, daysAgo, inTurn, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
-import { refusal } from "../../../testing/refusal.ts";
+import {
+  ago,
+  daysAgo,
+  inTurn,
+  prepareDeletionFixtures,
+  type Step,
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { withRetention } from "../../../testing/fixtures/retention-fixture.ts";
+import { refusal } from "../../../testing/refusal.ts";
 import { createChecks } from "./checks.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 
@@ -107,7 +113,8 @@ describe("an old local archive with a copy", () => {
     Object.assign(new Error("broken"), { code: "conflict" }),
   ])("ends the work with %s, and leaves the next one alone", async (error) => {
     const fixture = await openFixture();
-    fixture.disk.remove = (id, part) => (id === "old" ? Promise.reject(error) : fixture.local.remove(id, part));
+    fixture.disk.remove = (id, part) =>
+      id === "old" ? Promise.reject(error) : fixture.local.remove(id, part);
     await expect(fixture.remove()).rejects.toBe(error);
     expect(await fixture.archives()).toContain("next");
   });

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";

@@ -1,15 +1,15 @@
+import { certainUntil, type RetentionService } from "#core/backup/retention/index.ts";
+import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import { certainUntil, type RetentionService } from "#core/backup/retention/index.ts";
-import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
 import { guaranteedUntil } from "./copy-rules.ts";
+import type { Drivers } from "./drivers.ts";
 import type { HeldCopy } from "./held-sql.ts";
 import { firstLock } from "./names.ts";
 import { ownRules } from "./own-rules.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 const failuresMost = 5;

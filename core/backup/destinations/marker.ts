@@ -2,8 +2,8 @@ import { createHash, randomUUID } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { Readable } from "node:stream";
 import { z } from "zod";
-import { isAppError } from "#core/kernel/errors.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import { isAppError } from "#core/kernel/errors.ts";
 import { readStart } from "./read-start.ts";
 
 const markerPrefix = "snapkeep-destination";

@@ -1,5 +1,5 @@
-import { conflict } from "#core/kernel/errors.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
 import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 

@@ -1,7 +1,7 @@
 import { realpath } from "node:fs/promises";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import { AppError } from "#core/kernel/errors.ts";
 
 /** Follows links. A missing folder stays as written. */
 const real = (folder: string): Promise<string> => realpath(folder).catch(() => path.resolve(folder));

@@ -1,9 +1,9 @@
+import { effect } from "#core/backup/retention/contract.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { everywhere } from "#core/kernel/permission.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
-import { operation } from "#core/engine/db/index.ts";
 import { startedBy } from "#core/platform/jobs/index.ts";
-import { everywhere } from "#core/kernel/permission.ts";
-import { effect } from "#core/backup/retention/contract.ts";
 import { auditFields } from "./audited.ts";
 import {
   answeredCoverage,

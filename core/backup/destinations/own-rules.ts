@@ -1,10 +1,10 @@
 import type { z } from "zod";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type Effect, type KeepRules, keepRules } from "#core/backup/retention/contract.ts";
+import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { assertTimeZone, assertUnambiguousZone, isTimeZone } from "#core/kernel/cron.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Effect, type KeepRules, keepRules } from "#core/backup/retention/contract.ts";
-import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { keepPreviewInput, saveDestinationInput } from "./contract.ts";
 import { copiesToDelete, type Keeping } from "./copy-rules.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { OldDatabase } from "#core/backup/retention/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 import { isOutdated, nextMove, rivalOf } from "./claims.ts";
 import { type Wrong, whyWrong } from "./location.ts";
 import { type Marker, nextNumber, readMarker, writeMarker } from "./marker.ts";
@@ -134,7 +134,9 @@ export function createOwnership(deps: {
   function inTurn({ id, sealedConfig }: DestinationRecord, driver: Driver): Promise<string | null> {
     const turn = (looking.get(id) ?? Promise.resolve()).then(async () => {
       const now = await store.findDestination(id);
-      return now?.sealedConfig === sealedConfig ? look(now, driver) : "The destination has just been changed.";
+      return now?.sealedConfig === sealedConfig
+        ? look(now, driver)
+        : "The destination has just been changed.";
     });
     looking.set(
       id,

@@ -119,7 +119,12 @@ describe("a location", () => {
     const fixture = await newFixture({ giveUpDays: 0 });
     await fixture.take(2);
     const enable = (enabled: boolean) =>
-      fixture.snapkeep.execute("copies.saveDestination", { id: fixture.id, name: "disk", giveUpDays: 0, enabled });
+      fixture.snapkeep.execute("copies.saveDestination", {
+        id: fixture.id,
+        name: "disk",
+        giveUpDays: 0,
+        enabled,
+      });
     await enable(false);
     await fixture.pass(32 * dayMs);
     expect(await fixture.destination()).toMatchObject({ counts: { good: 0 } });
@@ -161,7 +166,10 @@ describe("a location", () => {
     await fixture.pass(minuteMs);
     expect(await fixture.alerts()).toEqual([]);
     await fixture.pass(dayMs + minuteMs);
-    expect(await fixture.destination()).toMatchObject({ hold: { reason: "unreachable" }, counts: { good: 0 } });
+    expect(await fixture.destination()).toMatchObject({
+      hold: { reason: "unreachable" },
+      counts: { good: 0 },
+    });
     expect(await fixture.alerts()).toEqual([
       expect.stringMatching(/have failed since .* Check that it is mounted/),
     ]);
@@ -236,7 +244,11 @@ describe("a file with one of Snapkeep's names and without a row", () => {
   it("joins the history under its ID, and no rule touches it until it is accepted", async () => {
     const fixture = await newFixture();
     const ids = await fixture.take(2);
-    await fixture.snapkeep.execute("copies.saveDestination", { id: fixture.id, name: "disk", enabled: false });
+    await fixture.snapkeep.execute("copies.saveDestination", {
+      id: fixture.id,
+      name: "disk",
+      enabled: false,
+    });
     const other = await fixture.startOther();
     const config = { kind: "folder", path: fixture.disk } as const;
     const { id } = await other.execute("copies.saveDestination", { name: "lost", outliveDays: 0, config });
@@ -267,7 +279,11 @@ describe("a file with one of Snapkeep's names and without a row", () => {
   it("replaces the missing archive of its snapshot", async () => {
     const fixture = await newFixture();
     await fixture.take();
-    await fixture.snapkeep.execute("copies.saveDestination", { id: fixture.id, name: "disk", enabled: false });
+    await fixture.snapkeep.execute("copies.saveDestination", {
+      id: fixture.id,
+      name: "disk",
+      enabled: false,
+    });
     const [id = ""] = await fixture.take();
     const saved = path.join(fixture.folder, "saved");
     await fixture.restart(() => copyTestDatabase(fixture.dataFolder, saved));

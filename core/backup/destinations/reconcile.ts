@@ -1,15 +1,15 @@
 import { backupPrefix, trialPrefix } from "#core/backup/deletion/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Driver, encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { OldDatabase } from "#core/backup/retention/index.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Driver, type Listed, encryptedSuffix } from "#core/engine/storage/index.ts";
 import { copyIdOf, copyRow, fileIdOf } from "./copy-row.ts";
+import type { Drivers } from "./drivers.ts";
 import type { FoundStore, KnownObject } from "./found-store.ts";
 import { parseCopyName } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 import { isUnencrypted } from "./unencrypted.ts";
 

@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
 import { missingCode } from "#core/backup/snapshots/names.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 
 let fixture: RestoreFixture;
 let nowMs: number;
@@ -26,7 +26,9 @@ const untilState = (state: string) =>
     .toBe(state);
 /** The copy of the first snapshot. */
 function copyFile(): string {
-  const name = readdirSync(folder, { recursive: true }).find((one) => String(one).includes(fixture.snapshotId));
+  const name = readdirSync(folder, { recursive: true }).find((one) =>
+    String(one).includes(fixture.snapshotId),
+  );
   return path.join(folder, String(name));
 }
 

@@ -1,9 +1,9 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Driver } from "#core/engine/storage/index.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 
 /** Limits the retries after a failed download. */

@@ -1,7 +1,7 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { createFromCopies } from "./from-copies.ts";
 import type { CopyStore } from "./store.ts";
 

@@ -2,7 +2,12 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { type CopyFixture, copyDataFolder, prepareCopyFixtures, rebootHost } from "#testing/fixtures/copy-fixture.ts";
+import {
+  type CopyFixture,
+  copyDataFolder,
+  prepareCopyFixtures,
+  rebootHost,
+} from "#testing/fixtures/copy-fixture.ts";
 import type { TestRuntime } from "#testing/runtime.ts";
 import { copyTestDatabase, openTestDatabase } from "#testing/test-records.ts";
 import { markerName } from "./marker.ts";
@@ -12,7 +17,12 @@ const newFixture = prepareCopyFixtures();
 /** Starts a test instance, which deletes all snapshots but the latest, and wants their copies deleted at once. */
 async function startTest(fixture: CopyFixture, dataFolder: string): Promise<TestRuntime> {
   const test = await fixture.startOther(dataFolder);
-  await test.execute("copies.saveDestination", { id: fixture.id, name: "disk", outliveDays: 0, giveUpDays: 0 });
+  await test.execute("copies.saveDestination", {
+    id: fixture.id,
+    name: "disk",
+    outliveDays: 0,
+    giveUpDays: 0,
+  });
   for (const { id } of (await test.listRows()).slice(1)) await test.execute("snapshots.delete", { id });
   return test;
 }

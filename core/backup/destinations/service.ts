@@ -1,17 +1,22 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Tx } from "#core/engine/db/index.ts";
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { OldDatabase, RetentionService } from "#core/backup/retention/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import {
+  changedConfig,
+  type DriverConfig,
+  locationWords,
+  retypedConfig,
+} from "#core/engine/storage/contract.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newDestinationId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type { OldDatabase, RetentionService } from "#core/backup/retention/index.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { changedConfig, type DriverConfig, locationWords, retypedConfig } from "#core/engine/storage/contract.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { toAudited } from "./audited.ts";
 import type {
   CopyPage,
@@ -22,13 +27,13 @@ import type {
 } from "./contract.ts";
 import { createCoverage } from "./coverage.ts";
 import { createDestinationView } from "./destination-view.ts";
+import type { Drivers } from "./drivers.ts";
 import { beginKeys, confirmKeys } from "./keys.ts";
 import { createLostWith } from "./lost-with.ts";
 import { assertNothingLeftBehind, onlyThereText } from "./move.ts";
 import { badCopyStates, isForAll } from "./names.ts";
 import { assertNoOverlap } from "./no-overlap.ts";
 import { createOwnRules } from "./own-rules.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { tryDriver } from "./transfer.ts";
 import { toCopy } from "./views.ts";
@@ -80,7 +85,11 @@ export function createCopyService(deps: {
       before === null || placeChanges === undefined
         ? typed && retypedConfig(known, typed)
         : changedConfig(drivers.configOf(before), placeChanges);
-    return { known, config, isMoved: known !== null && config !== undefined && !isSameLocation(known, config) };
+    return {
+      known,
+      config,
+      isMoved: known !== null && config !== undefined && !isSameLocation(known, config),
+    };
   }
 
   return {
@@ -304,4 +313,5 @@ const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: Destinat
 });
 const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
   one.clusterId === other.clusterId && one.datacenter === other.datacenter;
-const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean => locationWords(one) === locationWords(other);
+const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean =>
+  locationWords(one) === locationWords(other);

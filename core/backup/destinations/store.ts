@@ -1,10 +1,10 @@
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { Copy, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import { withClocks } from "./copy-rules.ts";
 import { badCopiesSql, createCoverageStore } from "./coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./destination-store.ts";
@@ -275,7 +275,11 @@ export function createCopyStore({ prisma, words }: Database) {
      * ones until they can be deleted.
      * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
      */
-    encryptAll: (destinationId: string, { now, seenAfter }: { now: Date; seenAfter: Date }, tx: Tx = prisma) =>
+    encryptAll: (
+      destinationId: string,
+      { now, seenAfter }: { now: Date; seenAfter: Date },
+      tx: Tx = prisma,
+    ) =>
       tx.$executeRaw`
         UPDATE "Copy" SET "objectName" = "objectName" || '.age', "nextTryAt" = NULL, "attempts" = 0,
           "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END,

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { type Deletion, type Found, trialPrefix } from "#core/backup/deletion/index.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Driver, PutOptions, Stored } from "#core/engine/storage/contract.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { CopyRecord } from "./store.ts";
 
 type Written = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256" | "bytes">;

@@ -1,12 +1,12 @@
-import { inspectArchive, kindOfFile, startBytes } from "#core/engine/archive/index.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import { createJobQueue } from "#core/platform/jobs/index.ts";
+import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
+import { inspectArchive, kindOfFile, startBytes } from "#core/engine/archive/index.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { Driver, Listed } from "#core/engine/storage/index.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { createJobQueue } from "#core/platform/jobs/index.ts";
 import { copyIdOf, fileIdOf } from "./copy-row.ts";
 import type { FoundRow, FoundStore } from "./found-store.ts";
 import { type CopyName, folderNameOf, parseCopyName } from "./object-name.ts";

@@ -1,16 +1,16 @@
 import type { Readable } from "node:stream";
 import type { Deletion, Found } from "#core/backup/deletion/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Driver, type Stored, encryptedSuffix } from "#core/engine/storage/index.ts";
 import type { Checks } from "./checks.ts";
+import type { Drivers } from "./drivers.ts";
 import type { FromOtherCopies } from "./from-copies.ts";
 import type { Locks } from "./locks.ts";
 import type { Ownership } from "./ownership.ts";
-import type { Drivers } from "./drivers.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 import { copyTo, removeBefore } from "./transfer.ts";
 

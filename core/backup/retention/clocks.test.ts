@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { noRules } from "./names.ts";
 import { withOwnClocks } from "./own-clocks.ts";
 import { plan, type Rules } from "./plan.ts";

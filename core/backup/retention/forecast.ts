@@ -28,7 +28,8 @@ export function forecast(
   { now, until, runs, most, before = Number.POSITIVE_INFINITY }: Coming,
 ): Forecast {
   const ageEnds = candidates.map(
-    ({ takenAt, receivedAt, nowByItsClock }) => now + Math.max(takenAt, receivedAt) + rules.leastDays * dayMs - nowByItsClock,
+    ({ takenAt, receivedAt, nowByItsClock }) =>
+      now + Math.max(takenAt, receivedAt) + rules.leastDays * dayMs - nowByItsClock,
   );
   const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);

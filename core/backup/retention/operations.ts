@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
-import { datacenterTarget, type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   outlook,
   outlookInput,

@@ -26,7 +26,10 @@ export function nowByClockOf(atMs: number, seenAtMs: number, { wallMs, seenMs }:
  */
 export function withOwnClocks<
   Row extends Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt" | "isFile">,
->(rows: readonly Row[], { wallMs, seenMs }: Now): (Row & Required<Pick<Candidate, "clockSetBacks" | "nowByItsClock">>)[] {
+>(
+  rows: readonly Row[],
+  { wallMs, seenMs }: Now,
+): (Row & Required<Pick<Candidate, "clockSetBacks" | "nowByItsClock">>)[] {
   const byArrival = rows.toSorted((a, b) => b.seenAt - a.seenAt);
   const setBacks = new Map<string, number>();
   /** The first arrival after each set-back of the clock, beginning with the latest set-back. */

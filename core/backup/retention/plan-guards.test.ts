@@ -64,7 +64,11 @@ it.each<[string, Given[], string]>([
     [days(1), days(2, { isBeforeRemoval: true }), days(3, { isBeforeRemoval: true })],
     "newest full full",
   ],
-  ["the one taken last, although the clock was set back", [days(1, { clockSetBacks: 1 }), days(2)], "- newest"],
+  [
+    "the one taken last, although the clock was set back",
+    [days(1, { clockSetBacks: 1 }), days(2)],
+    "- newest",
+  ],
   [
     "no others that a wrong clock has dated in the future",
     [days(-1, { clockSetBacks: 1, nowByItsClock: now + 2 * dayMs }), days(2)],
@@ -136,7 +140,12 @@ describe("a rule", () => {
     [
       "counts the same hour of a script twice if the clock was set back",
       { last: 2 },
-      [ago(0, scripted), ago(1, scripted), ago(2, { ...scripted, clockSetBacks: 1 }), days(1, { clockSetBacks: 1 })],
+      [
+        ago(0, scripted),
+        ago(1, scripted),
+        ago(2, { ...scripted, clockSetBacks: 1 }),
+        days(1, { clockSetBacks: 1 }),
+      ],
       "newest+last last last -",
     ],
     [
@@ -198,7 +207,12 @@ describe("a rule", () => {
     ["monthly", "2026-10-31T23:59", "2026-10-01T00:00"],
     ["yearly", "2024-12-31T23:59", "2024-01-01T00:00"],
   ])("%s keeps each part of a split period, however early it ends", (rule, last, first) => {
-    const given = [at(last), at(last, { clockSetBacks: 1 }), at(first, { clockSetBacks: 2 }), at("2020-01-01T00:00", { clockSetBacks: 2 })];
+    const given = [
+      at(last),
+      at(last, { clockSetBacks: 1 }),
+      at(first, { clockSetBacks: 2 }),
+      at("2020-01-01T00:00", { clockSetBacks: 2 }),
+    ];
     expect(wordsOf(given, { [rule]: 1 })).toBe(`newest+${rule} ${rule} ${rule} -`);
   });
 });
@@ -265,7 +279,13 @@ describe("the clock that dated a snapshot", () => {
   const came = (hours: number, aheadMs: number, fileAt?: number) => {
     const seenAt = now - hours * hourMs;
     const receivedAt = seenAt + aheadMs;
-    return { id: String(hours), seenAt, receivedAt, takenAt: fileAt ?? receivedAt, isFile: fileAt !== undefined };
+    return {
+      id: String(hours),
+      seenAt,
+      receivedAt,
+      takenAt: fileAt ?? receivedAt,
+      isFile: fileAt !== undefined,
+    };
   };
 
   it.each([
@@ -291,7 +311,9 @@ describe("the clock that dated a snapshot", () => {
       [1, 0, 1],
     ],
   ])("%s", (_, rows, setBacks) => {
-    expect(withOwnClocks(rows, { wallMs: now, seenMs: now }).map(({ clockSetBacks }) => clockSetBacks)).toEqual(setBacks);
+    expect(
+      withOwnClocks(rows, { wallMs: now, seenMs: now }).map(({ clockSetBacks }) => clockSetBacks),
+    ).toEqual(setBacks);
   });
 
   it("of an upload is the one at its arrival", () => {

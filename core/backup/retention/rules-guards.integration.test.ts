@@ -1,8 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
-import { ago, daysAgo, dc1, prepareDeletionFixtures, type Step } from "../../../testing/fixtures/deletion-fixture.ts";
-import { refusal } from "../../../testing/refusal.ts";
+import {
+  ago,
+  daysAgo,
+  dc1,
+  prepareDeletionFixtures,
+  type Step,
+} from "../../../testing/fixtures/deletion-fixture.ts";
 import { type RetentionFixture, withRetention } from "../../../testing/fixtures/retention-fixture.ts";
+import { refusal } from "../../../testing/refusal.ts";
 import { noRules } from "./names.ts";
 import type { RetentionRecord } from "./store.ts";
 
@@ -62,7 +68,11 @@ describe("saving rules", () => {
   it("changes no rules of another cluster or datacenter", async () => {
     const fixture = await fixtureWith({ id: "a", clusterId: "b" }, { id: "b", ...dc1 });
     await save(fixture, { last: 1 });
-    expect((await fixture.store.list()).map(({ id, last }) => `${id} ${last}`)).toEqual(["a 5", "g 1", "b 5"]);
+    expect((await fixture.store.list()).map(({ id, last }) => `${id} ${last}`)).toEqual([
+      "a 5",
+      "g 1",
+      "b 5",
+    ]);
   });
 });
 

@@ -1,7 +1,5 @@
 import type { z } from "zod";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -10,7 +8,9 @@ import { isAppError, noSuch } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
 import type {
   previewInput,

@@ -1,4 +1,4 @@
-import { systemRequest } from "#core/platform/audit/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { longAgo } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { newRetentionRunId } from "#core/kernel/ids.ts";
@@ -6,7 +6,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
 import { type Hold, type HoldDeps, heldWords, holdsOf } from "./holds.ts";
 import type { Held, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
@@ -40,7 +40,8 @@ export function createSweep(deps: SweepDeps) {
   let isStopping = false;
   /** When holds were last ignored. A snapshot that failed before that may succeed now. */
   let relievedAt = new Date(0);
-  const isRestoring = async (held: Held): Promise<boolean> => (await deps.restoringDatacenters()).has(keyOf(held));
+  const isRestoring = async (held: Held): Promise<boolean> =>
+    (await deps.restoringDatacenters()).has(keyOf(held));
 
   async function runRound(): Promise<void> {
     const now = new Date(clock.nowMs());

@@ -1,10 +1,10 @@
 import path from "node:path";
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { openDatabase } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";

@@ -1,9 +1,9 @@
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { operation } from "#core/engine/db/index.ts";
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   preview,
   previewInput,

@@ -1,11 +1,11 @@
-import { systemRequest } from "#core/platform/audit/index.ts";
-import { retryUntilDone } from "#core/platform/jobs/index.ts";
+import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
-import type { SnapshotDetail, TakeInput } from "#core/backup/snapshots/contract.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
+import { retryUntilDone } from "#core/platform/jobs/index.ts";
 import type { RunRecord, ScheduleRecord, ScheduleStore } from "./store.ts";
 
 /** A restarted Consul is usually back after the first wait, a repaired one perhaps after the last. */

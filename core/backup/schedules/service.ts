@@ -1,7 +1,4 @@
 import type { z } from "zod";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
 import { changesNothing } from "#core/kernel/changes-nothing.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -18,6 +15,9 @@ import { newScheduleId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
 import {
   type Preview,
   type RecentRuns,

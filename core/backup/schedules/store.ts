@@ -1,8 +1,8 @@
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { Prisma, Schedule, ScheduleRun } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RunState } from "./names.ts";
 import type { Slot } from "./slots.ts";
 

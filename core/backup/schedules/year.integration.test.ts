@@ -1,11 +1,11 @@
 import path from "node:path";
 import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";

@@ -1,8 +1,8 @@
 import { readMarker } from "#core/backup/destinations/index.ts";
+import { createEncryptingDriver, type Listed, type RemovableDriver } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { createEncryptingDriver, type Listed, type RemovableDriver } from "#core/engine/storage/index.ts";
 import { type Asked, candidatesOf, othersLines, timesOf, unsignedWarning } from "./candidates.ts";
 import { databaseName } from "./held.ts";
 import type { Landing } from "./land.ts";

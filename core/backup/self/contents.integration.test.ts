@@ -5,18 +5,18 @@ import { gunzipSync } from "node:zlib";
 import { Decrypter } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { parseCopyName } from "#core/backup/destinations/index.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type DriverConfig, driverConfig } from "#core/engine/storage/contract.ts";
 import { openDriver } from "#core/engine/storage/index.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The rows and columns of the manual's table. */

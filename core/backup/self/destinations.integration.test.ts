@@ -46,7 +46,11 @@ const start = (dataFolder: string, env: Record<string, string> = {}) =>
   startRuntime({ consulAddress: consul.server.httpAddress, clock, dataFolder, env });
 
 /** The destination: a folder of this host, or a bucket with the variables for its programs. */
-type TestDestination = { config: SaveDestinationInput["config"]; address: string; env: Record<string, string> };
+type TestDestination = {
+  config: SaveDestinationInput["config"];
+  address: string;
+  env: Record<string, string>;
+};
 const destinations = {
   async folder(name: string): Promise<TestDestination> {
     const disk = path.join(fixture, `${name}-disk`);

@@ -1,9 +1,9 @@
 import { parseCopyName } from "#core/backup/destinations/index.ts";
 import { noteInCopy } from "#core/engine/db/index.ts";
-import type { Env } from "#core/kernel/env.ts";
-import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
 import { type Listed, openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
+import type { Env } from "#core/kernel/env.ts";
+import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { databaseName, keyName } from "./held.ts";
 import { landDataFolder } from "./land.ts";

@@ -1,12 +1,12 @@
 import path from "node:path";
-import type { createOwnership, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { getsDatabase } from "#core/backup/destinations/names.ts";
 import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
+import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
+import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { markOf } from "#core/engine/db/index.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { Driver, Listed } from "#core/engine/storage/index.ts";
-import { markOf } from "#core/engine/db/index.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
 import { heldObject, newSeries, ownerName } from "./series.ts";
@@ -29,7 +29,12 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
   const termsOf = (destination: DestinationRecord): string =>
-    [destination.sealedConfig, drivers.kitOf(destination), getsDatabase(destination), markOf(deps.box)].join();
+    [
+      destination.sealedConfig,
+      drivers.kitOf(destination),
+      getsDatabase(destination),
+      markOf(deps.box),
+    ].join();
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
   const isHeld = async ({ destination, driver }: Visit): Promise<boolean> =>

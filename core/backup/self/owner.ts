@@ -1,8 +1,8 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { z } from "zod";
 import type { CopyStore } from "#core/backup/destinations/index.ts";
-import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { type Owner, type Series, shortInstallation } from "./series.ts";
 
 const settingKey = "backup.owner";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/engine/db/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
 import { isKeyFileOf, keyFileOf } from "#core/engine/db/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
 import { addAnchors } from "./add-anchors.ts";
 import { databaseName, keyName } from "./held.ts";
 import {

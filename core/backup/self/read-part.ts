@@ -3,8 +3,8 @@ import { open } from "node:fs/promises";
 import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGunzip } from "node:zlib";
-import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { anchorsName, databaseName, keyName } from "./held.ts";
 import type { Landing } from "./land.ts";
 import {

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
 import { type Database, readSetting } from "#core/engine/db/index.ts";
+import { type AuditService, systemSubject } from "#core/platform/audit/index.ts";
 
 /** Data that a restore writes into the database for the next start. */
 export const restoredKey = "records.restored";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/durations.ts";
 import type { Listed } from "#core/engine/storage/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { isOwnSeries } from "./owner.ts";
 import { unwantedObjects, type Wanted } from "./unwanted.ts";
 

@@ -1,6 +1,6 @@
 import { backupPrefix } from "#core/backup/deletion/index.ts";
+import { encryptedSuffix, type Listed } from "#core/engine/storage/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import { type Listed, encryptedSuffix } from "#core/engine/storage/index.ts";
 import { hasValues, isAuditName, isSentName } from "./held-files.ts";
 import { filesPrefix, type HeldFile, outdatedSeries, type Series, seriesIn } from "./series.ts";
 

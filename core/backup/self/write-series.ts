@@ -1,12 +1,12 @@
 import { createReadStream } from "node:fs";
 import { mkdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import type { DatabaseImages } from "#core/engine/db/index.ts";
 import { readBack } from "#core/backup/deletion/index.ts";
+import type { DatabaseImages } from "#core/engine/db/index.ts";
+import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import { sumOf } from "./held-files.ts";
 import { packPart } from "./pack-part.ts";
 import { type HeldFile, heldObject, partName, signatureOf } from "./series.ts";
@@ -87,7 +87,11 @@ export async function writePart(
       throw new AppError({ code: "conflict", userMessage });
     }, driver.signal);
     if (sums === null) return written;
-    return { ...written, sums, parts: [...parts, await send(driver, partName(series, part, isSealed), file)] };
+    return {
+      ...written,
+      sums,
+      parts: [...parts, await send(driver, partName(series, part, isSealed), file)],
+    };
   } finally {
     await rm(file, { force: true });
   }

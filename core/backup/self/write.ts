@@ -1,14 +1,20 @@
 import { existsSync } from "node:fs";
 import { readFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { copyDatabase, factsOfCopy, lockInstance, openFault } from "#core/engine/db/index.ts";
+import {
+  copyDatabase,
+  databaseUrl,
+  factsOfCopy,
+  isKeyFileOf,
+  keyFileOf,
+  lockInstance,
+  openFault,
+} from "#core/engine/db/index.ts";
 import { archivesFolderOf } from "#core/kernel/archives-folder.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { syncFolder } from "#core/kernel/sync-folder.ts";
-import { databaseUrl } from "#core/engine/db/index.ts";
-import { isKeyFileOf, keyFileOf } from "#core/engine/db/index.ts";
 import { addAnchors } from "./add-anchors.ts";
 import {
   anchorsName,

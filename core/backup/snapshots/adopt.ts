@@ -1,10 +1,10 @@
 import type { Readable } from "node:stream";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
 import { timeInName } from "./name-time.ts";
 import type { Outcomes } from "./outcomes.ts";

@@ -1,11 +1,11 @@
-import { inspectArchive } from "#core/engine/archive/index.ts";
-import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { JobEnd } from "#core/platform/jobs/index.ts";
+import { inspectArchive } from "#core/engine/archive/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
 import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";

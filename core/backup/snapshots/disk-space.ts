@@ -1,7 +1,7 @@
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SnapshotSummary } from "./contract.ts";
 import type { MountCheck } from "./mount-check.ts";
 

@@ -1,12 +1,12 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   type ConsulClient,
   createTransfer,
   explainSilence,
   type SnapshotAnswer,
 } from "#core/engine/consul/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { badArchive } from "./bad-archive.ts";
 import type { Delivery } from "./delivery.ts";
 import { type StoreResult, storeArchive } from "./store-archive.ts";

@@ -3,13 +3,13 @@ import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
-import { startRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { makeFileLimit, makeSmallDisk } from "#testing/faults/small-disk.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { startRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const fullText = "The archive disk is full. Nothing was stored. Free up space, then try again.";

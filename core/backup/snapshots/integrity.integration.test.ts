@@ -1,8 +1,8 @@
 import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";

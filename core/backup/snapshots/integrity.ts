@@ -1,12 +1,12 @@
 import { AsyncResource } from "node:async_hooks";
 import { isDeepStrictEqual } from "node:util";
 import type { VerifyReport } from "#core/engine/archive/index.ts";
-import { systemSubject } from "#core/platform/audit/index.ts";
-import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./mount-check.ts";
 import { isMissing, keptStates, missingCode } from "./names.ts";
 import { goodStateOf } from "./outcomes.ts";

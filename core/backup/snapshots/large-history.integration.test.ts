@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
-import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { askRecords, openTestDatabase } from "#testing/test-records.ts";
 
 const nowMs = Date.now();

@@ -5,12 +5,12 @@ import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
+import { inParallel } from "#testing/consul/consul-seed.ts";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { askConsul, writeKey } from "#testing/consul-http.ts";
-import { inParallel } from "#testing/consul/consul-seed.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { SnapshotDetail } from "./contract.ts";
 

@@ -1,9 +1,14 @@
 import type { Readable } from "node:stream";
 import type { z } from "zod";
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Tx } from "#core/engine/db/index.ts";
-import type { Deletion } from "#core/backup/deletion/index.ts";
 import {
   cancelledBy,
   createJobQueue,
@@ -11,11 +16,6 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
-import type { SeenClock } from "#core/kernel/clock.ts";
-import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
-import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
-import type { Logger } from "#core/kernel/logger.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { keptStates, type SnapshotSource, type SnapshotState, type takeInput } from "./contract.ts";
 import { createDelivery, type Delivery } from "./delivery.ts";
 import type { MountCheck } from "./mount-check.ts";

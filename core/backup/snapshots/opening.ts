@@ -1,5 +1,5 @@
-import { AppError } from "#core/kernel/errors.ts";
 import type { ArchiveStore, ByteRange } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import { isMissing, keptStates } from "./contract.ts";
 import type { createIntegrity } from "./integrity.ts";
 import { type MountCheck, missingStoreText } from "./mount-check.ts";

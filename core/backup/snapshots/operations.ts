@@ -1,10 +1,10 @@
+import { operation } from "#core/engine/db/index.ts";
+import { newSnapshotId } from "#core/kernel/ids.ts";
+import { ticketOwnerId } from "#core/kernel/operation.ts";
 import { readsForeignWords } from "#core/platform/access/contract.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { operation } from "#core/engine/db/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
-import { newSnapshotId } from "#core/kernel/ids.ts";
-import { ticketOwnerId } from "#core/kernel/operation.ts";
 import {
   archiveFacts,
   beginUploadInput,

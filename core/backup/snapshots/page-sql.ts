@@ -1,6 +1,6 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
 import type { SqlWords } from "#core/engine/db/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import { keptStates, type listInput } from "./contract.ts";
 
 /** A piece of SQL with its values. */
@@ -53,7 +53,13 @@ export function matchingSql(words: SqlWords, filter: Filter, reach: Reach): Sql 
   ]);
 }
 
-const inDatacenterSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
+const inDatacenterSql = ({
+  clusterId,
+  datacenter,
+}: {
+  clusterId: string | null;
+  datacenter: string | null;
+}) =>
   all([
     clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),

@@ -2,9 +2,9 @@ import { AsyncResource } from "node:async_hooks";
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { keptStates } from "./names.ts";
 import type { SnapshotStore } from "./store.ts";
 

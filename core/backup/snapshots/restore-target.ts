@@ -1,6 +1,6 @@
+import type { ActContext } from "#core/engine/db/index.ts";
 import { evaluate } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { ActContext } from "#core/engine/db/index.ts";
 import type { SnapshotService } from "./service.ts";
 
 type Aim = { snapshotId: string; clusterId: string; datacenter: string };

@@ -1,17 +1,17 @@
 import type { Readable } from "node:stream";
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import { createJobs, type StartedBy } from "#core/platform/jobs/index.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, noSuch, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { createJobs, type StartedBy } from "#core/platform/jobs/index.ts";
 import { createAdopter } from "./adopt.ts";
 import {
   type ChartsInput,
@@ -23,13 +23,13 @@ import {
   type SnapshotSummary,
   savesPerHourMax,
 } from "./contract.ts";
+import { cleanUpSnapshots } from "./crash-cleanup.ts";
 import { createDiskSpace } from "./disk-space.ts";
 import { createIntegrity } from "./integrity.ts";
 import { createMountCheck } from "./mount-check.ts";
 import { createNewSnapshots } from "./new-snapshots.ts";
 import { createOpening } from "./opening.ts";
 import { createOutcomes } from "./outcomes.ts";
-import { cleanUpSnapshots } from "./crash-cleanup.ts";
 import { createRemoteArchives } from "./remote-archives.ts";
 import { type RecordChanges, toSnapshotDetail, toSnapshotRow } from "./rows.ts";
 import { createSnapshotStore, pinnedUntil, type SnapshotRecord } from "./store.ts";
@@ -153,7 +153,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       return { ...latest, store: await diskSpace.state(sizes), recordsFault: deps.recordsFault() };
     },
     lastGood: (datacenters: readonly Datacenter[]) => store.lastGood(datacenters, withSlack(clock.nowMs())),
-    lastAttempts: (datacenters: readonly Datacenter[]) => store.lastAttempts(datacenters, withSlack(clock.nowMs())),
+    lastAttempts: (datacenters: readonly Datacenter[]) =>
+      store.lastAttempts(datacenters, withSlack(clock.nowMs())),
 
     ...incoming,
     ...opening,

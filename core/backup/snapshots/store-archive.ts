@@ -1,8 +1,8 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
-import type { Deletion } from "#core/backup/deletion/index.ts";
-import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
+import { freeBuffer } from "#core/kernel/free-buffer.ts";
 import { createContentsPart } from "./contents-part.ts";
 import { deliverUnstored, isStoreFault } from "./deliver-unstored.ts";
 import type { Delivery } from "./delivery.ts";

@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { Prisma, Snapshot } from "#core/engine/db/generated/client.ts";
 import { type Database, inPages, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
-import type { StartedBy } from "#core/platform/jobs/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { createAsk } from "./ask.ts";
 import { keptStates, type listInput, missingCode, type SnapshotState } from "./contract.ts";
 import {

@@ -1,16 +1,16 @@
-import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
 import { createAsk } from "./ask.ts";
 import { createLatestStore } from "./latest-store.ts";
 import {
   type Counts,
   countsSql,
+  datacentersSql,
   largestOfLatestSql,
   namedDatacentersSql,
   newestSizesSql,
   partsOf,
-  datacentersSql,
   type Size,
   type Span,
   sizesSql,
@@ -44,9 +44,7 @@ export function createSummaryStore(db: Database) {
     async namedPlaces(reach: Reach, period: Span) {
       type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
       return (await ask<Found>(namedDatacentersSql(period))).flatMap(({ clusterName, drawnId, ...dc }) =>
-        clusterName !== null && touches(reach, dc)
-          ? [{ ...dc, clusterName, isDrawn: drawnId !== null }]
-          : [],
+        clusterName !== null && touches(reach, dc) ? [{ ...dc, clusterName, isDrawn: drawnId !== null }] : [],
       );
     },
     /** The snapshots that are being taken, and the latest attempts up to `now`. */

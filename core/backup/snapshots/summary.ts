@@ -1,6 +1,6 @@
-import type { Reach } from "#core/platform/access/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import type { ChartsInput, DatacenterSummary, SnapshotCharts, SnapshotSummary } from "./contract.ts";
 import { chartDays } from "./names.ts";
 import { toSnapshotRow } from "./rows.ts";

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import type { ClusterInput } from "#core/platform/clusters/contract.ts";
-import { memberOf } from "#testing/data/archive-reader.ts";
-import { writeArchive } from "#testing/data/archive-writer.ts";
+import { type ConsulCertificates, createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { type ConsulCertificates, createConsulCertificates } from "#testing/consul/consul-tls.ts";
+import { memberOf } from "#testing/data/archive-reader.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type PortBlock, reservePorts } from "#testing/free-ports.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";

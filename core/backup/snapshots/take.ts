@@ -1,4 +1,4 @@
-import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { Deletion } from "#core/backup/deletion/index.ts";
 import {
   type ConsulClient,
   readAutopilot,
@@ -6,12 +6,12 @@ import {
   readTokenSelf,
   type SnapshotAnswer,
 } from "#core/engine/consul/index.ts";
-import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { JobEnd, JobQueue } from "#core/platform/jobs/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd, JobQueue } from "#core/platform/jobs/index.ts";
 import type { TakeInput } from "./contract.ts";
 import type { Delivery } from "./delivery.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";

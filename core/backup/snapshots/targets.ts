@@ -1,5 +1,5 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Scope } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** A snapshot in the audit log: `dc1, s-7f3k…`. */
 export const snapshotLabel = (datacenter: string | null, id: string): string =>

@@ -1,5 +1,5 @@
-import type { Job } from "#core/platform/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
 import type { TakePhase } from "./contract.ts";
 
 /** The current progress of a new snapshot or an upload. Its row is only updated once a second. */

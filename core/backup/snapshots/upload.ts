@@ -1,13 +1,13 @@
 import { addAbortSignal, type Readable } from "node:stream";
 import { z } from "zod";
-import type { NameList } from "#core/engine/archive/index.ts";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import type { JobEnd } from "#core/platform/jobs/index.ts";
+import type { NameList } from "#core/engine/archive/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { badArchive } from "./bad-archive.ts";
 import { beginUploadInput } from "./contract.ts";
 import { startHeartbeat } from "./heartbeat.ts";

@@ -16,17 +16,17 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { isHeldName } from "#core/backup/self/held.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { isHeldName } from "#core/backup/self/held.ts";
 import { restoreBackup, writeBackup } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { makeSmallDisk } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Each run of the command loads its sources again, which takes seconds on a busy machine.

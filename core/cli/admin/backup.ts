@@ -1,5 +1,7 @@
 import { statSync } from "node:fs";
 import path from "node:path";
+import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import { configOfAddress } from "#core/engine/storage/index.ts";
 import { readCommandEnv } from "#core/kernel/archives-folder.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { fullText, isAppError } from "#core/kernel/errors.ts";
@@ -12,8 +14,6 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import type { DriverConfig } from "#core/engine/storage/contract.ts";
-import { configOfAddress } from "#core/engine/storage/index.ts";
 import { readEnvOf } from "../archive-file.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { backup } from "../commands/host.ts";

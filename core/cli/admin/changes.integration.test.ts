@@ -1,5 +1,9 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { deleteTree, openPartialRestoreFixture, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  deleteTree,
+  openPartialRestoreFixture,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { testEnv } from "#testing/runtime.ts";
 import type { CommandIo } from "../io.ts";
 import { run } from "./changes.ts";
@@ -31,5 +35,7 @@ it("lists the same losses as the API, also those since the latest snapshot", asy
     losses: state?.losses,
     checks: [state?.check],
   });
-  expect(await changes()).toMatch(new RegExp(`dc1 +12 keys .* ${fixture.snapshotId} +payments/routes/$`, "m"));
+  expect(await changes()).toMatch(
+    new RegExp(`dc1 +12 keys .* ${fixture.snapshotId} +payments/routes/$`, "m"),
+  );
 });

@@ -1,6 +1,6 @@
-import { keyOf } from "#core/kernel/permission.ts";
 import type { LiveState, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { lossWords } from "#core/inspect/changes/names.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { changes } from "../commands/records.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";

@@ -1,5 +1,5 @@
-import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { readInput } from "#core/kernel/input-words.ts";
+import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { evidence } from "../commands/records.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";

@@ -1,5 +1,6 @@
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
+import type { Imported } from "#core/backup/snapshots/index.ts";
 import {
   ArchiveFormatError,
   type FileKind,
@@ -9,7 +10,6 @@ import {
   unwrap,
 } from "#core/engine/archive/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { Imported } from "#core/backup/snapshots/index.ts";
 import type { FileToImport } from "./files-to-import.ts";
 
 /** The result for one file, as printed by `--format json`. */

@@ -14,17 +14,17 @@ import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { writeTar } from "#testing/data/archive-writer.ts";
-import { archiveCases } from "#testing/data/broken-archives.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { writeTar } from "#testing/data/archive-writer.ts";
+import { archiveCases } from "#testing/data/broken-archives.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
-import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Each run of the command loads its sources again, which takes seconds on a busy machine.

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
+import { openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { readCommands } from "#testing/manual.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

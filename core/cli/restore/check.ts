@@ -6,7 +6,13 @@ import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { readPrimary } from "#core/engine/consul/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Examined, examine, type Found, type Side, type Unexamined } from "#core/restore/verdict/index.ts";
+import {
+  type Examined,
+  examine,
+  type Found,
+  type Side,
+  type Unexamined,
+} from "#core/restore/verdict/index.ts";
 import { fetchSnapshot } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { holdLock, lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
-import { holdLock, lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
 let fixture: CommandFixture;
 let rebuilt: SingleServer;

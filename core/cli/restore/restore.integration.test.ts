@@ -3,8 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { compareIdentity } from "#core/engine/archive/identity/index.ts";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
-import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import {
   type ConsulCluster,
   type SingleServer,
@@ -12,10 +13,9 @@ import {
   startConsulServer,
 } from "#testing/consul-cluster.ts";
 import { askConsul, fetchArchive, readKey, writeKey } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul/consul-seed.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
-import { createToken } from "#testing/consul/consul-token.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { StopWaiting, waitFor } from "#testing/wait-for.ts";
 import type { RestoreFound } from "./outcome.ts";
@@ -142,7 +142,9 @@ describe("snapkeep restore", () => {
 
 describe("nothing is sent", () => {
   it("of an archive that does not verify", async () => {
-    const { code, out, errors } = await fixture.run(["restore", "cut.snap", "--confirm", "dc1"], { env: env() });
+    const { code, out, errors } = await fixture.run(["restore", "cut.snap", "--confirm", "dc1"], {
+      env: env(),
+    });
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(errors).toContain("GZIP_TRUNCATED");
     expect(proxy.requests).toEqual([]);

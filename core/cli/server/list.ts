@@ -1,6 +1,6 @@
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
-import { sentence } from "#core/kernel/sentence.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, parseArguments } from "../arguments.ts";
 import { take } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";

@@ -1,8 +1,8 @@
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { setupLink } from "#core/platform/access/names.ts";
 import { reachable } from "#core/kernel/command-access.ts";
 import type { Env } from "#core/kernel/env.ts";
+import { setupLink } from "#core/platform/access/names.ts";
 import { ownAddress } from "#core/runtime/index.ts";
 import { hasUsers } from "./installation.ts";
 import { environmentFile } from "./plan.ts";

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy, type TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type ConsulCertificates, createConsulCertificates } from "#testing/consul/consul-tls.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type Gateway, type GatewayOptions, startGateway } from "#testing/servers/gateway.ts";
 import { type ConsulClient, createConsulClient } from "./client.ts";
 import { connectionFromEnv } from "./environment.ts";

@@ -1,12 +1,19 @@
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
 export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";
+export { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
 export { inPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
-export { databaseUrl, saveDatabaseUrl } from "./database-url.ts";
-export { isKeyFileOf, keyFileOf, markInFile, oldKeyFiles, prepareKeyFile, settleKeyFile } from "./key-file.ts";
+export {
+  isKeyFileOf,
+  keyFileOf,
+  markInFile,
+  oldKeyFiles,
+  prepareKeyFile,
+  settleKeyFile,
+} from "./key-file.ts";
 export { markOf, markOfKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
 export { openFault } from "./open-fault.ts";
 export { operation } from "./operation.ts";

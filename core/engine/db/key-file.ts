@@ -2,11 +2,11 @@
 // the next process that opens the database moves it into place.
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { openFault } from "./open-fault.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { ownAsFolder } from "#core/kernel/owner.ts";
 import { syncNow } from "#core/kernel/sync-folder.ts";
 import { markOfKey } from "./key-mark.ts";
+import { openFault } from "./open-fault.ts";
 
 export const keyFileOf = (dataFolder: string): string => path.join(dataFolder, "secret.key");
 

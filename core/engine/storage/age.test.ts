@@ -6,7 +6,7 @@ import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } fro
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { encrypt, encryptedBytes, decrypt } from "./age.ts";
+import { decrypt, encrypt, encryptedBytes } from "./age.ts";
 
 const hasAge = spawnSync("age", ["--version"]).status === 0;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { type ConfigFields, changedConfig, hasSecret, shownConfig } from "./config-changes.ts";
 import { configOfAddress } from "./driver-address.ts";
-import { changedConfig, hasSecret, type ConfigFields, shownConfig } from "./config-changes.ts";
 import { driverConfig } from "./driver-config.ts";
 
 const accountKey = `${"a".repeat(86)}==`;

@@ -13,7 +13,8 @@ const secretFields = { folder: null, s3: "secretAccessKey", azure: "key" } as co
 const hiddenFields = ["secretAccessKey", "sessionToken", "key"];
 
 /** Whether the entered settings contain a value that is never shown again. */
-export const hasSecret = (fields: ConfigFields): boolean => hiddenFields.some((name) => Boolean(fields[name]));
+export const hasSecret = (fields: ConfigFields): boolean =>
+  hiddenFields.some((name) => Boolean(fields[name]));
 
 /** The settings of a destination for a form, without its secrets. */
 export function shownConfig(config: DriverConfig): ConfigFields {

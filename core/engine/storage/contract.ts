@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
 
-export * from "./names.ts";
-export { changedConfig, hasSecret, configSecrets, retypedConfig, shownConfig } from "./config-changes.ts";
+export { changedConfig, configSecrets, hasSecret, retypedConfig, shownConfig } from "./config-changes.ts";
 export { type DriverConfig, driverConfig, locationWords, storedConfig } from "./driver-config.ts";
+export * from "./names.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */
 export type ByteRange = { start: number; end: number };

@@ -3,10 +3,10 @@ import { PassThrough, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import {
-  manyObjects,
-  type DriverUnderTest,
   type DriverFixture,
+  type DriverUnderTest,
   driversUnderTest,
+  manyObjects,
 } from "#testing/fixtures/drivers-under-test.ts";
 import type { RemovableDriver } from "./contract.ts";
 

@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import { encrypt, encryptedBytes, decrypt } from "./age.ts";
+import { decrypt, encrypt, encryptedBytes } from "./age.ts";
 import type { RemovableDriver } from "./contract.ts";
 
 export type DriverKeys = {

@@ -10,7 +10,7 @@ export type {
   RemovableStore,
   Stored,
 } from "./contract.ts";
-export { openDriver, withOwnRegion } from "./open-driver.ts";
 export { configOfAddress } from "./driver-address.ts";
-export { createReadOnlyDriver } from "./read-only-driver.ts";
 export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";
+export { openDriver, withOwnRegion } from "./open-driver.ts";
+export { createReadOnlyDriver } from "./read-only-driver.ts";

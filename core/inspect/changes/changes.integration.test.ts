@@ -2,7 +2,7 @@ import { readFileSync, rmSync, truncateSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 
 let consul: SingleServer;

@@ -1,8 +1,8 @@
 import { type Earlier, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { openStored } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { toPaths } from "./rows.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
 
@@ -52,7 +52,11 @@ export function createEarlierSnapshots({ store, archives }: { store: ChangeStore
       }));
       if (source !== undefined) found.set(source, [...(found.get(source) ?? []), ...keyPaths]);
     }
-    const earlier = [...found].map(([source, keyPaths]) => ({ source, places: keyPaths, open: open(source) }));
+    const earlier = [...found].map(([source, keyPaths]) => ({
+      source,
+      places: keyPaths,
+      open: open(source),
+    }));
     const [, before] = good;
     const isCompared = before === undefined || (await store.find(latest.id)) !== null;
     const uncompared = isCompared ? null : { source: before, places: [rootFolder], open: open(before) };

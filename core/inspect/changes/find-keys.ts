@@ -1,5 +1,4 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
 import { findMissingKeys, type KeyPath } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
@@ -8,9 +7,10 @@ import {
   parseKeyId,
   toKeyName,
 } from "#core/engine/archive/contents-index/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "./contract.ts";
 import { createEarlierSnapshots, type Looked, toHeldBy } from "./earlier-snapshots.ts";
 import { bestKeysFirst } from "./names.ts";

@@ -1,7 +1,7 @@
 import { type FoundMissing, findMissingKeys } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { MissingKeys } from "./contract.ts";
 import { createEarlierSnapshots, type Good, type Looked, toHeldBy } from "./earlier-snapshots.ts";
 import type { ChangeFilter, ChangeStore } from "./store.ts";
@@ -29,7 +29,10 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
 
   function findOnce(looked: Looked): Promise<Found | null> {
     const { latest, earlier } = looked;
-    const key = JSON.stringify([latest.id, ...earlier.map(({ source, places: keyPaths }) => [source.id, keyPaths])]);
+    const key = JSON.stringify([
+      latest.id,
+      ...earlier.map(({ source, places: keyPaths }) => [source.id, keyPaths]),
+    ]);
     const found = answers.get(key) ?? find(looked);
     answers.delete(key);
     answers.set(key, found);

@@ -1,5 +1,5 @@
-import { operation } from "#core/engine/db/index.ts";
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { operation } from "#core/engine/db/index.ts";
 import {
   changeAnswer,
   changeInput,

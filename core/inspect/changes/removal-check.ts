@@ -1,8 +1,8 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { hasCome, type SeenClock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { RemovalStore } from "./removal-store.ts";
 import type { RemovalRecord } from "./store.ts";
 

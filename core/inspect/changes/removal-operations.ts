@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import { savedRef } from "#core/platform/approvals/contract.ts";
-import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { savedRef } from "#core/platform/approvals/contract.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import {
   confirmRemovalInput,
   lossWords,

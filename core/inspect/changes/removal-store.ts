@@ -1,8 +1,8 @@
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { Counted } from "./rule.ts";
 import type { RemovalRecord } from "./store.ts";
 
@@ -62,10 +62,7 @@ export function createRemovalStore({ prisma, words }: Database) {
      * Snapkeep's snapshots between two times, newest first, without those that show a removal.
      * @param restoreId the latest restore. Snapshots that it explains are included.
      */
-    history: (
-      dc: Datacenter,
-      { since, until, restoreId }: { since: Date; until: Date; restoreId: string },
-    ) =>
+    history: (dc: Datacenter, { since, until, restoreId }: { since: Date; until: Date; restoreId: string }) =>
       counted(
         countedSql(
           words,

@@ -1,5 +1,5 @@
-import type { Effect } from "#core/platform/approvals/index.ts";
 import { allOf, formatCount } from "#core/kernel/words.ts";
+import type { Effect } from "#core/platform/approvals/index.ts";
 import { type Loss, lossWords } from "./contract.ts";
 import { toLost } from "./removal-view.ts";
 import type { Lost } from "./rule.ts";

@@ -5,9 +5,9 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
-import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
-import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { refusal } from "#testing/refusal.ts";
+import { clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
 const begin = Date.parse("2027-03-01T12:00:00Z");
 const dc = { clusterId, datacenter: "dc1" };

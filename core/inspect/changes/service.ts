@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import { type Reach, touches } from "#core/platform/access/contract.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import { createKeyFinder } from "./find-keys.ts";
 import { createMissingKeys } from "./missing-keys.ts";

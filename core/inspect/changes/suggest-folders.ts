@@ -1,8 +1,8 @@
-import type { Reach } from "#core/platform/access/contract.ts";
 import type { ContentsIndex, KvChild } from "#core/engine/archive/contents-index/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import type { SuggestedFolders } from "./contract.ts";
 import { openIndexOf } from "./earlier-snapshots.ts";
 import { foldersBelow } from "./folders.ts";

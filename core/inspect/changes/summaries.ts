@@ -1,17 +1,17 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   type ChangeSummary,
   countRecords,
   folderName,
   summarizeChanges,
 } from "#core/engine/archive/changes/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Removals } from "./removals.ts";
 import { usualDays } from "./rule.ts";
 import type { ChangeStore, Waiting } from "./store.ts";

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { clusterId, listArchiveFiles, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, listArchiveFiles, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Comparison, StartInput } from "./contract.ts";
 

@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { type Primary, readPrimary } from "#core/engine/consul/index.ts";
-import type { Job } from "#core/platform/jobs/index.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
-import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
 import type { startInput } from "./contract.ts";
 import type { Entry } from "./register.ts";
 import { runComparison } from "./run.ts";

@@ -1,12 +1,12 @@
-import { evaluate } from "#core/platform/access/contract.ts";
-import type { TicketService } from "#core/platform/access/index.ts";
-import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { judgeValues, keyLabel } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { type Caller, ticketOwnerId } from "#core/kernel/operation.ts";
 import type { Datacenter, Scope } from "#core/kernel/permission.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import type { TicketService } from "#core/platform/access/index.ts";
 import {
   comparison,
   comparisonRef,

@@ -1,8 +1,8 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { CompareSummary } from "#core/engine/archive/compare/index.ts";
 import type { DifferenceSection } from "#core/engine/archive/thread/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { noSuch } from "#core/kernel/errors.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { Comparison, ComparisonSide } from "./contract.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */

@@ -1,4 +1,7 @@
-import type { FieldDifference as EngineFieldDifference, TextDiff } from "#core/engine/archive/compare/index.ts";
+import type {
+  FieldDifference as EngineFieldDifference,
+  TextDiff,
+} from "#core/engine/archive/compare/index.ts";
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { toPlainJson } from "#core/engine/archive/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";

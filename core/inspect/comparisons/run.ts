@@ -1,8 +1,12 @@
-import { type CompareSummary, compareArchives, type Primary } from "#core/engine/archive/compare/index.ts";
-import { createDifferenceLines, type DifferenceSection, readInThread } from "#core/engine/archive/thread/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import { type CompareSummary, compareArchives, type Primary } from "#core/engine/archive/compare/index.ts";
+import {
+  createDifferenceLines,
+  type DifferenceSection,
+  readInThread,
+} from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 
 export type RunOptions = {
   readonly id: string;

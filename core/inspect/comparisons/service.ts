@@ -1,13 +1,13 @@
 import type { z } from "zod";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { RecordKind } from "#core/engine/archive/index.ts";
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import { createJobs } from "#core/platform/jobs/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import { createJobs } from "#core/platform/jobs/index.ts";
 import type { Comparison, DifferencesPage, differencesInput, startInput } from "./contract.ts";
 import { createDifferencesReader } from "./differences-file.ts";
 import { createComparisonJob, type JobDeps } from "./job.ts";

@@ -1,6 +1,6 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ComparisonSide } from "./contract.ts";
 
 /** A snapshot of the history as a side. @throws AppError `not_found`. */

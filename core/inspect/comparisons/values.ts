@@ -1,9 +1,9 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { diffFields, diffTexts } from "#core/engine/archive/compare/index.ts";
 import type { RecordFields, RecordKind } from "#core/engine/archive/index.ts";
 import { namespaceWords } from "#core/inspect/contents/contract.ts";
 import { type ContentsService, findRecord } from "#core/inspect/contents/index.ts";
 import { AppError, conflict, toAppError } from "#core/kernel/errors.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import type { RecordDifference, ValueDifference } from "./contract.ts";
 import { toFieldDifference, toTextHunks } from "./rows.ts";
 
@@ -20,7 +20,9 @@ export function createValues(contents: ContentsService) {
       const after = await contents.valueIn(b, keyId, isRevealed);
       if (before === null && after === null)
         throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
-      const namespaces = [before, after].flatMap((side) => (side === null ? [] : [namespaceWords(side.entry)]));
+      const namespaces = [before, after].flatMap((side) =>
+        side === null ? [] : [namespaceWords(side.entry)],
+      );
       if (new Set(namespaces).size > 1)
         throw conflict(`A has this key in ${namespaces.join(", B in ")}. Its values can't be compared.`);
       return { before, after, ...textOf(before, after) };

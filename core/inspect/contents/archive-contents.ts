@@ -1,3 +1,4 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
   ContentsIndexError,
@@ -15,7 +16,6 @@ import {
 } from "#core/engine/archive/index.ts";
 import { readInThread } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 
 /** The maximum size of a record to show. No Consul writes larger ones. */
 const readBytesMax = 64 * 1024 * 1024;

@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;

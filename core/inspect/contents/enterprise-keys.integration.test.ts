@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { kvsEntry, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";

@@ -1,5 +1,5 @@
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 
 /** Indexes stay open that were looked into last; each holds its directory and some decoded blocks. */
 const openIndexesMax = 4;

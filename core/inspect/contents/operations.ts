@@ -1,5 +1,5 @@
-import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { type SnapshotService, snapshotTarget } from "#core/backup/snapshots/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
 import {
   childrenInput,
   childrenPage,

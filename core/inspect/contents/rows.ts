@@ -1,5 +1,10 @@
 import { describeValue } from "#core/engine/archive/compare/index.ts";
-import type { ContentsIndex, IndexedRecord, KvChild, KvEntry } from "#core/engine/archive/contents-index/index.ts";
+import type {
+  ContentsIndex,
+  IndexedRecord,
+  KvChild,
+  KvEntry,
+} from "#core/engine/archive/contents-index/index.ts";
 import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
 import { credentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   type ContentsIndex,
   ContentsIndexError,
@@ -12,7 +13,6 @@ import {
 } from "#core/engine/archive/contents-index/index.ts";
 import { type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
 import { openContents, openStored, readOther, readValue } from "./archive-contents.ts";
 import type {
   ChildrenPage,

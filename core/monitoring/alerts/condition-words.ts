@@ -1,6 +1,6 @@
-import { troubleOf } from "#core/platform/clusters/names.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
+import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { ConditionAction, Found, Known } from "./condition.ts";
 import type { DatacenterStatus, Ending } from "./system-status.ts";
 

@@ -1,15 +1,15 @@
-import type { ApprovalStore } from "#core/platform/approvals/index.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
-import type { Growth, Losses } from "#core/inspect/changes/index.ts";
-import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import type { DatabaseUse } from "#core/backup/destinations/names.ts";
-import type { DrillStore } from "#core/restore/drills/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { Growth, Losses } from "#core/inspect/changes/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
 import type { Permission } from "#core/kernel/permission.ts";
+import type { Severity } from "#core/monitoring/channels/names.ts";
+import type { ApprovalStore } from "#core/platform/approvals/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { DrillStore } from "#core/restore/drills/index.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
-import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 /** The data for the entries of `conditions.ts`. */

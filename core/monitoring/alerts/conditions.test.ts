@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
 import type { Known } from "./condition.ts";
 import { conditionNames, findConditions, kindOf } from "./find-conditions.ts";

@@ -1,12 +1,12 @@
-import { textForAll } from "#core/platform/approvals/index.ts";
-import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { isMissing } from "#core/backup/snapshots/names.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
-import { staleText } from "#core/restore/new-servers/index.ts";
+import { textForAll } from "#core/platform/approvals/index.ts";
+import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
-import { isMissing } from "#core/backup/snapshots/names.ts";
+import { staleText } from "#core/restore/new-servers/index.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
 import { backupProblems } from "./backup-problems.ts";
 import type { ConditionKind, Found } from "./condition.ts";

@@ -1,9 +1,9 @@
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul/consul-token.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const service = "consul-snapshot";

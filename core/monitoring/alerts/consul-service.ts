@@ -1,5 +1,3 @@
-import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   assertTarget,
   type ConsulClient,
@@ -11,6 +9,8 @@ import { readCaFile } from "#core/kernel/ca-file.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 
 /** Longer than three pings, so that a restart raises no alert. */
 const ttl = "5m";

@@ -1,6 +1,4 @@
 import { setTimeout as after } from "node:timers/promises";
-import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
-import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { type Clock, hasCome } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
@@ -11,8 +9,10 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import { openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
+import { type AlertText, type Message, send } from "#core/monitoring/channels/index.ts";
 import { readMessage, type StoredMessage, settleEnded } from "./ended.ts";
-import type { ChannelRecord, DeliveryRecord, AlertStore } from "./store.ts";
+import type { AlertStore, ChannelRecord, DeliveryRecord } from "./store.ts";
 
 /** One day in total. After that, users must read the alerts on the page. */
 const waitsMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);

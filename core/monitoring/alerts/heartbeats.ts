@@ -1,15 +1,15 @@
-import { send } from "#core/monitoring/channels/index.ts";
-import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict, fullText, toAppError } from "#core/kernel/errors.ts";
 import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import { send } from "#core/monitoring/channels/index.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
 import { createConsulServices } from "./consul-service.ts";
 import type { Deliveries } from "./deliveries.ts";
-import type { ChannelRecord, AlertStore } from "./store.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
 type Ping = { at: string; state: "sent" | "failed"; text: string | null };

@@ -1,7 +1,7 @@
 import { lossWords } from "#core/inspect/changes/names.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Found, Known } from "./condition.ts";
 import { link, nameOf, utc } from "./condition-words.ts";
 

@@ -20,8 +20,7 @@ export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1
 
 /** The datacenter or the cluster that contains all these scopes, otherwise the installation. */
 export function commonScope([first, ...others]: readonly Scope[]): Scope {
-  if (first === undefined || others.some((one) => one.clusterId !== first.clusterId))
-    return everywhere;
+  if (first === undefined || others.some((one) => one.clusterId !== first.clusterId)) return everywhere;
   const { clusterId, datacenter } = first;
   return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
 }

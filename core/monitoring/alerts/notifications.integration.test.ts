@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { hourMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul } from "#testing/consul-http.ts";
-import { administrator, clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
 

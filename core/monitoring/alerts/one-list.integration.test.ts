@@ -5,14 +5,14 @@ import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { minuteMs } from "#core/kernel/durations.ts";
-import { writeArchive } from "#testing/data/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openRestoreFixture, quickRestores, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
-import { administrator, clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
 import { auditFields } from "./audited.ts";
 import {
   channelList,

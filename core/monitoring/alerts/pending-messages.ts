@@ -1,6 +1,6 @@
+import { hourMs } from "#core/kernel/durations.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
-import { hourMs } from "#core/kernel/durations.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
 import { isChosen } from "./names.ts";

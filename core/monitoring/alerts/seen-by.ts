@@ -1,6 +1,6 @@
-import { type Reach, reachOf, touches } from "#core/platform/access/contract.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
+import { type Reach, reachOf, touches } from "#core/platform/access/contract.ts";
 import type { AlertView } from "./contract.ts";
 import { kindOf } from "./find-conditions.ts";
 

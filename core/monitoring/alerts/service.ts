@@ -1,10 +1,4 @@
 import type { z } from "zod";
-import { evaluate, touches } from "#core/platform/access/contract.ts";
-import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import { type Message, send } from "#core/monitoring/channels/index.ts";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
 import { assertTarget, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
@@ -16,10 +10,16 @@ import { everywhere } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
+import { type Message, send } from "#core/monitoring/channels/index.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { evaluate, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
 import { toAudited } from "./audited.ts";
 import type {
-  AlertView,
   AlertList,
+  AlertView,
   ChannelList,
   ChannelView,
   DeliveryPage,
@@ -33,7 +33,7 @@ import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
 import { readSentNotifications } from "./sent-notifications.ts";
 import { silenceFinder } from "./silence.ts";
-import type { ChannelRecord, AlertStore } from "./store.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 import { toAlert, toChannel, toDelivery, toLast, toLatest } from "./view.ts";
 

@@ -1,7 +1,3 @@
-import { evaluate } from "#core/platform/access/contract.ts";
-import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
-import type { ApprovalService } from "#core/platform/approvals/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -9,6 +5,10 @@ import type { Caller, Rights } from "#core/kernel/operation.ts";
 import { everywhere, keyOf } from "#core/kernel/permission.ts";
 import { inUnits } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import { savedRef, waitingRef } from "#core/platform/approvals/contract.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { utc } from "./condition-words.ts";
 import { type SilenceScope, scopeWords } from "./silence.ts";
 import { type CreateSilenceInput, createSilenceInput, silenceList, silenceRef } from "./silence-contract.ts";

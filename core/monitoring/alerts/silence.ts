@@ -1,7 +1,7 @@
-import { type Severity, severities } from "#core/monitoring/channels/names.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { covers, type Scope } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { type Severity, severities } from "#core/monitoring/channels/names.ts";
 import { type ConditionName, kindOf } from "./find-conditions.ts";
 import { commonScope } from "./names.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { everywhere } from "#core/kernel/permission.ts";
-import { type SilenceScope, type Silence, silenceFinder, stateOf } from "./silence.ts";
+import { type Silence, type SilenceScope, silenceFinder, stateOf } from "./silence.ts";
 
 const dc1 = { clusterId: "c-1", datacenter: "dc1" };
 const alert = { ...dc1, key: "c-1/dc1/copies", condition: "copies", severity: "warning" } as const;

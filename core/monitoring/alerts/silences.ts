@@ -1,5 +1,3 @@
-import { touches } from "#core/platform/access/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
@@ -8,9 +6,11 @@ import { newSilenceId } from "#core/kernel/ids.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { touches } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { silenceLimits } from "./names.ts";
 import { isSeenBy, reachFor } from "./seen-by.ts";
-import { type SilenceScope, type Silence, scopeWords, stateOf } from "./silence.ts";
+import { type Silence, type SilenceScope, scopeWords, stateOf } from "./silence.ts";
 import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
 import type { AlertStore } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -85,7 +85,11 @@ export function createSilences(deps: {
     },
 
     /** A silence that isn't stored yet. A start in the past doesn't move its end. */
-    draft({ startsAt, minutes, reason }: CreateSilenceInput, scopes: SilenceScope[], byName: string): Silence {
+    draft(
+      { startsAt, minutes, reason }: CreateSilenceInput,
+      scopes: SilenceScope[],
+      byName: string,
+    ): Silence {
       const nowMs = clock.nowMs();
       const startsMs = startsAt === undefined ? nowMs : Date.parse(startsAt);
       const endsMs = startsMs + minutes * minuteMs;

@@ -3,7 +3,7 @@ import { changeWords } from "#core/inspect/changes/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import type { Deliveries } from "./deliveries.ts";
-import type { ChannelRecord, AlertStore } from "./store.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
 
 /**
  * Sends the changes in a new snapshot to webhooks that ask for them. They only get numbers, because Snapkeep can't

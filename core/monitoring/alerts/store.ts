@@ -1,7 +1,7 @@
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
-import type { SilenceScope, Silence } from "./silence.ts";
+import type { Silence, SilenceScope } from "./silence.ts";
 
 export type AlertRecord = Alarm;
 export type ChannelRecord = Channel;

@@ -1,12 +1,12 @@
-import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { CopyStore, createListingTimes } from "#core/backup/destinations/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { keyOf } from "#core/kernel/permission.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 
 const sizesCompared = 11;
 

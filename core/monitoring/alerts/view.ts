@@ -1,6 +1,6 @@
+import { toJson } from "#core/engine/db/index.ts";
 import { type ChannelConfig, secretFields } from "#core/monitoring/channels/contract.ts";
 import { titleOf } from "#core/monitoring/channels/index.ts";
-import { toJson } from "#core/engine/db/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
 import type { Silence } from "./silence.ts";

@@ -1,17 +1,17 @@
-import type { Message } from "#core/monitoring/channels/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { newAlertId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
+import type { Message } from "#core/monitoring/channels/index.ts";
 import type { ConditionAction, Known } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
 import { type Condition, type FoundConditions, findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
-import type { AlertRecord, ChannelRecord, AlertStore } from "./store.ts";
+import type { AlertRecord, AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 const checkEveryMs = 60_000;

@@ -1,12 +1,12 @@
 import path from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Message } from "#core/monitoring/channels/index.ts";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { migrationsFolder } from "#testing/fresh-records.ts";
+import type { Message } from "#core/monitoring/channels/index.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
 import { createAlertStore } from "./store.ts";

@@ -93,7 +93,8 @@ export function lines(
 }
 
 /** The section of the manual about the alert in the headline. */
-export const manualOf = ({ alarms: alerts }: Message): string | undefined => alerts.toSorted(worstFirst)[0]?.manual;
+export const manualOf = ({ alarms: alerts }: Message): string | undefined =>
+  alerts.toSorted(worstFirst)[0]?.manual;
 
 /** The last lines of a message in plain text. */
 export function linkLines(message: Message): string[] {

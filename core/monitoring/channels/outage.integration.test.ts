@@ -73,7 +73,11 @@ it("ntfy shows an alert without details, and not its own word for an empty messa
   const { taken, url } = await serverWith(limits.ntfy);
   const message = outage(1);
   const alerts = message.alarms.map((alert) => ({ ...alert, detail: "" }));
-  await send(channelConfig.parse({ kind: "ntfy", url }), { ...message, alarms: alerts }, createTargetPolicy(true));
+  await send(
+    channelConfig.parse({ kind: "ntfy", url }),
+    { ...message, alarms: alerts },
+    createTargetPolicy(true),
+  );
   expect(JSON.parse(taken[0] ?? "").message).toBe(alerts[0]?.title);
 });
 

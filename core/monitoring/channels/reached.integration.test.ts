@@ -12,9 +12,9 @@ import { SMTPServer, type SMTPServerOptions } from "smtp-server";
 import { afterEach, describe, expect, it } from "vitest";
 import { type AppError, fullText } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { createAuthority } from "#testing/servers/certificates.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { createAuthority } from "#testing/servers/certificates.ts";
 import { type ChannelConfig, channelConfig } from "./contract.ts";
 import { type Message, send } from "./index.ts";
 

@@ -14,7 +14,9 @@ export const webhook: Channel<{ url: string; secret: string }> = (
   const now = new Date();
   const { id, kind, alarms: alerts, snapshot, link } = message;
   const [type, data] =
-    kind === "snapshot" ? ["snapshot.changed", { ...snapshot, link }] : [`alarm.${kind}`, { alarms: alerts, link }];
+    kind === "snapshot"
+      ? ["snapshot.changed", { ...snapshot, link }]
+      : [`alarm.${kind}`, { alarms: alerts, link }];
   const body = JSON.stringify({ type, timestamp: now.toISOString(), data });
   const headers = {
     "content-type": "application/json",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 
 const datacenterOf = (path: string) => {

@@ -1,10 +1,10 @@
-import { worstFirst } from "#core/monitoring/channels/names.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { countOf } from "#core/kernel/words.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
@@ -112,7 +112,11 @@ const tokenWords = (alert: AlertView, denial: string): Words => ({
   action: replaceToken,
 });
 
-function wordsOf(all: Members, datacenters: AlertGroup["datacenters"], sizes: ReadonlyMap<string, number>): Words {
+function wordsOf(
+  all: Members,
+  datacenters: AlertGroup["datacenters"],
+  sizes: ReadonlyMap<string, number>,
+): Words {
   const [{ condition, clusterId, clusterName, title, action }] = all;
   const causes = all.filter((one) => one.condition === condition);
   const effects = all.map((one) => (one.condition === condition ? "" : (consequences[one.condition] ?? "")));

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
+import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { fact } from "#core/monitoring/protection/contract.ts";
-import { snapshotRow } from "#core/backup/snapshots/contract.ts";
+import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { tones } from "./names.ts";
 import { datacenterAction, verdict } from "./verdict-contract.ts";
 

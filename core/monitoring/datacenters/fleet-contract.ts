@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { unreachedCluster } from "#core/platform/clusters/contract.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { fact } from "#core/monitoring/protection/contract.ts";
+import { unreachedCluster } from "#core/platform/clusters/contract.ts";
 import { tones } from "./names.ts";
 import { verdict } from "./verdict-contract.ts";
 

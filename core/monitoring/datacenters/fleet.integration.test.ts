@@ -2,10 +2,10 @@ import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { FoundKey, FoundKeys } from "#core/inspect/changes/contract.ts";
 import { systemClock } from "#core/kernel/clock.ts";
+import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { startFleetFront } from "#testing/consul/fleet-front.ts";
-import { clusterId, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 
 let consul: SingleServer;
 let front: Awaited<ReturnType<typeof startFleetFront>>;

@@ -1,5 +1,5 @@
-import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { groupAlerts } from "./alert-groups.ts";
 import type { FleetRow, VerdictList } from "./contract.ts";
 import type { Known } from "./situations.ts";

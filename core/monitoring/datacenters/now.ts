@@ -1,9 +1,9 @@
 import { lossWords } from "#core/inspect/changes/contract.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { serverName } from "#core/platform/clusters/names.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { countOf, formatCount } from "#core/kernel/words.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import { serverName } from "#core/platform/clusters/names.ts";
 import type { LiveState } from "./contract.ts";
 import { removalText } from "./loss-words.ts";
 import { sentences } from "./phrase.ts";

@@ -1,15 +1,15 @@
 import { z } from "zod";
-import { touches } from "#core/platform/access/contract.ts";
-import { datacenterHealth, datacenterList, datacenterRef } from "#core/platform/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { ScheduleService } from "#core/backup/schedules/index.ts";
+import { datacenterTarget } from "#core/backup/snapshots/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
-import type { ScheduleService } from "#core/backup/schedules/index.ts";
-import { datacenterTarget } from "#core/backup/snapshots/index.ts";
+import { touches } from "#core/platform/access/contract.ts";
+import { datacenterHealth, datacenterList, datacenterRef } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   datacenterPage,
   pickedSnapshot,

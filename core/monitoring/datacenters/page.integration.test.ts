@@ -2,7 +2,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  partialRestoreWords,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import type { DatacenterAction, TimelineInput } from "./contract.ts";
 import { textOf } from "./phrase.ts";

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type ChangedKeys, findChangedKeys } from "#core/engine/archive/changes/index.ts";
 import type { ComingBack } from "#core/inspect/changes/contract.ts";
 import { type Losses, routineMs } from "#core/inspect/changes/index.ts";
@@ -9,7 +10,6 @@ import { noSuch } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { ageWords } from "#core/kernel/time-words.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickInput } from "./contract.ts";
 import { presenceOf } from "./key-presence.ts";
 import { named, say, sentences } from "./phrase.ts";

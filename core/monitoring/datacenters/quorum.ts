@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { type ConsulClient, parseAs } from "#core/engine/consul/index.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { askServers } from "#core/platform/clusters/index.ts";
-import { type ConsulClient, parseAs } from "#core/engine/consul/index.ts";
 import { type Member, readMembers } from "#core/restore/new-servers/index.ts";
 import type { ServerState } from "./contract.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { answerOf } from "./schedules-answer.ts";
 
 const now = Date.parse("2026-07-23T03:14:00Z");

@@ -1,9 +1,9 @@
-import { type NameOf, namesAmong } from "#core/platform/clusters/names.ts";
+import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
+import type { RunState } from "#core/backup/schedules/names.ts";
 import { utcShort } from "#core/kernel/time-words.ts";
 import { allOf, someOf } from "#core/kernel/words.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
-import type { ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
-import type { RunState } from "#core/backup/schedules/names.ts";
+import { type NameOf, namesAmong } from "#core/platform/clusters/names.ts";
 import type { SchedulesAnswer } from "./contract.ts";
 import { sentences, withoutStop } from "./phrase.ts";
 

@@ -1,7 +1,7 @@
 import type { LiveState, Loss } from "#core/inspect/changes/contract.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** Everything that a verdict depends on. */

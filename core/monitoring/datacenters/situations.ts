@@ -1,7 +1,5 @@
-import { reachOf, touches } from "#core/platform/access/contract.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Losses } from "#core/inspect/changes/index.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { namesAmong } from "#core/platform/clusters/names.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { noSuch } from "#core/kernel/errors.ts";
@@ -11,7 +9,9 @@ import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { reachOf, touches } from "#core/platform/access/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { namesAmong } from "#core/platform/clusters/names.ts";
 import type { DatacenterRow } from "./contract.ts";
 import { type Quorum, readQuorum } from "./quorum.ts";
 import type { Situation } from "./situation.ts";
@@ -95,19 +95,14 @@ export function createSituations(deps: SituationDeps) {
   }
 
   async function ask(dc: Datacenter, since: string | null): Promise<void> {
-    const quorum = await readQuorum(
-      await deps.clusters.client(dc.clusterId),
-      dc.datacenter,
-      clock.nowMs(),
-    );
+    const quorum = await readQuorum(await deps.clusters.client(dc.clusterId), dc.datacenter, clock.nowMs());
     quorums.set(keyOf(dc), { quorum, since, atMs: clock.monotonicMs() });
   }
 
   return {
     all: (viewer: Rights | null) => read(viewer),
     /** @throws AppError `not_found` */
-    of: async (viewer: Rights | null, dc: Datacenter) =>
-      (await read(viewer, dc)).situations[0] as Known,
+    of: async (viewer: Rights | null, dc: Datacenter) => (await read(viewer, dc)).situations[0] as Known,
     lastGood: async (dc: Datacenter) => (await lastGoodOf([dc])).get(keyOf(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. Callers join a request that is running. */
     async askServers(dc: Datacenter): Promise<void> {

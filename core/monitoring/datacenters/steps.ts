@@ -1,6 +1,6 @@
+import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
-import { allOf, anyOf, countOf } from "#core/kernel/words.ts";
 import type { DatacenterAction, OutageStep } from "./contract.ts";
 import { type Peer, type Quorum, votersOf } from "./quorum.ts";
 

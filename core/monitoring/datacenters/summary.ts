@@ -1,5 +1,5 @@
-import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { formatCount, someOf } from "#core/kernel/words.ts";
+import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { type DatacenterVerdict, type Tone, tones, type VerdictList, verdictKinds } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 

@@ -1,8 +1,8 @@
 import { z } from "zod";
+import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { changesInput } from "#core/inspect/changes/contract.ts";
 import { datacenterRef } from "#core/platform/clusters/contract.ts";
 import { selection } from "#core/restore/partial/contract.ts";
-import { snapshotRow } from "#core/backup/snapshots/contract.ts";
 import { timelineRowsMax, tones } from "./names.ts";
 import { datacenterAction, phrase } from "./verdict-contract.ts";
 

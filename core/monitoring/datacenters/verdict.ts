@@ -1,5 +1,4 @@
 import { type Loss, lossWords, type Removal } from "#core/inspect/changes/contract.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { ageWords, objectiveWords, utcShort } from "#core/kernel/time-words.ts";
@@ -7,6 +6,7 @@ import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { kindOf } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
+import { conditionOf } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } from "./contract.ts";
 import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";

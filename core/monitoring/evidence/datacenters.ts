@@ -1,7 +1,7 @@
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { cronWords } from "#core/kernel/cron.ts";
 import type { Datacenter as Known } from "#core/kernel/permission.ts";
-import type { KeepRules } from "#core/backup/retention/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { Evidence } from "./contract.ts";
 import { countPeriod, lastGoodBefore } from "./count-period.ts";
 import { coverageOf } from "./coverage.ts";

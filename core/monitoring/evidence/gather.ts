@@ -1,8 +1,8 @@
 import type { z } from "zod";
-import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
-import { editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { actorKinds, type ChainReport, type Told } from "#core/platform/audit/contract.ts";
+import { editsOf, parseChanges, sentenceText } from "#core/platform/audit/index.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
 import type { Evidence, evidenceInput } from "./contract.ts";

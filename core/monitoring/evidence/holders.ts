@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { grantView, type UserView, permissionsOfRole, roles } from "#core/platform/access/contract.ts";
+import type { Grant, Permission } from "#core/kernel/permission.ts";
+import { grantView, permissionsOfRole, roles, type UserView } from "#core/platform/access/contract.ts";
 import type { AccessService } from "#core/platform/access/index.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { Grant, Permission } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { Evidence } from "./contract.ts";

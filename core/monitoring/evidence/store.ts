@@ -1,7 +1,7 @@
-import type { AuditOutcome } from "#core/platform/audit/contract.ts";
-import { toStoredTime } from "#core/platform/audit/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import type { AuditOutcome } from "#core/platform/audit/contract.ts";
+import { toStoredTime } from "#core/platform/audit/index.ts";
 import { collect, type ScopeFilter, type SliceEnd, type Span, slicesOf } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;

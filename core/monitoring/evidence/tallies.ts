@@ -1,5 +1,5 @@
-import { keyOf } from "#core/kernel/permission.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import type { Evidence } from "./contract.ts";
 import { type GoodTimes, noGoodTimes } from "./good-times.ts";
 import type { RunRow } from "./store.ts";
@@ -32,7 +32,7 @@ const newestShown = 10;
 
 export function createTallies() {
   const all = new Map<string, Tally>();
-    return {
+  return {
     all: (): Tally[] => [...all.values()],
     find: (clusterId: string | null, datacenter: string | null) => all.get(keyOf({ clusterId, datacenter })),
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */

@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type ActContext, withSavepoint } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operation.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { type ApprovalService, changedSinceRequest } from "#core/platform/approvals/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Settings } from "./protection.ts";
 import { earlierStates, stateOf } from "./request-state.ts";
 import { type Weakening, weakenings } from "./weakenings.ts";

@@ -4,8 +4,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { user } from "#testing/fixtures/approval-fixture.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { user } from "#testing/fixtures/approval-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import {

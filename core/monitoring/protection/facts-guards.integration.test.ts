@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createCopyStore, createDrivers } from "#core/backup/destinations/index.ts";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
+import { driverConfig } from "#core/engine/storage/contract.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { driverConfig } from "#core/engine/storage/contract.ts";
 import { type ApprovalFixture, at, dc1, openApprovalFixture } from "#testing/fixtures/approval-fixture.ts";
 import { createProtectionService, type ProtectionService } from "./service.ts";
 import { createSettingsReader } from "./settings.ts";
@@ -29,7 +29,12 @@ beforeAll(async () => {
   await fixture.addSnapshot("s-2");
   const { db } = fixture;
   protection = createProtectionService({
-    ...{ store: createProtectionStore(db), copies: createCopyStore(db), drivers, archivesFolder: fixture.folder },
+    ...{
+      store: createProtectionStore(db),
+      copies: createCopyStore(db),
+      drivers,
+      archivesFolder: fixture.folder,
+    },
     readSettings: createSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });
@@ -84,7 +89,10 @@ it("a failed run counts until a later one of this datacenter succeeds", async ()
 });
 
 it("a failed delivery counts from its first attempt until a later one arrives", async () => {
-  const sealedConfig = box.encrypt(JSON.stringify({ kind: "slack", url: "https://chat.invalid" }), "channel:n");
+  const sealedConfig = box.encrypt(
+    JSON.stringify({ kind: "slack", url: "https://chat.invalid" }),
+    "channel:n",
+  );
   await fixture.prisma.channel.create({
     data: {
       id: "n",

@@ -1,10 +1,10 @@
-import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
-import { ruleNames } from "#core/backup/retention/names.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { type FactName, factNames } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";

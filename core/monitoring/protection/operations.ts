@@ -1,5 +1,5 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type ActContext, operation } from "#core/engine/db/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { gapRef, markNotNeededInput } from "./contract.ts";
 import { type FactName, factLabels } from "./names.ts";
 import type { ProtectionService } from "./service.ts";

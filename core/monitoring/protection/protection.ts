@@ -1,8 +1,8 @@
-import type { ChannelKind } from "#core/monitoring/channels/names.ts";
-import { holdsFor } from "#core/platform/clusters/names.ts";
+import type { Rules } from "#core/backup/retention/index.ts";
 import type { Timetable } from "#core/kernel/cron.ts";
 import type { Datacenter, Scope } from "#core/kernel/permission.ts";
-import type { Rules } from "#core/backup/retention/index.ts";
+import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
 
 /** `updatedAt`: an ISO time. */
 export type Stored = { id: string; updatedAt: string };
@@ -77,8 +77,7 @@ export function protectionOf(settings: Settings, dc: Datacenter): Protection | n
   const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
   if (cluster === undefined) return null;
   const covers = ({ clusterId, datacenter }: Scope): boolean =>
-    (clusterId ?? dc.clusterId) === dc.clusterId &&
-    (datacenter ?? dc.datacenter) === dc.datacenter;
+    (clusterId ?? dc.clusterId) === dc.clusterId && (datacenter ?? dc.datacenter) === dc.datacenter;
   return {
     cluster,
     schedule: holdsFor(settings.schedules, dc),

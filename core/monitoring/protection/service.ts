@@ -1,4 +1,4 @@
-import { type CopyStore, createLostWith, isOnHold, type Drivers } from "#core/backup/destinations/index.ts";
+import { type CopyStore, createLostWith, type Drivers, isOnHold } from "#core/backup/destinations/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";

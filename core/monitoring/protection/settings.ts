@@ -1,9 +1,15 @@
-import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { createCopyStore, type DestinationRecord, keepingOf, type Drivers } from "#core/backup/destinations/index.ts";
+import {
+  createCopyStore,
+  type DestinationRecord,
+  type Drivers,
+  keepingOf,
+} from "#core/backup/destinations/index.ts";
 import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { createRetentionStore } from "#core/backup/retention/index.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
+import { createScheduleStore } from "#core/backup/schedules/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import {
   alertsOf,
@@ -12,10 +18,9 @@ import {
   createAlertStore,
   knownChannelConfig,
 } from "#core/monitoring/alerts/index.ts";
-import { createRetentionStore } from "#core/backup/retention/index.ts";
-import { ruleNames } from "#core/backup/retention/names.ts";
-import { createScheduleStore } from "#core/backup/schedules/index.ts";
-import { type DriverConfig, locationWords } from "#core/engine/storage/contract.ts";
+import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type {
   ChannelSettings,
   ClusterSettings,

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import type { RunState } from "#core/backup/schedules/names.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { RunState } from "#core/backup/schedules/names.ts";
 import { notNeeded } from "./contract.ts";
 import { factNames } from "./names.ts";
 

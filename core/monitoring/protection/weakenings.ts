@@ -1,8 +1,8 @@
+import type { Rules } from "#core/backup/retention/index.ts";
+import { ruleNames } from "#core/backup/retention/names.ts";
 import { yearOf } from "#core/kernel/cron.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { Rules } from "#core/backup/retention/index.ts";
-import { ruleNames } from "#core/backup/retention/names.ts";
 import {
   type ChannelSettings,
   type ClusterSettings,

@@ -3,9 +3,9 @@ import { noSuch } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import type { AccountView, SessionView } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
-import { waysOf } from "./users.ts";
 import type { SecondFactor } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
+import { waysOf } from "./users.ts";
 
 /** The page of a user's own account. */
 export function createAccount(deps: {

@@ -5,11 +5,11 @@ import type { UserCaller } from "#core/kernel/operation.ts";
 import type { ConfirmationView, Proof } from "./contract.ts";
 import type { Passkeys } from "./passkeys.ts";
 import type { Passwords } from "./passwords.ts";
-import { waysOf } from "./users.ts";
 import { needsTwoFactor, type Policy } from "./policy.ts";
 import { type SecondFactor, wrongCode } from "./second-factor.ts";
 import type { AccessStore } from "./store.ts";
 import type { Throttle } from "./throttle.ts";
+import { waysOf } from "./users.ts";
 
 /** Lets a local user prove their identity again within a session. Users of the identity provider sign in there. */
 export function createConfirmation(deps: {

@@ -4,8 +4,8 @@ import {
   everywhere,
   type Grant,
   type Permission,
-  type Scope,
   permissions,
+  type Scope,
 } from "#core/kernel/permission.ts";
 import { anyOf } from "#core/kernel/words.ts";
 import { type Role, roles } from "./names.ts";
@@ -13,9 +13,9 @@ import { type Role, roles } from "./names.ts";
 export * from "./account-shapes.ts";
 export * from "./grant-shapes.ts";
 export * from "./names.ts";
-export * from "./user-shapes.ts";
 export * from "./policy-shapes.ts";
 export * from "./sign-in-shapes.ts";
+export * from "./user-shapes.ts";
 
 // All roles can create API tokens, because a token never has more permissions than its creator.
 const viewer: Permission[] = ["cluster.read", "snapshot.read", "restore.read", "token.make"];

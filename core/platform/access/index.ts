@@ -1,7 +1,6 @@
 export { createAccountOperations } from "./account-operations.ts";
 export { changeSignInKey } from "./key-change.ts";
 export { readOidcSettings } from "./oidc-settings.ts";
-export { createUserOperations } from "./user-operations.ts";
 export { type AccessService, createAccessService } from "./service.ts";
 export { refusalOfSession } from "./session-needs.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in.ts";
@@ -13,3 +12,4 @@ export {
   type TicketService,
   type TicketUse,
 } from "./tickets.ts";
+export { createUserOperations } from "./user-operations.ts";

@@ -63,7 +63,10 @@ it("the last administrator's own hand is stayed, too, and the refusal is in the 
 });
 
 it("the administrator of one cluster can't manage users", async () => {
-  const local: UserCaller = { ...ada, grants: [{ role: "administrator", clusterId: "c-1", datacenter: null }] };
+  const local: UserCaller = {
+    ...ada,
+    grants: [{ role: "administrator", clusterId: "c-1", datacenter: null }],
+  };
   for (const work of [
     snapkeep.execute("people.list", {}, local),
     snapkeep.execute("people.create", { name: "eve", grants: [everywhere("administrator")] }, local),

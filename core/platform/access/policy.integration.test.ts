@@ -2,8 +2,6 @@ import { Secret, TOTP } from "otpauth";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { browserAfter, everywhere, password, sessionOf, verdict } from "#testing/fixtures/access-fixture.ts";
-import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
-import { type OidcUser, type OidcProvider, oidcClient, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import {
   type InputOf,
   type OperationName,
@@ -12,6 +10,13 @@ import {
   type TestRuntime,
   testRequest,
 } from "#testing/runtime.ts";
+import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
+import {
+  type OidcProvider,
+  type OidcUser,
+  oidcClient,
+  startOidcProvider,
+} from "#testing/servers/oidc-provider.ts";
 import { callbackPath, type Proof, type Role, type SignInPolicy } from "./contract.ts";
 
 const baseUrl = "http://localhost:8680";
@@ -43,7 +48,8 @@ afterAll(async () => {
 
 const setPolicy = (policy: Partial<SignInPolicy>) =>
   snapkeep.execute("people.setSignInPolicy", { ...off, ...policy }, systemCaller);
-const whoIs = (cookies: Headers): Promise<UserCaller | null> => snapkeep.runtime.sessions.authenticate(cookies);
+const whoIs = (cookies: Headers): Promise<UserCaller | null> =>
+  snapkeep.runtime.sessions.authenticate(cookies);
 /** Moves the clock of Snapkeep, of its sign-in library and of the provider. */
 function pass(minutes: number): void {
   vi.useFakeTimers({ now: Date.now() + minutes * 60_000, toFake: ["Date"] });

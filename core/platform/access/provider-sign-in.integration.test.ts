@@ -9,7 +9,12 @@ import {
   verdict,
 } from "#testing/fixtures/access-fixture.ts";
 import { createOidcBrowser } from "#testing/servers/oidc-browser.ts";
-import { type OidcProvider, oidcClient, oidcUsers, startOidcProvider } from "#testing/servers/oidc-provider.ts";
+import {
+  type OidcProvider,
+  oidcClient,
+  oidcUsers,
+  startOidcProvider,
+} from "#testing/servers/oidc-provider.ts";
 import { callbackPath } from "./auth.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import type { AccessDeps, AccessService } from "./service.ts";

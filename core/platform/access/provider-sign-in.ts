@@ -10,7 +10,6 @@ import { type Auth, callbackPath, providerId } from "./auth.ts";
 import { nextPath, type ProviderProblem, providerProblemWords } from "./contract.ts";
 import { toGrantsJson } from "./grants.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
-import { type UserRecord, shownName, toRecord } from "./users.ts";
 import type { Policy } from "./policy.ts";
 import { accountOf, discover, toProviderConfig } from "./provider.ts";
 import {
@@ -24,6 +23,7 @@ import {
 import { demandsOf, provedAtOf, reportsTwoFactor } from "./provider-proof.ts";
 import { forLibrary, toCookieHeader } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
+import { shownName, toRecord, type UserRecord } from "./users.ts";
 
 /** The roles of the user's groups, until the account is known. */
 type ProviderAttempt = Attempt & {

@@ -52,7 +52,9 @@ describe("before the first administrator", () => {
     expect(await fixture.access.prepareSetup()).toBeNull();
     expect(await fixture.access.setupNeeded()).toBe(false);
     expect(
-      await fixture.db.prisma.user.findMany({ select: { username: true, grantsJson: true, grantsFrom: true } }),
+      await fixture.db.prisma.user.findMany({
+        select: { username: true, grantsJson: true, grantsFrom: true },
+      }),
     ).toEqual([
       { username: "ada", grantsJson: JSON.stringify([everywhere("administrator")]), grantsFrom: "setup" },
     ]);

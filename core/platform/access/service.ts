@@ -15,7 +15,6 @@ import type { OidcSettings } from "./oidc-settings.ts";
 import { createPasskeys } from "./passkeys.ts";
 import { createPasswordHasher, type ScryptCost } from "./password-hash.ts";
 import { createPasswords } from "./passwords.ts";
-import { createUsers } from "./users.ts";
 import { createPolicy } from "./policy.ts";
 import { createProviderSignIn, type GroupRoles } from "./provider-sign-in.ts";
 import { createSecondFactor } from "./second-factor.ts";
@@ -24,6 +23,7 @@ import { createLocalSignIn, type SignedIn } from "./sign-in.ts";
 import { createAccessStore } from "./store.ts";
 import { createThrottle } from "./throttle.ts";
 import { createTicketService } from "./tickets.ts";
+import { createUsers } from "./users.ts";
 
 const setupKey = "setup.tokenHash";
 

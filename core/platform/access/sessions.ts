@@ -4,10 +4,10 @@ import { isLocal } from "./administrators.ts";
 import { type Auth, cookiePrefixOf } from "./auth.ts";
 import { strongestRole } from "./contract.ts";
 import { parseGrants } from "./grants.ts";
-import { shownName } from "./users.ts";
 import { lackOf, type Policy } from "./policy.ts";
 import { forLibrary } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
+import { shownName } from "./users.ts";
 
 /** Activity is only saved at this interval, to avoid a write per request. */
 const activityEveryMs = 30_000;

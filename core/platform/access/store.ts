@@ -1,4 +1,10 @@
-import { type ColumnTypes, type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import {
+  type ColumnTypes,
+  type Database,
+  readSetting,
+  type Tx,
+  writeSetting,
+} from "#core/engine/db/index.ts";
 
 export type NewTicket = {
   id: string;

@@ -4,10 +4,10 @@ import {
   createUserInput,
   endedSessions,
   oneTimePassword,
-  userList,
-  userRef,
   setBreakGlassInput,
   setGrantsInput,
+  userList,
+  userRef,
 } from "./contract.ts";
 import { createPolicyOperations } from "./policy-operations.ts";
 import type { AccessService } from "./service.ts";

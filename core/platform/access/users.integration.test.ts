@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { noteSecret } from "#testing/evidence.ts";
 import {
   address,
   everywhere,
@@ -7,7 +8,6 @@ import {
   type TestAccess,
   verdict,
 } from "#testing/fixtures/access-fixture.ts";
-import { noteSecret } from "#testing/evidence.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 
 const okta: OidcSettings = {
@@ -63,7 +63,9 @@ describe("the last administrator", () => {
       ["bob", false],
       ["carol", false],
     ]);
-    expect(await fixture.db.prisma.user.findUnique({ where: { id: ada } })).toMatchObject({ disabledAt: null });
+    expect(await fixture.db.prisma.user.findUnique({ where: { id: ada } })).toMatchObject({
+      disabledAt: null,
+    });
   });
 
   it("can be removed once there is another one", async () => {

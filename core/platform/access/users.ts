@@ -4,11 +4,11 @@ import { AppError, noSuch } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/permission.ts";
 import { isLocal, type LocalSignIn, lockOut } from "./administrators.ts";
 import { type Auth, providerId } from "./auth.ts";
-import { type UserView, strongestRole } from "./contract.ts";
+import { strongestRole, type UserView } from "./contract.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
 import type { Passwords } from "./passwords.ts";
 import type { SecondFactor } from "./second-factor.ts";
-import { type AccessStore, userKeys, type UserRow } from "./store.ts";
+import { type AccessStore, type UserRow, userKeys } from "./store.ts";
 
 /** The sign-in library needs an address per account; `.invalid` can never receive mail. */
 const mailDomain = "snapkeep.invalid";

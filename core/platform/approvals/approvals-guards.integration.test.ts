@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { UserView, Reach, Role } from "#core/platform/access/contract.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Caller, RequestContext } from "#core/kernel/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import type { Reach, Role, UserView } from "#core/platform/access/contract.ts";
 import {
   type ApprovalFixture,
   at,

@@ -6,11 +6,11 @@ import { refusal } from "#testing/refusal.ts";
 import {
   administrator,
   clusterId,
-  type UserCaller,
   startRuntime,
   systemCaller,
   type TestRuntime,
   testRequest,
+  type UserCaller,
 } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 

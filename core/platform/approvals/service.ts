@@ -1,13 +1,13 @@
-import { evaluate, type UserView, type Reach, touches } from "#core/platform/access/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ActContext } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
-import { type Caller, userIdOf, type RequestContext } from "#core/kernel/operation.ts";
+import { type Caller, type RequestContext, userIdOf } from "#core/kernel/operation.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
+import { evaluate, type Reach, touches, type UserView } from "#core/platform/access/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { scopesOf, textForAll } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
@@ -74,7 +74,10 @@ export function createApprovalService(deps: {
   }
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
-  async function mustWait(change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">, caller: Caller): Promise<boolean> {
+  async function mustWait(
+    change: RequestTarget & Pick<ChangeRequest, "skipWithoutApprover">,
+    caller: Caller,
+  ): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
     const { permission, places: scopes } = requirementOf(change);
     return (await deps.users()).some(
@@ -95,7 +98,10 @@ export function createApprovalService(deps: {
     const id = newApprovalId();
     const by = { byUserId: userIdOf(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
-    const input = { inputJson: "null", sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)) };
+    const input = {
+      inputJson: "null",
+      sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)),
+    };
     await store.removeBefore(oldestValid(), tx);
     await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
     return id;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { AuditEntry } from "./contract.ts";
 import { activityOf, restoredInstead } from "./activity.ts";
+import type { AuditEntry } from "./contract.ts";
 
 const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
   ({
@@ -16,7 +16,8 @@ const entry = (number: number, change: Partial<AuditEntry>): AuditEntry =>
 /** A restore of s-before, and its rollback to s-safety, which an old version logged as another restore of s-before. */
 const [restore, rollback] = [entry(1, {}), entry(2, {})];
 const rollbacks = {
-  restoredByRollbacks: async (ids: readonly string[]) => new Map(ids.includes("x-2") ? [["x-2", "s-safety"]] : []),
+  restoredByRollbacks: async (ids: readonly string[]) =>
+    new Map(ids.includes("x-2") ? [["x-2", "s-safety"]] : []),
   rollbacksTo: async (id: string) => (id === "s-safety" ? ["x-2"] : []),
 };
 const audit = {
@@ -33,5 +34,8 @@ it("a rollback logged with the wrong snapshot is listed for the right one", asyn
     [1, null],
   ]);
   expect(await of("s-safety")).toEqual([[2, null]]);
-  expect([await restoredInstead(rollbacks, restore), await restoredInstead(rollbacks, rollback)]).toEqual([null, "s-safety"]);
+  expect([await restoredInstead(rollbacks, restore), await restoredInstead(rollbacks, rollback)]).toEqual([
+    null,
+    "s-safety",
+  ]);
 });

@@ -1,4 +1,4 @@
-import type { AuditEntry, ActivityEvent } from "./contract.ts";
+import type { ActivityEvent, AuditEntry } from "./contract.ts";
 import { activityMax } from "./reads.ts";
 import type { AuditService } from "./service.ts";
 
@@ -28,7 +28,10 @@ export async function activityOf(
   const filedElsewhere = (await audit.correlated(missing)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
-  const all = [...events, ...filedElsewhere].map((event) => ({ ...event, reallyOf: otherThan(id, restoredBy, event) }));
+  const all = [...events, ...filedElsewhere].map((event) => ({
+    ...event,
+    reallyOf: otherThan(id, restoredBy, event),
+  }));
   all.sort((a, b) => b.at.localeCompare(a.at) || b.entry - a.entry);
   return { events: all.slice(0, activityMax), more: more || all.length > activityMax };
 }
@@ -41,7 +44,11 @@ export async function restoredInstead(rollbacks: Rollbacks, entry: AuditEntry): 
 const restoresOf = (entries: readonly AuditEntry[]): string[] =>
   entries.filter(({ action }) => action === "restore.run").map(({ correlationId }) => correlationId);
 
-function otherThan(id: string | null, restoredBy: ReadonlyMap<string, string>, { correlationId }: AuditEntry) {
+function otherThan(
+  id: string | null,
+  restoredBy: ReadonlyMap<string, string>,
+  { correlationId }: AuditEntry,
+) {
   const restored = restoredBy.get(correlationId) ?? null;
   return restored === id ? null : restored;
 }

@@ -1,7 +1,12 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import {
+  type AuditFixture,
+  actOf,
+  type Intruder,
+  openAuditFixture,
+} from "#testing/fixtures/audit-fixture.ts";
 import type { AnchorSettings } from "./anchors.ts";
 import type { AuditService } from "./service.ts";
 

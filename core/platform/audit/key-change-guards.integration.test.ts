@@ -2,7 +2,12 @@ import path from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
-import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import {
+  type AuditFixture,
+  actOf,
+  type Intruder,
+  openAuditFixture,
+} from "#testing/fixtures/audit-fixture.ts";
 import { verifyArchive } from "./archive-file.ts";
 import { createSeals } from "./canonical.ts";
 

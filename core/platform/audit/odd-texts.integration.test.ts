@@ -70,7 +70,8 @@ it("both databases find words in any script, without regard to case or Latin acc
     "e".repeat(1_200),
   ];
   for (const reason of reasons) await fixture.audit.write(actOf({ reason }), "ok");
-  const found = async (q: string) => (await fixture.audit.list({ q, limit: 10 })).rows.map((row) => row.entry);
+  const found = async (q: string) =>
+    (await fixture.audit.list({ q, limit: 10 })).rows.map((row) => row.entry);
   const wanted: [string, number[]][] = [
     ["ete a zurich", [1]],
     ["ÉTÉ", [1]],

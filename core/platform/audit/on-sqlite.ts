@@ -17,7 +17,8 @@ export const onSqlite: OnDatabase = {
       await tx.$executeRawUnsafe(appendSql, ...fields.slice(1), hash, seal, previousHash, headSeal);
       return true;
     } catch (error) {
-      if (error instanceof Error && positionIsTaken.some((words) => error.message.includes(words))) return false;
+      if (error instanceof Error && positionIsTaken.some((words) => error.message.includes(words)))
+        return false;
       throw error;
     }
   },

@@ -3,7 +3,10 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { operation } from "#core/engine/db/index.ts";
 import { type OperationTarget, ticketOwnerId } from "#core/kernel/operation.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import {
+  activity,
+  activityInput,
   archiveInput,
   archiveReport,
   auditEntryDetail,
@@ -13,14 +16,11 @@ import {
   auditPage,
   auditSegments,
   chainReport,
-  activity,
-  activityInput,
   exportInput,
   exportTicket,
   lastChainReport,
   type Told,
 } from "./contract.ts";
-import { activityOf, type Rollbacks, restoredInstead } from "./activity.ts";
 import { editsOf } from "./edits.ts";
 import { sentenceOf } from "./sentence.ts";
 import type { AuditService } from "./service.ts";

@@ -12,7 +12,7 @@ import {
   firstPreviousHash,
 } from "./contract.ts";
 import { type Cursor, type Filter, parseCursor, toConditions, toCursorText } from "./filter-sql.ts";
-import { correlatedSql, activitySql, endsSql, oneSql, sizeOfLogSql, valuesSql } from "./lookups-sql.ts";
+import { activitySql, correlatedSql, endsSql, oneSql, sizeOfLogSql, valuesSql } from "./lookups-sql.ts";
 import { countSql, type Plan, pageSql, rowsSql, sizesSql, stretchSql, toPlan } from "./page-sql.ts";
 import { toEntry } from "./rows.ts";
 import { search } from "./search.ts";

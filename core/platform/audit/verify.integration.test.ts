@@ -2,7 +2,12 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { testChainKey } from "#testing/data/audit-log.ts";
-import { type AuditFixture, actOf, type Intruder, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
+import {
+  type AuditFixture,
+  actOf,
+  type Intruder,
+  openAuditFixture,
+} from "#testing/fixtures/audit-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
 import { canonicalOf, chainHash, columnOf, createSeals } from "./canonical.ts";
 import { firstPreviousHash } from "./contract.ts";
@@ -65,7 +70,12 @@ async function rehash(ask: Intruder, from: number): Promise<string> {
 }
 
 it("an empty log is neither intact nor broken", async () => {
-  expect(await fixture.audit.verify()).toMatchObject({ state: "empty", entries: 0, head: null, broken: null });
+  expect(await fixture.audit.verify()).toMatchObject({
+    state: "empty",
+    entries: 0,
+    head: null,
+    broken: null,
+  });
 });
 
 it("an unchanged log is intact, with the number of checked entries", async () => {

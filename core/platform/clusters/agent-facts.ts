@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { type ConsulClient, parseAs, readAgentSelf, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  parseAs,
+  readAgentSelf,
+  readAutopilot,
+  readLeader,
+} from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { AgentAnswer, AgentPath, AgentQuestion } from "./contract.ts";
 

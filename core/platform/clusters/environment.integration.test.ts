@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type ConsulCertificates, createConsulCertificates } from "#testing/consul/consul-tls.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { type Gateway, startGateway } from "#testing/servers/gateway.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { type Gateway, startGateway } from "#testing/servers/gateway.ts";
 
 const httpAuth = "ops:a-password-of-a-gateway";
 let consul: SingleServer;

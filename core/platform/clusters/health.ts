@@ -136,7 +136,9 @@ export function createHealthMonitor(deps: HealthDeps) {
 
   /** Datacenters that Consul doesn't list stay as long as backups depend on them. */
   function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
-    const before = [...known.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
+    const before = [...known.values(), ...needed.datacenters].filter(
+      ({ clusterId }) => clusterId === cluster.id,
+    );
     for (const one of before) {
       if (names.includes(one.datacenter)) continue;
       if (needed.has(one))

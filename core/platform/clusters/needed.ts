@@ -24,10 +24,7 @@ export async function readNeeded({ taken, scheduled }: Reliance, seen: SeenDatac
     schedules.filter(({ datacenter }) => datacenter === null).map(({ clusterId }) => clusterId),
   );
   const byKey = new Map(
-    [...datacenters.filter((dc) => !removed.has(keyOf(dc))), ...planned].map((dc) => [
-      keyOf(dc),
-      dc,
-    ]),
+    [...datacenters.filter((dc) => !removed.has(keyOf(dc))), ...planned].map((dc) => [keyOf(dc), dc]),
   );
   return {
     removed,

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul } from "#testing/consul-http.ts";
 import { type ConsulCertificates, createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type InputOf, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";

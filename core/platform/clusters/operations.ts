@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { touches } from "#core/platform/access/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import { touches } from "#core/platform/access/contract.ts";
 import { askAgent } from "./agent-facts.ts";
 import { auditFields, toAudited } from "./audited.ts";
 import {

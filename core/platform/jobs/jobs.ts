@@ -1,7 +1,7 @@
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { retryUntilDone } from "./retry-until-done.ts";
 
 /** The outcome of a job, for its row and the audit log. Either both are written or neither. */

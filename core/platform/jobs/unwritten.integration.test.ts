@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";

@@ -1,6 +1,5 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { z } from "zod";
-import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
@@ -8,6 +7,7 @@ import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { everywhere, type Grant } from "#core/kernel/permission.ts";
+import { evaluate, grantsSchema, isWithin, strongestRole } from "#core/platform/access/contract.ts";
 import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 

@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { writeArchive } from "#testing/data/archive-writer.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { noTraces, processesOn, tracesIn } from "#testing/drill-traces.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";

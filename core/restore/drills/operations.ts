@@ -1,12 +1,12 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { operation } from "#core/engine/db/index.ts";
-import { beginAfterCommit } from "#core/platform/jobs/index.ts";
 import {
   datacenterTarget,
   type SnapshotService,
   snapshotLabel,
   snapshotTarget,
 } from "#core/backup/snapshots/index.ts";
+import { operation } from "#core/engine/db/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { beginAfterCommit } from "#core/platform/jobs/index.ts";
 import {
   drillAbility,
   drillListInput,

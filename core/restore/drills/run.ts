@@ -1,12 +1,12 @@
-import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { snapshotLabel } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Job, JobEnd } from "#core/platform/jobs/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { snapshotLabel } from "#core/backup/snapshots/index.ts";
+import { type AuditService, type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Job, JobEnd } from "#core/platform/jobs/index.ts";
 import {
   findConsulBinary,
   runTempConsul,

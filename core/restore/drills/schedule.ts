@@ -1,10 +1,10 @@
-import { systemRequest } from "#core/platform/audit/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { newestDue } from "#core/kernel/cron.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { systemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
 import type { DrillStore, ScheduleRecord } from "./store.ts";
 

@@ -1,14 +1,19 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { ActContext, Tx } from "#core/engine/db/index.ts";
-import { cancelledBy, createJobs, type Prepared, startedBy } from "#core/platform/jobs/index.ts";
 import { assertTimetable, assertUnambiguousZone, cronWords, nextAfter } from "#core/kernel/cron.ts";
 import { conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId } from "#core/kernel/ids.ts";
 import type { Cause } from "#core/kernel/operation.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import { assertDiskSpace, findConsulBinary, locateConsul, removeLeftovers } from "#core/restore/temp-consul/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import { cancelledBy, createJobs, type Prepared, startedBy } from "#core/platform/jobs/index.ts";
+import {
+  assertDiskSpace,
+  findConsulBinary,
+  locateConsul,
+  removeLeftovers,
+} from "#core/restore/temp-consul/index.ts";
 import type {
   DrillAbility,
   DrillPage,

@@ -1,9 +1,9 @@
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { Drill, DrillSchedule, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 
 export type DrillRecord = Drill;
 export type ScheduleRecord = DrillSchedule;

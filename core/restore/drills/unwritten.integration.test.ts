@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { seedKeys } from "#testing/consul/consul-seed.ts";
-import { refusal } from "#testing/refusal.ts";
 import { refuseWrites } from "#testing/faults/refuse-writes.ts";
+import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { startedBy } from "#core/platform/jobs/index.ts";
 import { minuteMs } from "#core/kernel/durations.ts";
 import type { Caller } from "#core/kernel/operation.ts";
+import { startedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
@@ -48,11 +48,13 @@ async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}
     preflightId: "p-1",
     ...more,
   });
-  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, startedBy(act), act.tx))).id;
+  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, startedBy(act), act.tx)))
+    .id;
 }
 const approve = (id: string, caller: Caller = bob) =>
   refusal(fixture.act(caller, ({ tx }) => fixture.services.restores.approve(id, caller, tx)));
-const decline = (id: string) => fixture.act(bob, ({ tx }) => fixture.services.restores.decline(id, bob, "no", tx));
+const decline = (id: string) =>
+  fixture.act(bob, ({ tx }) => fixture.services.restores.decline(id, bob, "no", tx));
 const cancel = (id: string) => fixture.services.restores.cancel(id, "ada");
 const stored = (id: string) => fixture.services.restores.row(id);
 const changeRow = (data: object) => (id: string) => fixture.prisma.restore.update({ where: { id }, data });
@@ -166,7 +168,11 @@ describe("a requested restore", () => {
       () => addRestore({ state: "running", ...otherCluster }),
       null,
     ],
-    ["doesn't start during a partial restore", () => addPartialRestore({ state: "applying" }), "A partial restore"],
+    [
+      "doesn't start during a partial restore",
+      () => addPartialRestore({ state: "applying" }),
+      "A partial restore",
+    ],
     ["doesn't start while Snapkeep stops", () => fixture.services.restores.stop(0), "stopping"],
   ])("%s", async (_, meanwhile, refused) => {
     const id = await begin("request");

@@ -4,9 +4,9 @@ import { systemClock } from "#core/kernel/clock.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { refusal } from "#testing/refusal.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
-import { administrator, userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { refusal } from "#testing/refusal.ts";
+import { administrator, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs, preflightNames, preflightValidMs, type StartRestoreInput } from "./contract.ts";
 
@@ -124,9 +124,7 @@ describe("if a cluster's restores need an approval", () => {
     expect(await refusal(approve(id, token("u-bob")))).toBe(
       "conflict: Only a user can approve this, not an API token.",
     );
-    expect(await refusal(approve(id, { ...userWith("operator"), userId: "u-eve" }))).toMatch(
-      /^forbidden: /,
-    );
+    expect(await refusal(approve(id, { ...userWith("operator"), userId: "u-eve" }))).toMatch(/^forbidden: /);
     const byToken = await request(token("u-bob"));
     expect(await refusal(approve(byToken, bob))).toBe("conflict: You can't approve your own request.");
     expect(await isUntouched()).toBe(true);

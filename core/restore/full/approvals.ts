@@ -1,8 +1,8 @@
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Prepared } from "#core/platform/jobs/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import type { Prepared } from "#core/platform/jobs/index.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";

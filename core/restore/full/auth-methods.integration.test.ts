@@ -3,11 +3,11 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul-version.ts";
+import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul } from "#testing/consul-http.ts";
-import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
-import { refusal } from "#testing/refusal.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 

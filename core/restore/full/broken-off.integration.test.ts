@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
-import { fetchArchive } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
-import { refusal } from "#testing/refusal.ts";
+import { fetchArchive } from "#testing/consul-http.ts";
 import { hideTable, refuseWrites } from "#testing/faults/refuse-writes.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
@@ -59,7 +59,11 @@ describe("while the row can't be written", () => {
     await refuse("UPDATE", "Restore", "NEW.phase = 'comparing'");
     const id = await fixture.begin(input);
     await logged(id, tryingAgain, 2);
-    expect(await fixture.read(id)).toMatchObject({ state: "running", consulStatus: null, cancellable: false });
+    expect(await fixture.read(id)).toMatchObject({
+      state: "running",
+      consulStatus: null,
+      cancellable: false,
+    });
     expect(await refusal(cancel(id))).toMatch(/^conflict: Data has already been sent/);
     await allow();
     const row = await fixture.ended(id);
@@ -192,7 +196,11 @@ describe("a run that broke off on a fault of Snapkeep's own", () => {
   it("is taken up again in this process, with the tokens that were typed for it", async () => {
     await fixture.mark("before-the-fault");
     const token = fixture.consul.managementToken ?? "";
-    const cluster = { name: `without-a-token-${randomUUID()}`, addresses: [fixture.proxy.address], token: "" };
+    const cluster = {
+      name: `without-a-token-${randomUUID()}`,
+      addresses: [fixture.proxy.address],
+      token: "",
+    };
     const { id: clusterId } = await fixture.snapkeep().execute("clusters.create", cluster);
     const input = await fixture.input({ clusterId, token });
     const held = await fixture.proxy.hold("answer", put);

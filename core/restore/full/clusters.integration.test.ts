@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
+import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { seedBytes } from "#testing/data/seed-bytes.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames, type RestoreDetail } from "./contract.ts";

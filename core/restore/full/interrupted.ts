@@ -1,7 +1,7 @@
-import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
-import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { markInterrupted, snapkeepStopped, unsentEnd } from "./run/interruption.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";

@@ -1,6 +1,6 @@
+import { AppError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
 import type { RestoreProgress, Restoring, RunDeps, Secrets } from "./run/deps.ts";
 import { createRestoreRun } from "./run/run.ts";
 import { createSteps } from "./run/steps.ts";

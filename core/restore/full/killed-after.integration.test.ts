@@ -124,7 +124,9 @@ describe("killed with neither of the two in the datacenter", () => {
     );
     expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
     const back = { id, confirmDatacenter: "dc1", reason: "to what it was" };
-    const returned = await fixture.ended((await fixture.snapkeep().execute("restores.returnToSafety", back)).id);
+    const returned = await fixture.ended(
+      (await fixture.snapkeep().execute("restores.returnToSafety", back)).id,
+    );
     expect(returned).toMatchObject({ state: "succeeded", verdict: "snapshot" });
   });
 

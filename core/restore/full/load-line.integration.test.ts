@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { writeArchive } from "#testing/data/archive-writer.ts";
 import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
+import { writeArchive } from "#testing/data/archive-writer.ts";
 import { endedPreflight, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";

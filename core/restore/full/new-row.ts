@@ -1,11 +1,11 @@
 import type { z } from "zod";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import type { StartedBy } from "#core/platform/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, conflict } from "#core/kernel/errors.ts";
 import { newRestoreId } from "#core/kernel/ids.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { StartedBy } from "#core/platform/jobs/index.ts";
 import type { PreflightName, startRestoreInput } from "./contract.ts";
 import type { Preflights } from "./preflights.ts";
 import type { Secrets } from "./run/deps.ts";

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import {
   buildCluster,
@@ -10,8 +9,9 @@ import {
   nodeNames,
   oldAddress,
 } from "#testing/consul/rebuilt-cluster.ts";
+import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
-import { userWith, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight } from "./contract.ts";
 
@@ -126,10 +126,7 @@ describe("a restore onto new servers with the old names", () => {
       state: "failed",
       failureCode: "consul_denied",
     });
-    for (const caller of [
-      userWith("restorer"),
-      userWith("administrator", { clusterId, datacenter: "dc1" }),
-    ])
+    for (const caller of [userWith("restorer"), userWith("administrator", { clusterId, datacenter: "dc1" })])
       await expect(snapkeep.execute("restores.usePreviousToken", { id }, caller)).rejects.toMatchObject({
         code: expect.stringMatching(/^(forbidden|not_found)$/),
       });

@@ -1,9 +1,9 @@
 import type { z } from "zod";
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   checkAgainInput,
   checkTokenInput,

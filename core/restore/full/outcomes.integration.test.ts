@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { refusal } from "#testing/refusal.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let fixture: RestoreFixture;
@@ -259,7 +259,10 @@ describe("while a restore runs", () => {
       return row.phase === "safety" && row.safetySnapshot !== null ? row : null;
     });
     await cancel(id);
-    expect(await fixture.read(id)).toMatchObject({ state: "cancelled", safetySnapshot: { state: "cancelled" } });
+    expect(await fixture.read(id)).toMatchObject({
+      state: "cancelled",
+      safetySnapshot: { state: "cancelled" },
+    });
     expect(await fixture.markIn("cancelled")).toBe("after the snapshot");
   });
 

@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul/consul-token.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import {
   createLookingToken,
@@ -39,7 +39,11 @@ describe("the drill", () => {
   let snapkeep: TestRuntime;
   beforeAll(async () => {
     const { managementToken: token } = fixture.consul;
-    snapkeep = await startRuntime({ consulAddress: fixture.proxy.address, token, env: { CONSUL_BIN: consul } });
+    snapkeep = await startRuntime({
+      consulAddress: fixture.proxy.address,
+      token,
+      env: { CONSUL_BIN: consul },
+    });
   });
   afterAll(() => snapkeep?.remove());
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
+import { callConsul } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 

@@ -1,19 +1,19 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type ConsulCluster, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul/consul-token.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { configEntry } from "#testing/data/record-samples.ts";
-import { refusal } from "#testing/refusal.ts";
 import {
   createLookingToken,
   endedPreflight,
   openRestoreFixture,
   type RestoreFixture,
 } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -185,7 +185,8 @@ describe("the token", () => {
       result: "warning",
       title: "The current token stops working after the restore",
     });
-    const check = (token: string) => fixture.snapkeep().execute("restores.checkToken", { id: found.id, token });
+    const check = (token: string) =>
+      fixture.snapkeep().execute("restores.checkToken", { id: found.id, token });
     expect(await check(later)).toMatchObject({ inSnapshot: false, accessorId: null, isManagement: false });
     expect(await check(typedToken)).toMatchObject({ inSnapshot: true, isManagement: true });
     const input = await fixture.input({ preflightId: found.id, token: later });
@@ -197,7 +198,8 @@ describe("the token", () => {
     expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
     // Only the typed token is gone. The token that Snapkeep has saved is in the snapshot.
     expect(row.nextSteps.map(({ title }) => title)).not.toContain("Update Snapkeep's ACL token");
-    for (const secret of [later, typedToken]) expect(fixture.snapkeep().logLines.join("")).not.toContain(secret);
+    for (const secret of [later, typedToken])
+      expect(fixture.snapkeep().logLines.join("")).not.toContain(secret);
   });
 
   it("that may not restore blocks", async () => {

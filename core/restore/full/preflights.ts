@@ -1,15 +1,21 @@
 import type { z } from "zod";
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { createJobs, type Job, type JobEnd, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
+import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import {
+  createJobs,
+  type Job,
+  type JobEnd,
+  type Prepared,
+  type StartedBy,
+} from "#core/platform/jobs/index.ts";
 import {
   alwaysRequired,
   type Impact,
@@ -23,7 +29,7 @@ import {
   type TokenCheck,
   type WithoutSafety,
 } from "./contract.ts";
-import { wasAccepted, storedLines, warningText } from "./preflight/line.ts";
+import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
 import type { createPreflightChecks, Found } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";

@@ -3,7 +3,11 @@ import { aclWords } from "#testing/consul/consul-acls.ts";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
-import { createLookingToken, openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
+import {
+  createLookingToken,
+  openRestoreFixture,
+  type RestoreFixture,
+} from "#testing/fixtures/restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Preflight, PreflightName } from "./contract.ts";
 

@@ -2,11 +2,11 @@ import { randomUUID } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
+import { callConsul, writeKey } from "#testing/consul-http.ts";
+import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
-import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -1,7 +1,14 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { startedBy } from "#core/platform/jobs/index.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type ApprovalFixture, at, dc1, openApprovalFixture, restoreRow, user } from "#testing/fixtures/approval-fixture.ts";
+import { startedBy } from "#core/platform/jobs/index.ts";
+import {
+  type ApprovalFixture,
+  at,
+  dc1,
+  openApprovalFixture,
+  restoreRow,
+  user,
+} from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { returnInput } from "./contract.ts";
 

@@ -1,9 +1,9 @@
-import { evaluate } from "#core/platform/access/contract.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 import { toJson } from "#core/engine/db/index.ts";
-import { identityView } from "#core/restore/drills/contract.ts";
 import type { Caller } from "#core/kernel/operation.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { evaluate } from "#core/platform/access/contract.ts";
+import { identityView } from "#core/restore/drills/contract.ts";
 import {
   type IdentityView,
   type KeptAuthMethods,

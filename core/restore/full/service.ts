@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { AuditSubject } from "#core/platform/audit/index.ts";
-import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { cancelledBy, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
 import { AppError, conflict, noSuch } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { HealthMonitor } from "#core/platform/clusters/index.ts";
+import { cancelledBy, type Prepared, type StartedBy } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
 import {

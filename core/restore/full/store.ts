@@ -1,4 +1,3 @@
-import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type {
   Prisma,
   Restore,
@@ -9,6 +8,7 @@ import type {
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 import type { RestoreState } from "./names.ts";
 import { type CheckResult, storedLines } from "./preflight/line.ts";
 

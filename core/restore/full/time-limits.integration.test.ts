@@ -1,10 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";

@@ -1,6 +1,6 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { type PreflightLine, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
 

@@ -44,7 +44,8 @@ function run(
     cause,
   );
 }
-const plan = (more: Row, id = input.id) => fixture.prisma.recovery.create({ data: partialRestoreRow(id, more) });
+const plan = (more: Row, id = input.id) =>
+  fixture.prisma.recovery.create({ data: partialRestoreRow(id, more) });
 const selecting = (...kinds: string[]) => ({
   selectionJson: JSON.stringify([{ prefix: "" }, ...kinds.map((kind) => ({ kind, identity: "one" }))]),
 });

@@ -1,8 +1,8 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { conflict } from "#core/kernel/errors.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { parseFacts, parseSelections } from "./rows.ts";
 import { selectsAcls } from "./selection.ts";

@@ -1,8 +1,13 @@
 import { mkdirSync, renameSync, rmdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { refuseWrites } from "#testing/faults/refuse-writes.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  readTree,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 // Read and write errors interrupt a partial restore. Without a restart of Snapkeep, every row still gets its result.
@@ -41,7 +46,10 @@ const logged = (id: string, message: string, times = 1) =>
 const tryingAgain = "could not be saved; retrying";
 const apply = (id: string) => fixture.snapkeep().execute("recoveries.apply", { id, reason: "a test" });
 const valuesNow = async () =>
-  [...(await readTree(fixture.target, "part/"))].map(([key, { value }]) => ({ key, value: value.toString() }));
+  [...(await readTree(fixture.target, "part/"))].map(([key, { value }]) => ({
+    key,
+    value: value.toString(),
+  }));
 
 describe("a recovery whose end can't be written down", () => {
   it("gets its state as soon as possible: planned, applied, undone", async () => {

@@ -2,10 +2,10 @@ import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
 import {
   consulsOwn,
-  restorableKinds,
   partialRestoreActions,
   partialRestoreResults,
   partialRestoreStates,
+  restorableKinds,
   selectionsMax,
 } from "./names.ts";
 
@@ -138,7 +138,10 @@ export const onePartialRestore = partialRestore.extend({
   approvalText: z.string().nullable(),
 });
 export type OnePartialRestore = z.infer<typeof onePartialRestore>;
-export const partialRestorePage = z.object({ rows: z.array(partialRestore), nextCursor: z.string().nullable() });
+export const partialRestorePage = z.object({
+  rows: z.array(partialRestore),
+  nextCursor: z.string().nullable(),
+});
 export type PartialRestorePage = z.infer<typeof partialRestorePage>;
 export const partialRestoreListInput = z.object({
   snapshotId: z.string().max(60).optional(),
@@ -154,7 +157,10 @@ export const partialRestoreItemsInput = partialRestoreRef.extend({
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(500).default(100),
 });
-export const partialRestoreItemsPage = z.object({ rows: z.array(partialRestoreItem), nextCursor: z.string().nullable() });
+export const partialRestoreItemsPage = z.object({
+  rows: z.array(partialRestoreItem),
+  nextCursor: z.string().nullable(),
+});
 export type PartialRestoreItemsPage = z.infer<typeof partialRestoreItemsPage>;
 
 const reason = z.string().trim().min(3, "Enter a reason").max(500);

@@ -1,13 +1,13 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type KillableServer, startKillableServer } from "#testing/faults/killable-server.ts";
-import { removeTempFolder } from "#testing/leftovers.ts";
 import {
   openPartialRestoreFixture,
   type PartialRestoreFixture,
-  readTree,
   partialRestoreWords,
+  readTree,
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
+import { removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -104,7 +104,10 @@ describe("a connection that is cut", () => {
     );
     expect(await valuesNow()).toEqual(toMap(asSnapshot));
     await fixture.proxy.clear();
-    expect(await fixture.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 200, unknown: 0 } });
+    expect(await fixture.undo(plan.id)).toMatchObject({
+      state: "undone",
+      counts: { undone: 200, unknown: 0 },
+    });
     expect(await valuesNow()).toEqual(toMap(changed));
   });
 

@@ -37,7 +37,11 @@ export async function endOf({ store, files, audit }: EndDeps, ended: Ended): Pro
 }
 
 /** What a search of the audit log has to find besides the target: the rest of the selection, and each written record. */
-async function namesOf(files: PartialRestoreFiles, { row, subject }: Ended, isUndo: boolean): Promise<string[]> {
+async function namesOf(
+  files: PartialRestoreFiles,
+  { row, subject }: Ended,
+  isUndo: boolean,
+): Promise<string[]> {
   const selections = parseSelections(row);
   const selected = selectionNames(selections).filter((name) => !subject.target.label.includes(name));
   const names = selected.map((name) => `Selected: ${name}`);

@@ -1,6 +1,6 @@
-import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
+import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 
 /** What partial restores need to know about full restores. */

@@ -1,13 +1,13 @@
-import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
-import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
+import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { type EndDeps, endOf } from "./end.ts";
 import type { PartialRestoreState } from "./names.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
 import type { Reading } from "./read-keys.ts";
-import { parseFacts, parseSelections, type PartialRestoreProgress } from "./rows.ts";
+import { type PartialRestoreProgress, parseFacts, parseSelections } from "./rows.ts";
 import { labelOf } from "./selection-names.ts";
 import { settleOpen } from "./settle-open.ts";
 import type { PartialRestoreRecord } from "./store.ts";

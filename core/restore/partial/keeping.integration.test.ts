@@ -1,14 +1,13 @@
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
-import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
-import { callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { callConsul } from "#testing/consul-http.ts";
+import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
 import {
   deleteTree,
   openPartialRestoreFixture,
@@ -16,6 +15,7 @@ import {
   readTree,
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { userWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "./contract.ts";
 import { createPartialRestoreFiles } from "./files.ts";
@@ -47,7 +47,10 @@ const countNow = async () => (await readTree(fixture.target, "keep/")).size;
 
 describe("one at a time", () => {
   it("refuses a second recovery while one writes to the datacenter", async () => {
-    const [first, second] = [await fixture.plan([{ prefix: "keep/" }]), await fixture.plan([{ prefix: "keep/" }])];
+    const [first, second] = [
+      await fixture.plan([{ prefix: "keep/" }]),
+      await fixture.plan([{ prefix: "keep/" }]),
+    ];
     let said = "";
     const run = async () => {
       said = await fixture.apply(second.id).then(
@@ -121,7 +124,10 @@ describe("responses of Consul", () => {
 
   it("413 is answered with smaller transactions, rate limits by waiting, 500 by looking at the keys", async () => {
     const plan = await fixture.plan([{ prefix: "keep/" }]);
-    await fixture.proxy.use({ kind: "answer-at-once", status: 413, text: "too large" }, { ...writes, times: 1 });
+    await fixture.proxy.use(
+      { kind: "answer-at-once", status: 413, text: "too large" },
+      { ...writes, times: 1 },
+    );
     await fixture.proxy.use(
       {
         kind: "at-response-byte",

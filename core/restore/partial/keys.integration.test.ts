@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
-import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
+import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
 import {
   deleteTree,
   openPartialRestoreFixture,

@@ -2,7 +2,12 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
-import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  deleteTree,
+  partialRestoreWords,
+  readTree,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

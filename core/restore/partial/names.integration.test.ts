@@ -1,10 +1,15 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, readTree, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  partialRestoreWords,
+  readTree,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import type { Selection } from "./contract.ts";

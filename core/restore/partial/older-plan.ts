@@ -10,7 +10,12 @@ import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
 import { type Choice, nameOfKey, toChoice } from "./selection.ts";
 
-type Deps = { files: PartialRestoreFiles; id: string; reading: Reading; archive: () => Promise<StoredArchive> };
+type Deps = {
+  files: PartialRestoreFiles;
+  id: string;
+  reading: Reading;
+  archive: () => Promise<StoredArchive>;
+};
 
 /** These notes say that the values of locks are restored. */
 const olderLockNote = /^[\d,]+ keys? [a-z ]*\blocked\b/;

@@ -1,20 +1,20 @@
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { conflict, isAppError } from "#core/kernel/errors.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
-import { conflict, isAppError } from "#core/kernel/errors.ts";
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import {
   applyInput,
   onePartialRestore,
-  planInput,
   partialRestoreItemsInput,
   partialRestoreItemsPage,
   partialRestoreListInput,
   partialRestorePage,
   partialRestoreRef,
+  planInput,
   requestInput,
   undoInput,
 } from "./contract.ts";

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   createArchiveVerifier,
   createVaultFinder,
@@ -7,7 +8,6 @@ import {
   toPlainFields,
 } from "#core/engine/archive/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import {
   isAclKind,
   plannedBytesMax,

@@ -1,7 +1,7 @@
+import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { isAclKind, type PlanWarning, type Selection } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";

@@ -1,8 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture } from "#testing/fixtures/partial-restore-fixture.ts";
+import { askConsul, type ConsulTarget, callConsul } from "#testing/consul-http.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import type { RestorableKind, Selection } from "./contract.ts";
 
 type Fields = Record<string, unknown>;

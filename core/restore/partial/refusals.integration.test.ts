@@ -4,7 +4,12 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { preflightNames } from "#core/restore/full/contract.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { deleteTree, openPartialRestoreFixture, type PartialRestoreFixture, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  deleteTree,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";

@@ -1,11 +1,16 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
+import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
-import { createToken } from "#testing/consul/consul-token.ts";
-import { deleteTree, readTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  deleteTree,
+  partialRestoreWords,
+  readTree,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const keys = ["app/a", "app/b", "app/secret/one", "app/secret/two"].map((key) => ({ key, value: key }));

@@ -1,11 +1,11 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import {
-  type PlanWarning,
-  planKeptDays,
   type PartialRestore,
   type PartialRestoreCounts,
+  type PlanWarning,
   partialRestore,
+  planKeptDays,
   type Selection,
   valuesKeptDays,
 } from "./contract.ts";
@@ -73,7 +73,11 @@ export type PartialRestoreProgress = {
   counts: PartialRestoreCounts | null;
 };
 
-export function toPartialRestore(row: PartialRestoreRecord, live: PartialRestoreProgress | null, nowMs: number): PartialRestore {
+export function toPartialRestore(
+  row: PartialRestoreRecord,
+  live: PartialRestoreProgress | null,
+  nowMs: number,
+): PartialRestore {
   const { counts: stored, notes, warnings, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;

@@ -1,29 +1,29 @@
 import type { z } from "zod";
-import type { Reach } from "#core/platform/access/contract.ts";
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
 import { checkAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
 import type {
   applyInput,
   OnePartialRestore,
-  planInput,
   PartialRestore,
   PartialRestoreItemsPage,
   PartialRestorePage,
   PartialRestoreState,
   partialRestoreItemsInput,
   partialRestoreListInput,
+  planInput,
   undoInput,
 } from "./contract.ts";
 import { createPartialRestoreFiles } from "./files.ts";
@@ -92,7 +92,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   }
 
   return {
-    async page(input: z.output<typeof partialRestoreListInput>, reach: Reach = null): Promise<PartialRestorePage> {
+    async page(
+      input: z.output<typeof partialRestoreListInput>,
+      reach: Reach = null,
+    ): Promise<PartialRestorePage> {
       const { snapshotId, limit } = input;
       const found = await store.page({ snapshotId, before: readTimeCursor(input.cursor), limit }, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ plannedAt }) => plannedAt);

@@ -1,6 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readKey } from "#testing/consul-http.ts";
-import { deleteTree, openPartialRestoreFixture, type PartialRestoreFixture, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  deleteTree,
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 
 let fixture: PartialRestoreFixture;

@@ -2,7 +2,11 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  partialRestoreWords,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { restorableKinds, type Selection } from "./contract.ts";
@@ -17,7 +21,9 @@ afterAll(() => fixture?.close());
 const anonymousId = "00000000-0000-0000-0000-000000000002";
 
 async function snapshotOf(version: string) {
-  const file = fileURLToPath(new URL(`../../../testing/consul-snapshots/${version}/full.snap`, import.meta.url));
+  const file = fileURLToPath(
+    new URL(`../../../testing/consul-snapshots/${version}/full.snap`, import.meta.url),
+  );
   const dc = { clusterId, datacenter: "dc1" };
   const id = await uploadArchive(fixture.snapkeep(), readFileSync(file), dc);
   await fixture.snapkeep().waitForSnapshot(id);

@@ -84,7 +84,13 @@ async function restoreAndCompare(options: RunOptions, seen: Seen): Promise<TempC
   assertGood(facts);
   await assertDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
-  const tempConsul = await startTempConsul({ binary, folder, datacenter, withAcl: facts.hasAclTokens, signal });
+  const tempConsul = await startTempConsul({
+    binary,
+    folder,
+    datacenter,
+    withAcl: facts.hasAclTokens,
+    signal,
+  });
   seen.tempConsul = tempConsul;
   const startMs = lap();
 

@@ -9,14 +9,14 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { seedWorld } from "#testing/consul/consul-seed-world.ts";
+import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { goTime } from "#testing/data/record-samples.ts";
 import { listeningOn, noTraces, processesOn, tracesIn } from "#testing/drill-traces.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
-import { goTime } from "#testing/data/record-samples.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { catalogVersion } from "./binary.ts";
 import {

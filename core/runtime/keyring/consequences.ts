@@ -1,16 +1,14 @@
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { readKeys } from "#core/backup/destinations/index.ts";
 import { getsDatabase } from "#core/backup/destinations/names.ts";
+import { backupKeyOf, databaseName } from "#core/backup/self/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import { keyFileOf, markInFile, markOf, oldKeyFiles } from "#core/engine/db/index.ts";
+import { hasSecret, locationWords, storedConfig } from "#core/engine/storage/contract.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { openIfFits } from "#core/kernel/secret-box.ts";
-import { hasSecret, locationWords, storedConfig } from "#core/engine/storage/contract.ts";
-import { databaseName } from "#core/backup/self/index.ts";
-import { backupKeyOf } from "#core/backup/self/index.ts";
-import { keyFileOf, markInFile, oldKeyFiles } from "#core/engine/db/index.ts";
-import { markOf } from "#core/engine/db/index.ts";
+import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import type { Keyring } from "./keyring.ts";
 
 /** What an administrator has to know after a rotation. It contains no secrets. */

@@ -1,6 +1,12 @@
-import { markOf } from "#core/engine/db/index.ts";
 import { z } from "zod";
-import { type Database, readKeyMark, readSetting, writeKeyMark, writeSetting } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  markOf,
+  readKeyMark,
+  readSetting,
+  writeKeyMark,
+  writeSetting,
+} from "#core/engine/db/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import { createSecretBox, openIfFits, type SecretBox } from "#core/kernel/secret-box.ts";
 

@@ -18,9 +18,9 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { migrationsFolder } from "#testing/fresh-records.ts";
-import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/fixtures/key-fixture.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
+import { type KeyFixture, openKeyFixture, storedSecret } from "#testing/fixtures/key-fixture.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
 import { createInstanceSignature } from "../instance-signature.ts";
@@ -129,7 +129,9 @@ it("the old key opens nothing new, and everything still works with the new one",
   for (const text of [oldKey, fixture.keyInFile(), storedSecret]) expect(out).not.toContain(text);
   expect(readFileSync(/UTC: (\S+)\.$/m.exec(out)?.[1] ?? "", "utf8").trim()).toBe(oldKey);
   if (!isOnPostgresql)
-    expect(readFileSync(path.join(fixture.dataFolder, "snapkeep.db")).includes(sealedToken ?? "")).toBe(false);
+    expect(readFileSync(path.join(fixture.dataFolder, "snapkeep.db")).includes(sealedToken ?? "")).toBe(
+      false,
+    );
 
   expect(await fixture.opening({}, oldKey)).toEqual([]);
   expect(await fixture.opening({})).toEqual(allColumns);
@@ -171,7 +173,10 @@ it("with SNAPKEEP_SECRET, the key is supplied, can't be an earlier one, and a re
   expect(await rotations()).toBe(0);
 
   expect(await fixture.rotate(from(first, second))).toMatchObject({ counts: { secrets: 9 }, keyFile: null });
-  expect(await fixture.rotate(from(first, second))).toMatchObject({ counts: null, oldKeys: [{ file: null }] });
+  expect(await fixture.rotate(from(first, second))).toMatchObject({
+    counts: null,
+    oldKeys: [{ file: null }],
+  });
   await expect(fixture.rotate(from(second, first))).rejects.toThrow("the current key or an earlier one");
   const third = { SNAPKEEP_SECRET: secret("third") };
   await fixture.rotate(from(second, third));

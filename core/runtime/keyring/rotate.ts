@@ -1,8 +1,12 @@
-import { markOf, markOfKey } from "#core/engine/db/index.ts";
 import path from "node:path";
-import { changeSignInKey } from "#core/platform/access/index.ts";
-import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
-import { type Database, readKeyMark } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  markOf,
+  markOfKey,
+  prepareKeyFile,
+  readKeyMark,
+  settleKeyFile,
+} from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -10,18 +14,13 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { userName } from "#core/kernel/owner.ts";
 import { version } from "#core/kernel/release.ts";
 import { countOf } from "#core/kernel/words.ts";
+import { changeSignInKey } from "#core/platform/access/index.ts";
+import { systemRequest, systemSubject } from "#core/platform/audit/index.ts";
 import { instanceKeyOf, newKey } from "../master-key.ts";
 import { createRecords } from "../records.ts";
 import { type Consequences, readConsequences } from "./consequences.ts";
 import { encryptAgain } from "./encrypt-again.ts";
-import { prepareKeyFile, settleKeyFile } from "#core/engine/db/index.ts";
-import {
-  chainKeyOf,
-  createKeyring,
-  type Keyring,
-  readKeyring,
-  replaceKeyring,
-} from "./keyring.ts";
+import { chainKeyOf, createKeyring, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
 import { whileStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };

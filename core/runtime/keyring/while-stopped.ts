@@ -1,9 +1,14 @@
 import path from "node:path";
-import { type Database, holdLease, lockInstance, openPostgresql } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  databaseUrl,
+  holdLease,
+  lockInstance,
+  openPostgresql,
+} from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { databaseUrl } from "#core/engine/db/index.ts";
 import { openBesideServer, postgresqlMigrationsOf } from "../open-records.ts";
 import { postgresqlSource } from "../postgresql-marks.ts";
 import { ownAddress } from "../records.ts";

@@ -1,14 +1,14 @@
+import { noRules } from "#core/backup/retention/names.ts";
 import { caOfFile, caOfFolder, readPem } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { noRules } from "#core/backup/retention/names.ts";
 import {
   agentDestinations,
+  destinationOfAgent,
   isInUse,
   isKnownOf,
   lastingOf,
   nameOfDestination,
   otherKey,
-  destinationOfAgent,
 } from "./agent-destinations.ts";
 import { countOf, type Found, flagOf, isObject, isUnset, minutesOf, textOf } from "./agent-values.ts";
 import type { Settings } from "./form.ts";

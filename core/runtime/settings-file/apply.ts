@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import type { z } from "zod";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import type { Operations } from "../operations.ts";
 import { type Entry, subjectOf } from "./doubts.ts";

@@ -1,13 +1,13 @@
 import { z } from "zod";
-import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { saveDestinationInput } from "#core/backup/destinations/contract.ts";
+import { saveRetentionInput } from "#core/backup/retention/contract.ts";
+import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { readInput } from "#core/kernel/input-words.ts";
 import { isToken, readSecretFile } from "#core/kernel/secret-file.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
-import { saveRetentionInput } from "#core/backup/retention/contract.ts";
-import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
+import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { droppedFields, repeatedEntries } from "./doubts.ts";
 import { readJson } from "./read-json.ts";
 

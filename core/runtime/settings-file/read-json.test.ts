@@ -29,15 +29,18 @@ it.each([
   ["an end that is missing", '{"token": "hunter2"', "line 1, column 20"],
   ["a text behind the end", '{"token": "x"} hunter2', "line 1, column 16"],
   ["nothing", "", "line 1, column 1"],
-])("a settings file with %s is answered with the position and never with the text", (_words, text, position) => {
-  const file = path.join(folder, "settings.json");
-  writeFileSync(file, text);
-  for (const read of [() => readSettings(file), () => readAgentFile(file, "prod")]) {
-    const message = messageOf(read);
-    expect(message).toContain(`not valid JSON at ${position}`);
-    expect(message).not.toMatch(/hunt|ter2/);
-  }
-});
+])(
+  "a settings file with %s is answered with the position and never with the text",
+  (_words, text, position) => {
+    const file = path.join(folder, "settings.json");
+    writeFileSync(file, text);
+    for (const read of [() => readSettings(file), () => readAgentFile(file, "prod")]) {
+      const message = messageOf(read);
+      expect(message).toContain(`not valid JSON at ${position}`);
+      expect(message).not.toMatch(/hunt|ter2/);
+    }
+  },
+);
 
 it("an invalid value isn't repeated in the error", () => {
   const file = path.join(folder, "settings.json");

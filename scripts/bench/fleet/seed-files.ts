@@ -25,7 +25,8 @@ export function addFiles(
   const inArchives = (name: string): string => path.join(dataFolder, "archives", name);
   for (const ending of [".snap", ".contents"]) {
     const link = linksTo(inArchives(`${real.id}${ending}`));
-    for (const { suffix } of datacenters) for (const { id } of stored) link(inArchives(`${id}${suffix}${ending}`));
+    for (const { suffix } of datacenters)
+      for (const { id } of stored) link(inArchives(`${id}${suffix}${ending}`));
   }
   const link = linksTo(inArchives(`${real.id}.snap`));
   for (const destination of destinationNames)

@@ -2,11 +2,11 @@
 // Arguments: `history DAYS` or `tenfold`. Prints what the database contains afterwards, as JSON.
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { plan } from "#core/backup/retention/index.ts";
+import { noRules, usualRules } from "#core/backup/retention/names.ts";
 import { openDatabase, openPostgresql } from "#core/engine/db/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
-import { plan } from "#core/backup/retention/index.ts";
-import { noRules, usualRules } from "#core/backup/retention/names.ts";
 import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";
 import { keyOfCommand } from "#core/runtime/master-key.ts";
 import { postgresqlSource } from "#core/runtime/postgresql-marks.ts";

@@ -2,10 +2,10 @@
 
 import { IconChevronRight } from "@tabler/icons-react";
 import { Fold } from "#app/_ui/layout/fold.tsx";
-import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatBytes, formatCount, formatNumber, inSentence } from "#app/_ui/text/format.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
 import css from "./contents.module.css";
 import { kindsOfType, kindWords, type TableKind } from "./kinds.ts";

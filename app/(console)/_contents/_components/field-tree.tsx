@@ -1,9 +1,9 @@
 "use client";
 import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { fromBase64, showUnseenInLine } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { virtualAddress } from "#core/engine/archive/contract.ts";

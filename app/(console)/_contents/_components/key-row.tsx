@@ -11,9 +11,9 @@ import {
 } from "@tabler/icons-react";
 import { useEffect } from "react";
 import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { namespaceWords } from "#core/inspect/contents/names.ts";
 import css from "./keys.module.css";

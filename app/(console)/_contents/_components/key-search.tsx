@@ -2,8 +2,8 @@
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useCallback, useEffect } from "react";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";

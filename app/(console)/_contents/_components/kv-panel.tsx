@@ -1,12 +1,12 @@
 "use client";
 import { lazy, type ReactNode, useEffect, useRef, useState } from "react";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { PatternField } from "#app/_ui/controls/pattern-field.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { type InView, prefixOfPattern, PartialRestoreBar } from "#app/(console)/recoveries/index.ts";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { type InView, PartialRestoreBar, prefixOfPattern } from "#app/(console)/recoveries/index.ts";
 import type { KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { ancestorsOf, opensOf } from "./key-path.ts";

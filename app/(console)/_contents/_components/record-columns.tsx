@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
-import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { portWords } from "#core/engine/archive/contract.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { addressAt, type Fields, fieldAt, isObject, momentAt, namesAt, textAt } from "./field-values.ts";

@@ -1,7 +1,7 @@
 import { IconLock } from "@tabler/icons-react";
-import { formatBytes } from "#app/_ui/text/format.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { kindWords, type TableKind } from "./kinds.ts";
 import { columnsOf } from "./record-columns.tsx";

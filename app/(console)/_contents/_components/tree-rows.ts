@@ -51,7 +51,16 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
       index += 1;
       const isOpen = child.isFolder && open.has(child.path.keyId);
       const at = rows.length;
-      rows.push({ type: "child", id: childId(child), child, level, position: index, of, open: isOpen, parent });
+      rows.push({
+        type: "child",
+        id: childId(child),
+        child,
+        level,
+        position: index,
+        of,
+        open: isOpen,
+        parent,
+      });
       if (isOpen) addFolder(rows, pages, open, { prefix: child.path.keyId, level: level + 1, parent: at });
     }
   }

@@ -2,8 +2,8 @@
 import { ActionIcon, Button, Select } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { useId, useRef } from "react";
-import type { Role } from "#core/platform/access/contract.ts";
 import { covers, everywhere } from "#core/kernel/permission.ts";
+import type { Role } from "#core/platform/access/contract.ts";
 import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
 import { type Givable, roleNames, roleWords } from "../_lib/role-names.ts";
 import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";

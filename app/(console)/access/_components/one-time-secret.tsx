@@ -1,7 +1,7 @@
 "use client";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { inSentence } from "#app/_ui/text/format.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { inSentence } from "#app/_ui/text/format.ts";
 import css from "./access.module.css";
 
 type Props = { label: string; text: string; children: string };

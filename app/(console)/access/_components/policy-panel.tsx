@@ -4,13 +4,13 @@ import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { minutesWords, scopeWords } from "../_lib/policy-words.ts";
 import { policyQuery } from "../queries.ts";
 

@@ -1,6 +1,6 @@
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { SignInOffer } from "#core/platform/access/contract.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";

@@ -1,16 +1,16 @@
 "use client";
 import { IconBan, IconKey } from "@tabler/icons-react";
-import { unknownText } from "#app/_ui/text/format.ts";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import { unknownText } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { isWeaklyGuarded, secondFactorWords, waysWords } from "../_lib/user-words.ts";
 import css from "./access.module.css";
 import { GrantList } from "./grant-list.tsx";
-import { UserRowMenu, type UserMenuAction } from "./user-row-menu.tsx";
+import { type UserMenuAction, UserRowMenu } from "./user-row-menu.tsx";
 
 type Props = {
   users: readonly UserView[];

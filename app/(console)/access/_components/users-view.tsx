@@ -4,22 +4,22 @@ import { IconUserPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { useCan } from "#app/_client/use-viewer.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Tip } from "#app/_ui/popups/tip.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
-import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { Tip } from "#app/_ui/popups/tip.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import type { UserList, UserView } from "#core/platform/access/contract.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
 import { everywhere } from "#core/kernel/permission.ts";
+import type { UserList, UserView } from "#core/platform/access/contract.ts";
 import { usersQuery } from "../queries.ts";
 import { AccessFrame } from "./access-frame.tsx";
-import { UserTable } from "./user-table.tsx";
 import type { UserMenuAction } from "./user-row-menu.tsx";
+import { UserTable } from "./user-table.tsx";
 
 const AddUserDialog = lazy(() =>
   import("./add-user-dialog.tsx").then((module) => ({ default: module.AddUserDialog })),
@@ -43,10 +43,7 @@ export function UsersView() {
   const dialog = useDialog<Open>();
   const list = users.data;
   const add = (
-    <AddButton
-      refusal={can.allowed ? null : refusal}
-      onAdd={() => dialog.open({ act: "add", user: null })}
-    />
+    <AddButton refusal={can.allowed ? null : refusal} onAdd={() => dialog.open({ act: "add", user: null })} />
   );
   return (
     <AccessFrame

@@ -1,5 +1,5 @@
-import { isWithin, roles } from "#core/platform/access/contract.ts";
 import type { Grant } from "#core/kernel/permission.ts";
+import { isWithin, roles } from "#core/platform/access/contract.ts";
 import type { Givable } from "./role-names.ts";
 
 /**

@@ -30,8 +30,7 @@ export function refusals(user: UserView) {
   return {
     roles: provider === null ? null : `Roles come from groups in ${provider}`,
     password: user.ways.password ? null : (atProvider ?? "No password set"),
-    secondFactor:
-      user.ways.code || user.ways.passkeys > 0 ? null : "Two-factor authentication isn't set up",
+    secondFactor: user.ways.code || user.ways.passkeys > 0 ? null : "Two-factor authentication isn't set up",
     sessions: user.sessions > 0 ? null : "No active sessions",
     breakGlass: provider === null ? null : `Signs in with ${provider}, so can't sign in when it is down`,
     disable: disabled ? null : user.keptBecause,

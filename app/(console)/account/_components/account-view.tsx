@@ -1,9 +1,9 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { accountQuery } from "../queries.ts";
 import css from "./account.module.css";

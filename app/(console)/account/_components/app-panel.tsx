@@ -2,11 +2,11 @@
 import { Button } from "@mantine/core";
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
-import { Note } from "#app/_ui/status/note.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { StateText } from "#app/_ui/status/state-text.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import type { AccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 

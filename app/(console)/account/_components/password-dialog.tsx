@@ -4,8 +4,8 @@ import { useState } from "react";
 import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { toast } from "#app/_ui/status/toast.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
 

@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { AccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 

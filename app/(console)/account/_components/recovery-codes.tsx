@@ -2,9 +2,9 @@
 import { Button } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { saveFile } from "#app/_ui/controls/save-file.ts";
 import { recoveryText } from "../_lib/recovery-text.ts";
 import css from "./account.module.css";
 

@@ -1,6 +1,6 @@
 "use client";
-import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";

@@ -2,11 +2,10 @@
 import { Checkbox, Select, Switch, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Fold } from "#app/_ui/layout/fold.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
-import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import type {
   ChannelList,
   ChannelView,
@@ -14,6 +13,7 @@ import type {
   SaveChannelInput,
 } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
+import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { isHeartbeat, kindWords } from "../_lib/channel-words.ts";
 import { saveChannel } from "../actions.ts";
 import css from "./alerts.module.css";

@@ -1,10 +1,10 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import type { Column } from "#app/_ui/table/column.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { deliveryState } from "../_lib/channel-words.ts";

@@ -2,13 +2,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
+import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { topicHref } from "#core/kernel/manual.ts";
 import { everywhere } from "#core/kernel/permission.ts";

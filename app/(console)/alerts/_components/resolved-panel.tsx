@@ -1,8 +1,8 @@
 "use client";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import css from "./alerts.module.css";

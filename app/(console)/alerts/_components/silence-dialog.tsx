@@ -6,8 +6,8 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import { minuteMs } from "#core/kernel/durations.ts";
 import { everywhere } from "#core/kernel/permission.ts";
@@ -17,9 +17,9 @@ import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
   type AlertRef,
   type NamedScope,
+  type SilenceChoice,
   scopeChoices,
   scopeOfAlerts,
-  type SilenceChoice,
 } from "../_lib/silence-choices.ts";
 import { parseStart } from "../_lib/silence-start.ts";
 import { createSilence } from "../actions.ts";

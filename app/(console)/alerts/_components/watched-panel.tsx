@@ -2,15 +2,15 @@
 import { IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Fold } from "#app/_ui/layout/fold.tsx";
-import { formatCount, unknownText } from "#app/_ui/text/format.ts";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { stateSpec } from "#app/_ui/status/states.ts";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import { formatCount, unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
-import { worstFirst } from "#core/monitoring/channels/names.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
+import { worstFirst } from "#core/monitoring/channels/names.ts";
 import { hears, isHeartbeat } from "../_lib/channel-words.ts";
 import { channelsQuery } from "../queries.ts";
 

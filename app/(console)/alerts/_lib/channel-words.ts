@@ -1,8 +1,8 @@
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isChosen } from "#core/monitoring/alerts/names.ts";
+import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
 
 type Words = {
   name: string;

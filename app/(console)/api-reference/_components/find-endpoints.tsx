@@ -2,8 +2,8 @@
 import { TextInput } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import css from "./reference.module.css";
 
 /** A server-rendered endpoint with the text for its search. */

@@ -2,8 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
-import { formatCount, formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { formatCount, formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";

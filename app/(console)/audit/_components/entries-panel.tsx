@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import { useRef } from "react";
-import { Empty } from "#app/_ui/status/empty.tsx";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Empty } from "#app/_ui/status/empty.tsx";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";

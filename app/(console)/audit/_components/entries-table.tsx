@@ -1,11 +1,11 @@
 "use client";
 
 import { useMemo } from "react";
-import { formatNumber } from "#app/_ui/text/format.ts";
-import { utcDayHeading, utcTime } from "#app/_ui/text/format-time.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { utcDayHeading, utcTime } from "#app/_ui/text/format-time.ts";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { editText } from "#core/platform/audit/names.ts";

@@ -1,15 +1,15 @@
 "use client";
 
-import { keyOf } from "#core/kernel/permission.ts";
 import { SegmentedControl, Select, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
-import { fieldErrors } from "#app/_client/field-errors.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
+import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { keyOf } from "#core/kernel/permission.ts";
 import { makeEvidence } from "../actions.ts";
 
 const fields = ["from", "to"] as const;

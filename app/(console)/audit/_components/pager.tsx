@@ -2,8 +2,8 @@
 
 import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { newerPage, olderPage } from "../_lib/pages.ts";
 import type { PageCursor } from "./use-audit-url.ts";

@@ -1,7 +1,7 @@
 "use client";
 
-import { utcDate } from "#app/_ui/text/format-time.ts";
 import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
+import { utcDate } from "#app/_ui/text/format-time.ts";
 import { lastDayMs, type TimeRange } from "#app/_ui/text/time-range.ts";
 import { parseTime, timePresets } from "../_lib/time-range.ts";
 

@@ -2,12 +2,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { withQuery } from "#app/_client/with-query.ts";
-import { formatNumber, formatObjective, unknownText } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import { formatNumber, formatObjective, unknownText } from "#app/_ui/text/format.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { type ClusterAct, ClusterMenu } from "./cluster-menu.tsx";
 

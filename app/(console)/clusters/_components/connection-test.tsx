@@ -1,11 +1,11 @@
 "use client";
 import { Button } from "@mantine/core";
 import type { ReactNode } from "react";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatDuration } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import type { ConnectionCheck, ConnectionReport } from "#core/platform/clusters/contract.ts";
 import css from "./connection-test.module.css";
 

@@ -1,9 +1,9 @@
 import { IconArrowRight, IconLock } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
+import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { keyWords } from "#app/_ui/values/key-name.tsx";
-import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import type { Change } from "../_lib/rows.ts";
 import { ChangeSign } from "./change-sign.tsx";

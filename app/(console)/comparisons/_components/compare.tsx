@@ -3,9 +3,9 @@
 import { lazy, useCallback } from "react";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type ChangeParams, type CompareParams, compareParams, live, pairOf } from "../_lib/params.ts";

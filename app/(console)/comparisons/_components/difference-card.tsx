@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import { Note } from "#app/_ui/status/note.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";

@@ -1,8 +1,8 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 
 type Props = { comparison: Comparison; isLive: boolean; onAgain: () => void };

@@ -2,13 +2,19 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatBytes } from "#app/_ui/text/format.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
 import { useReveal } from "#app/_ui/values/reveal-form-timer.ts";
-import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { DiffRow, DiffRows, TextDiff, TextDiffSwitch, type TextDiffView } from "#app/_ui/values/text-diff.tsx";
+import {
+  DiffRow,
+  DiffRows,
+  TextDiff,
+  TextDiffSwitch,
+  type TextDiffView,
+} from "#app/_ui/values/text-diff.tsx";
 import type { Comparison, DifferenceRow, ValueDifference } from "#core/inspect/comparisons/contract.ts";
 import type { KeyValue } from "#core/inspect/contents/contract.ts";
 import { bytesNote, changeOf, closedRule, entryNotes, formOf } from "../_lib/value-words.ts";

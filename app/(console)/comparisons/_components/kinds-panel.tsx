@@ -1,10 +1,10 @@
 "use client";
 
 import type { KeyboardEvent } from "react";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
 import { byConsulWords, differing, hiddenChurn, kindSuffix } from "../_lib/kinds.ts";
 import type { ChangeParams, CompareParams } from "../_lib/params.ts";

@@ -2,9 +2,9 @@
 
 import { Button } from "@mantine/core";
 import { useQueries } from "@tanstack/react-query";
+import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
-import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { hiddenChurn } from "../_lib/kinds.ts";

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import {
   chooseAll,
   isRestorable,

@@ -3,12 +3,12 @@
 import { ActionIcon } from "@mantine/core";
 import { IconArrowsExchange, IconChevronDown } from "@tabler/icons-react";
 import { lazy, Suspense, useId, useRef } from "react";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { Popup } from "#app/_ui/popups/popup.tsx";
+import { Tip } from "#app/_ui/popups/tip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { Tip } from "#app/_ui/popups/tip.tsx";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, sideFacts, sideName } from "../_lib/side-words.ts";
 import classes from "./side-cards.module.css";

@@ -4,9 +4,9 @@ import { type UseQueryResult, useQuery, useQueryClient } from "@tanstack/react-q
 import { useEffect } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Comparison, StartInput } from "#core/inspect/comparisons/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type CompareParams, live } from "../_lib/params.ts";
 import { type Side, toSide } from "../_lib/side-words.ts";
 import { comparisonQuery } from "../queries.ts";

@@ -3,15 +3,15 @@
 import { Button } from "@mantine/core";
 import { IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { errorText } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { toast } from "#app/_ui/status/toast.ts";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { errorText } from "#app/_ui/status/error-panel.tsx";
+import { toast } from "#app/_ui/status/toast.ts";
 import { openTake } from "#app/(console)/snapshots/index.ts";
-import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { usePlan } from "../_lib/use-plan.ts";
 import css from "./verdict.module.css";
 

@@ -1,8 +1,8 @@
-import strip from "#app/_ui/layout/cli-strip.module.css";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
-import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
+import strip from "#app/_ui/layout/cli-strip.module.css";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import css from "./picked.module.css";
 import split from "./split.module.css";

@@ -1,8 +1,8 @@
 import { Button } from "@mantine/core";
 import { ApiError } from "#app/_client/api.ts";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonPanels } from "#app/_ui/status/skeleton-rows.tsx";
 
 type Props = { title: string; error: Error | null; onRetry: () => void };

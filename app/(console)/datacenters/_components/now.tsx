@@ -1,11 +1,11 @@
 import { IconActivity } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
-import { formatCount, formatDuration } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatCount, formatDuration } from "#app/_ui/text/format.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { LiveState, ServerState, Timeline } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 

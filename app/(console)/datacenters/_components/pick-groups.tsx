@@ -2,9 +2,9 @@
 
 import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useState } from "react";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyName } from "#app/_ui/values/key-name.tsx";
-import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./picked.module.css";

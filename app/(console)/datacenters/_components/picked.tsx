@@ -2,19 +2,19 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
+import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { serverName } from "#core/platform/clusters/names.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
-import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { pickQuery } from "../queries.ts";
 import { looks } from "./action-button.tsx";
 import css from "./picked.module.css";
@@ -66,12 +66,7 @@ export function Picked({ health, dc, id, keyName, onKeep, onSteps }: Props) {
       {data !== undefined && (
         <>
           <About row={data.snapshot} health={health} />
-          <RestoreChoices
-            key={`${data.snapshot.id} ${keyName}`}
-            picked={data}
-            dc={dc}
-            onChoose={onKeep}
-          />
+          <RestoreChoices key={`${data.snapshot.id} ${keyName}`} picked={data} dc={dc} onChoose={onKeep} />
         </>
       )}
     </section>

@@ -3,11 +3,11 @@
 import { IconArrowBackUp, IconRestore } from "@tabler/icons-react";
 import { useState } from "react";
 import { whyNotRestorable } from "#app/_client/snapshot-facts.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
-import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { usePlan } from "../_lib/use-plan.ts";
 import { Groups } from "./pick-groups.tsx";

@@ -15,14 +15,14 @@ import {
 import type { MouseEvent } from "react";
 import type { DatacenterUrl } from "#app/_client/datacenter-url.ts";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
-import { formatCount } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { contactWords } from "#app/(console)/snapshots/index.ts";
-import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./timeline.module.css";

@@ -2,11 +2,11 @@
 
 import { Button } from "@mantine/core";
 import { useStored } from "#app/_client/use-stored.ts";
-import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./try-it.module.css";
 
 /** The datacenter in which the demo tells its story. */

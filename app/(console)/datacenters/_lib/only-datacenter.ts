@@ -1,5 +1,5 @@
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 
 /** The datacenter whose page is the overview, because there is no other one and no cluster that never responded. */
 export function onlyDatacenter({ datacenters: [only, second], unreached }: VerdictList): Datacenter | null {

@@ -2,9 +2,9 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { backgroundHeader } from "#core/platform/access/names.ts";
-import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
+import { backgroundHeader } from "#core/platform/access/names.ts";
 import { pageQuery } from "../queries.ts";
 
 const everyMs = 15_000;

@@ -2,13 +2,13 @@
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { unwrapped } from "#app/_client/action-result.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatBytes } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { CopyPage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";

@@ -1,10 +1,10 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
-import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { copiesQuery } from "../queries.ts";
 import { CopiesPanel } from "./copies-panel.tsx";
 

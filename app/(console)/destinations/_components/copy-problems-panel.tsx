@@ -1,10 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
 import { copyState } from "../_lib/copy-words.ts";

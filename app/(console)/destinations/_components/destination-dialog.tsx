@@ -4,10 +4,10 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { ApiError } from "#app/_client/api.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { choiceOf, type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { Fold } from "#app/_ui/layout/fold.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { Fold } from "#app/_ui/layout/fold.tsx";
 import type { Destination, SaveDestinationInput } from "#core/backup/destinations/contract.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import { saveDestination } from "../actions.ts";
@@ -130,11 +130,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
       />
       <LocationFields {...location} isRare={false} />
       {kind === "s3" && (
-        <LockFields
-          typed={typed}
-          onChange={setTyped}
-          until={<LockDate rules={keeping.rules} dc={dc} />}
-        />
+        <LockFields typed={typed} onChange={setTyped} until={<LockDate rules={keeping.rules} dc={dc} />} />
       )}
       {kind === "s3" && typed.bucket && <KeyPolicy typed={typed} />}
       {kind === "azure" && <AzureRights typed={typed} />}

@@ -5,10 +5,10 @@ import { useMutation } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import { type ActionResult, unwrapped } from "#app/_client/action-result.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { saveFile } from "#app/_ui/controls/save-file.ts";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { sayIfWaiting } from "#app/_ui/dialogs/say-if-waiting.ts";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 

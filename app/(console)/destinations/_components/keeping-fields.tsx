@@ -1,10 +1,10 @@
 import { Input, SegmentedControl } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
+import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { WholeNumber } from "#app/_ui/controls/whole-number.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import { keepPreviewQuery } from "../queries.ts";

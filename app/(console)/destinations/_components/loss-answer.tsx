@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
-import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import type { HostLoss } from "#core/backup/destinations/contract.ts";
 import { retryCopies } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";

@@ -1,13 +1,13 @@
 "use client";
-import { keyOf } from "#core/kernel/permission.ts";
-import { formatCount, unknownText } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import { formatCount, unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { lostWithWords } from "../_lib/copy-words.ts";
 import { datacenterName } from "../_lib/datacenter-name.ts";
 

@@ -1,12 +1,12 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
-import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { destinationsQuery } from "../queries.ts";
 import type { Asked } from "./destination-dialogs.tsx";

@@ -5,11 +5,11 @@ import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
-import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
 import { drillAbilityQuery } from "../queries.ts";
 

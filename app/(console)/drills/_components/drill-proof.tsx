@@ -5,8 +5,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
-import type { DrillRow } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { drillMeaning, drillState, drillVerdict, proofWords, versionWords } from "../_lib/drill-words.ts";
 import classes from "./drills.module.css";
 

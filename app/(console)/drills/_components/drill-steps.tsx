@@ -2,8 +2,8 @@
 
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { DrillRow } from "#core/restore/drills/contract.ts";

@@ -1,11 +1,11 @@
 "use client";
 
-import { formatDuration } from "#app/_ui/text/format.ts";
 import { datacenterColumn, startColumn } from "#app/_ui/lists/job-columns.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import type { DrillPage, DrillRow } from "#core/restore/drills/contract.ts";
 import { drillPhaseWords, drillState } from "../_lib/drill-words.ts";
 

@@ -2,10 +2,10 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { OnlyOfSnapshot } from "#app/_ui/lists/only-of-snapshot.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
-import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { drillListQuery } from "../queries.ts";
 import { DrillsPanel } from "./drills-panel.tsx";

@@ -6,8 +6,8 @@ import { fieldErrors } from "#app/_client/field-errors.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import type { Timetable } from "#app/_client/use-timetable.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { NextTimes } from "#app/_ui/timetable/next-times.tsx";
 import { TimetableFields } from "#app/_ui/timetable/timetable-fields.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
@@ -45,8 +45,7 @@ export function ScheduleDialog({ saved, dc: wanted, ...common }: Props) {
       hint="Only one drill runs at a time."
       blocked={dc === null ? "Choose a datacenter" : can.allowed ? null : can.reason}
       onAct={() =>
-        dc !== null &&
-        save.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, ...table, enabled })
+        dc !== null && save.mutate({ clusterId: dc.clusterId, datacenter: dc.datacenter, ...table, enabled })
       }
     >
       <DatacenterSelect

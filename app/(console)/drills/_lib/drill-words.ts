@@ -1,7 +1,7 @@
-import { formatCount, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import type { Phase } from "#app/_ui/status/phases.tsx";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
+import { formatCount, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {

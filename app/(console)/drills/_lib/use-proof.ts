@@ -4,8 +4,8 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
-import type { DrillRow } from "#core/restore/drills/contract.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
 import { drillListQuery } from "../queries.ts";
 

@@ -4,14 +4,14 @@ import { Button } from "@mantine/core";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { textParam } from "#app/_client/url-params.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import {
   actionWords,

@@ -3,19 +3,24 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { Announcement } from "#app/_ui/status/announcement.tsx";
+import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { OnePartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
-import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
+import {
+  isMoving,
+  partialRestoreMeaning,
+  partialRestoreState,
+  partialRestoreVerdict,
+} from "../_lib/partial-restore-words.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 import { ItemsPanel } from "./items-panel.tsx";
 import { PartialRestoreFacts } from "./partial-restore-facts.tsx";
@@ -35,7 +40,9 @@ export function PartialRestoreDetail({ id }: { id: string }) {
         items={[
           { label: "Restores", href: "/restores" },
           { label: "Partial restores", href: "/recoveries" },
-          row === undefined ? { label: id, mono: true } : { label: `Partial restore of ${datacenterLabel(row)}` },
+          row === undefined
+            ? { label: id, mono: true }
+            : { label: `Partial restore of ${datacenterLabel(row)}` },
         ]}
       />
       {row === undefined && query.isError && (

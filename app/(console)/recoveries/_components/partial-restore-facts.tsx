@@ -1,10 +1,10 @@
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
-import { unknownText } from "#app/_ui/text/format.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { correlationFact, IdLink } from "#app/_ui/restores/id-facts.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { keyTextOf, selectionWords } from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";

@@ -1,14 +1,19 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { Glyph } from "#app/_ui/status/glyph.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { ProgressBar } from "#app/_ui/status/phases.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { checkHref } from "#core/kernel/manual.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import { isMoving, partialRestoreMeaning, partialRestoreState, partialRestoreVerdict } from "../_lib/partial-restore-words.ts";
+import {
+  isMoving,
+  partialRestoreMeaning,
+  partialRestoreState,
+  partialRestoreVerdict,
+} from "../_lib/partial-restore-words.ts";
 import classes from "./partial-restores.module.css";
 
 /** Says first what the plan does or did, and what it skips. */

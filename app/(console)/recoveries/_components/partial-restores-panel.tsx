@@ -5,7 +5,12 @@ import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import type { PartialRestore, PartialRestorePage } from "#core/restore/partial/contract.ts";
-import { keyTextOf, partialRestoreState, partialRestoreVerdict, selectionWords } from "../_lib/partial-restore-words.ts";
+import {
+  keyTextOf,
+  partialRestoreState,
+  partialRestoreVerdict,
+  selectionWords,
+} from "../_lib/partial-restore-words.ts";
 
 /** `checkout/… and 2 more` */
 function partWords({ selections }: PartialRestore): string {

@@ -2,8 +2,8 @@
 
 import { useState } from "react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { OwnToken } from "#app/_ui/controls/own-token.tsx";
+import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { missingReason, ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { undoSentence } from "../_lib/partial-restore-words.ts";

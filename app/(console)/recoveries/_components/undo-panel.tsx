@@ -2,13 +2,13 @@
 
 import { IconArrowForwardUp } from "@tabler/icons-react";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { Note } from "#app/_ui/status/note.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { countOf } from "../_lib/partial-restore-words.ts";
 

@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { type PartialRestoreItem, partialRestoreActions, partialRestoreResults } from "#core/restore/partial/contract.ts";
+import {
+  type PartialRestoreItem,
+  partialRestoreActions,
+  partialRestoreResults,
+} from "#core/restore/partial/contract.ts";
 import { filtersOf, isShow, partsWords, sizeWords } from "./item-words.ts";
 
 const item: PartialRestoreItem = {
@@ -42,7 +46,8 @@ describe("the filters", () => {
     expect(filtersOf(counts)).toEqual([]);
   });
   it("are those that the server knows", () => {
-    for (const show of [...partialRestoreActions, ...partialRestoreResults]) expect(isShow(show), show).toBe(true);
+    for (const show of [...partialRestoreActions, ...partialRestoreResults])
+      expect(isShow(show), show).toBe(true);
     expect(isShow("toString")).toBe(false);
   });
 });

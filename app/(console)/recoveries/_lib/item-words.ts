@@ -1,5 +1,5 @@
-import { formatBytes } from "#app/_ui/text/format.ts";
 import type { StateName } from "#app/_ui/status/states.ts";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import type { PartialRestoreCounts, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 
 type Action = PartialRestoreItem["action"];

@@ -6,18 +6,18 @@ import {
   partialRestoreStates,
   type Selection,
 } from "#core/restore/partial/contract.ts";
-import { isRestorable } from "./restorable.ts";
 import {
   isMoving,
   keyTextOf,
-  planWords,
-  partialRestoreSentence,
   partialRestoreMeaning,
+  partialRestoreSentence,
   partialRestoreState,
   partialRestoreVerdict,
+  planWords,
   selectionWords,
   undoSentence,
 } from "./partial-restore-words.ts";
+import { isRestorable } from "./restorable.ts";
 
 const none: PartialRestoreCounts = {
   create: 0,
@@ -56,7 +56,9 @@ describe("a plan", () => {
   });
 
   it("counts on its button only what is written", () => {
-    expect(partialRestoreSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe("Restore 15 keys in dc1");
+    expect(partialRestoreSentence(plan({ create: 12, update: 3, unchanged: 40 }))).toBe(
+      "Restore 15 keys in dc1",
+    );
     expect(undoSentence(plan({ create: 12, update: 3, applied: 14 }))).toBe("Undo 14 keys in dc1");
   });
 });
@@ -65,13 +67,15 @@ describe("the verdict", () => {
   it("is all there only where all of it is", () => {
     const row = { ...plan({ create: 3, applied: 2, conflict: 1 }), state: "partial" } as const;
     expect(partialRestoreVerdict(row)).toBe("Only 2 keys restored");
-    expect(partialRestoreVerdict({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } })).toBe(
-      "3 keys restored in dc1",
-    );
+    expect(
+      partialRestoreVerdict({ ...row, state: "applied", counts: { ...none, create: 3, applied: 3 } }),
+    ).toBe("3 keys restored in dc1");
   });
 
   it("is green only for a complete recovery", () => {
-    expect(partialRestoreStates.filter((state) => partialRestoreState(state).tone === "good")).toEqual(["applied"]);
+    expect(partialRestoreStates.filter((state) => partialRestoreState(state).tone === "good")).toEqual([
+      "applied",
+    ]);
   });
 
   it("never says that nothing was written where it is not known", () => {

@@ -1,7 +1,12 @@
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
-import type { PartialRestore, PartialRestoreCounts, PartialRestoreState, Selection } from "#core/restore/partial/contract.ts";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import type {
+  PartialRestore,
+  PartialRestoreCounts,
+  PartialRestoreState,
+  Selection,
+} from "#core/restore/partial/contract.ts";
 import { kindWords } from "./restorable.ts";
 
 const stateNames = {
@@ -60,7 +65,9 @@ export function planWords({ counts, selections }: Chosen): string {
 }
 
 /** The text of the button: what is restored, and where. */
-export function partialRestoreSentence(row: Pick<PartialRestore, "counts" | "selections" | "datacenter">): string {
+export function partialRestoreSentence(
+  row: Pick<PartialRestore, "counts" | "selections" | "datacenter">,
+): string {
   return `Restore ${countOf(row, row.counts.create + row.counts.update)} in ${row.datacenter}`;
 }
 

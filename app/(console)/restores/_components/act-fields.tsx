@@ -2,8 +2,8 @@
 
 import { InputBase, Switch, TextInput } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
-import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { WithoutSafety } from "#core/restore/full/contract.ts";
 import { reasonCharsMax } from "#core/restore/full/names.ts";
 import type { ActDraft } from "../_lib/confirm-draft.ts";

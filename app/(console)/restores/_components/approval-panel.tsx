@@ -6,18 +6,18 @@ import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { Facts } from "#app/_ui/layout/facts.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { timeLeft } from "#app/_ui/restores/job-words.ts";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Utc, useNow } from "#app/_ui/text/time.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { approveRestore } from "../actions.ts";
 
@@ -65,8 +65,8 @@ function Waiting({ row, approval }: { row: RestoreDetail; approval: Approval }) 
   return (
     <div className={layout.confirm}>
       <p className="t2">
-        {row.byName} requested a restore of {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}. It
-        starts as soon as someone else approves it{left === "" ? "" : ` (${left})`}.
+        {row.byName} requested a restore of {datacenterLabel(row)} to {pointInTime(row.snapshotTakenAt, now)}.
+        It starts as soon as someone else approves it{left === "" ? "" : ` (${left})`}.
       </p>
       {row.preflightId !== null && (
         <Link className="link fs12" href={preflightHref(row.snapshotId, row.preflightId)}>

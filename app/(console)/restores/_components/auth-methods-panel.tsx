@@ -3,12 +3,12 @@
 import { IconKey } from "@tabler/icons-react";
 import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Utc } from "#app/_ui/text/time.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../actions.ts";
 

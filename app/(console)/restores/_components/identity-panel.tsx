@@ -1,15 +1,15 @@
 "use client";
 
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
-import { keyWords } from "#app/_ui/values/key-name.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { DoneByConsul } from "#app/_ui/restores/done-by-consul.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { keyWords } from "#app/_ui/values/key-name.tsx";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 

@@ -3,9 +3,6 @@
 import { Button } from "@mantine/core";
 import { IconLock } from "@tabler/icons-react";
 import { useState } from "react";
-import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
-import { KeyName } from "#app/_ui/values/key-name.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { kindWords } from "#app/_ui/restores/kind-words.ts";
@@ -14,7 +11,10 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
+import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
+import { KeyName } from "#app/_ui/values/key-name.tsx";
 import type { Impact, Preflight } from "#core/restore/full/contract.ts";
 import {
   fullDiffHref,

@@ -5,9 +5,9 @@ import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { LeaderText } from "#app/_ui/clusters/leader-text.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 

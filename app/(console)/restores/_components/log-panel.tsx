@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconCheck, IconCopy } from "@tabler/icons-react";
 import { useCopy } from "#app/_ui/controls/copy-button.tsx";
-import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { logText } from "../_lib/log-words.ts";
 import classes from "./restores.module.css";

@@ -4,16 +4,16 @@ import { IconKey, IconTool } from "@tabler/icons-react";
 import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useAction } from "#app/_client/use-action.ts";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
-import { unsyncedText } from "#core/restore/new-servers/names.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { unsyncedText } from "#core/restore/new-servers/names.ts";
 import { restorePreviousToken } from "../actions.ts";
 
 const RepairNodesDialog = lazy(() =>

@@ -4,10 +4,10 @@ import { Button } from "@mantine/core";
 import { IconBan, IconFlask2, IconRestore, IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { restoreSentence } from "#app/_ui/restores/restore-words.ts";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import { DrillProgress, type Proof } from "#app/(console)/drills/index.ts";
 

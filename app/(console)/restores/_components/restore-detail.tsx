@@ -2,15 +2,15 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { Phases } from "#app/_ui/status/phases.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { restoreStages, stageOf } from "#app/_ui/restores/restore-words.ts";
+import { Announcement } from "#app/_ui/status/announcement.tsx";
+import { LoadError } from "#app/_ui/status/load-error.tsx";
+import { Phases } from "#app/_ui/status/phases.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";

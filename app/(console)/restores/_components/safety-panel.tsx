@@ -3,16 +3,16 @@
 import { IconArrowBackUp, IconShieldCheck } from "@tabler/icons-react";
 import { lazy } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { formatBytes } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatBytes } from "#app/_ui/text/format.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "./restores.module.css";
 

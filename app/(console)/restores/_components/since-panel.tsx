@@ -3,10 +3,10 @@
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
 import { type ChecksChart, chartHeight, chartWidth, checksChart } from "../_lib/checks-chart.ts";

@@ -8,10 +8,10 @@ import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
 import { useCanAll } from "#app/_client/use-can-all.ts";
 import { useFollowed } from "#app/_client/use-followed.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Verdict } from "#core/platform/access/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { Preflight } from "#core/restore/full/contract.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { startPreflight } from "../actions.ts";
 import { preflightQuery } from "../queries.ts";
 

@@ -3,13 +3,13 @@
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useAction } from "#app/_client/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatDuration } from "#app/_ui/text/format.ts";
-import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { states } from "#app/_ui/status/states.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import { Ago, Utc, useNow } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { appliedAt } from "../_lib/step-phases.tsx";

@@ -11,9 +11,9 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import { isMoving, isWatched } from "#app/_client/restore-facts.ts";
+import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases.tsx";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import { utcTime } from "#app/_ui/text/format-time.ts";
-import { type Phase, type PhaseState, ProgressBar } from "#app/_ui/status/phases.tsx";
 import type { RestoreDetail, RestoreStep, RestoreStepView } from "#core/restore/full/contract.ts";
 
 const icons: Record<RestoreStep, Icon> = {

@@ -1,10 +1,10 @@
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { isWatched } from "#app/_client/restore-facts.ts";
-import { formatCount } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
 import { pointInTime, restoreState } from "#app/_ui/restores/restore-words.ts";
 import type { StateName, Tone } from "#app/_ui/status/states.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
-import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { ConditionAct } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";

@@ -1,21 +1,21 @@
 "use client";
-import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
-import { formatBytes, formatCount, formatDuration } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
+import { OutcomeStrip } from "#app/_ui/status/outcome-strip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
+import { formatBytes, formatCount, formatDuration } from "#app/_ui/text/format.ts";
 import { Until, Utc, useNow } from "#app/_ui/text/time.tsx";
 import { repeatWords } from "#app/_ui/timetable/repeats.ts";
 import { DrillScheduleCell } from "#app/(console)/drills/index.ts";
 import type { Schedule, ScheduledDatacenter, ScheduleList } from "#core/backup/schedules/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { runCells, runState } from "../_lib/run-words.ts";
 import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
@@ -78,9 +78,7 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
         density="tall"
         columns={columns}
         rows={rows}
-        rowKey={({ dc, schedule }) =>
-          dc === null ? schedule.id : keyOf(dc)
-        }
+        rowKey={({ dc, schedule }) => (dc === null ? schedule.id : keyOf(dc))}
         filter={{ label: "Filter datacenters", text: textOf }}
         actions={ofDatacenter(Menu)}
       />

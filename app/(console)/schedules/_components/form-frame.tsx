@@ -1,12 +1,12 @@
 "use client";
 import { Button } from "@mantine/core";
 import type { ComponentProps, ReactNode } from "react";
-import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import type { Target } from "../_lib/retention-draft.ts";
 import css from "./schedules.module.css";
 

@@ -1,10 +1,10 @@
 "use client";
-import { keyOf } from "#core/kernel/permission.ts";
 import { useQuery } from "@tanstack/react-query";
-import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./retention.module.css";
 

@@ -1,12 +1,12 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
-import { Utc } from "#app/_ui/text/time.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { Utc } from "#app/_ui/text/time.tsx";
 import type { OldDatabaseView } from "#core/backup/retention/contract.ts";
 import { outlookQuery } from "../queries.ts";
 

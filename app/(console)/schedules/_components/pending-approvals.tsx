@@ -2,8 +2,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "#app/_client/use-action.ts";
 import { useMay } from "#app/_client/viewer.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
@@ -32,7 +32,9 @@ export function PendingApproval({
 }: {
   one: Waiting;
 }) {
-  const end = useAction((isApproved: boolean) => (isApproved ? approveChange({ id }) : declineChange({ id })));
+  const end = useAction((isApproved: boolean) =>
+    isApproved ? approveChange({ id }) : declineChange({ id }),
+  );
   const common = { permission, scopes, size: "xs" } as const;
   return (
     <div id={id}>

@@ -24,8 +24,7 @@ const fields = ["timeZone", "last"] as const;
 export function RetentionForm(asked: Choice) {
   const [{ dc, isWhole }, choose] = useState(asked);
   const [typedZone, setZone] = useState<string | null>(null);
-  const target =
-    dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
+  const target = dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
   const { query, draft, saved, isChanged, inheritedFrom, setDraft } = useRetentionDraft(target);
   const timeZone = typedZone ?? saved?.timeZone ?? "UTC";
   const { data: list } = useQuery(schedulesQuery);

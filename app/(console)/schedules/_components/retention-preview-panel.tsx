@@ -2,13 +2,13 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import type { Timetable } from "#app/_client/timetable-query.ts";
-import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { EffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { ruleWords } from "#app/_ui/retention/rule-words.ts";
-import { hourMs } from "#core/kernel/durations.ts";
+import { formatAge, formatBytes, formatCount, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
+import { hourMs } from "#core/kernel/durations.ts";
 import type { RetentionDraft, Target } from "../_lib/retention-draft.ts";
 import { keepsQuery } from "../queries.ts";
 import css from "./retention.module.css";

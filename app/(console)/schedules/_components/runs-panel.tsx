@@ -1,9 +1,9 @@
 "use client";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn, stateColumn } from "#app/_ui/lists/job-columns.tsx";
 import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
+import { formatCount } from "#app/_ui/text/format.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import { runState } from "../_lib/run-words.ts";

@@ -1,11 +1,11 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { useUrlState } from "#app/_client/use-url-state.ts";
-import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
+import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { NothingYet } from "#app/_ui/lists/nothing-yet.tsx";
-import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { runsQuery } from "../queries.ts";
 import { LastRetentionPanel } from "./last-retention-panel.tsx";

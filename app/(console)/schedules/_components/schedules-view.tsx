@@ -2,18 +2,18 @@
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
-import { Empty } from "#app/_ui/status/empty.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
+import { Empty } from "#app/_ui/status/empty.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { Answer } from "./answer.tsx";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
+import { DatacentersPanel } from "./datacenters-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
 import { OldDatabaseNote } from "./old-database-note.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
-import { DatacentersPanel } from "./datacenters-panel.tsx";
 import css from "./watch.module.css";
 
 /** Says whether everything is backed up, and shows the next runs and recent problems. */

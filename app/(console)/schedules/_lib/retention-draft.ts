@@ -1,7 +1,7 @@
-import { holdsFor } from "#core/platform/clusters/names.ts";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleWithRulesInput, ScheduleList } from "#core/backup/schedules/contract.ts";
+import { holdsFor } from "#core/platform/clusters/names.ts";
 
 export type Target = { clusterId: string; datacenter?: string | null | undefined };
 export type RetentionDraft = Required<Omit<NonNullable<SaveScheduleWithRulesInput["retention"]>, "timeZone">>;

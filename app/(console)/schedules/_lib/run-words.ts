@@ -1,7 +1,7 @@
-import { utcDay, utcMinute } from "#app/_ui/text/format-time.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
+import { utcDay, utcMinute } from "#app/_ui/text/format-time.ts";
 import type { RunMark } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 

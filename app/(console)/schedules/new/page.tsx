@@ -5,8 +5,8 @@ import { textParam } from "#app/_client/url-params.ts";
 import { Prefetch, prefetched } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { NewSchedule } from "../_components/new-schedule.tsx";
-import { minuteOfDay } from "../_lib/minute.ts";
 import { firstWithoutSchedule } from "../_lib/first-without-schedule.ts";
+import { minuteOfDay } from "../_lib/minute.ts";
 import { formQueries, retentionsQuery } from "../queries.ts";
 
 export const metadata: Metadata = { title: "New schedule" };
@@ -19,8 +19,7 @@ export default async function NewSchedulePage(props: Search) {
   const isWhole = named === null || whole === "1";
   const dc = named ?? firstWithoutSchedule(await prefetched(schedulesQuery));
   const table = { cron: `${minuteOfDay()} * * * *`, timeZone: "UTC" };
-  const target =
-    dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
+  const target = dc === null ? null : { clusterId: dc.clusterId, datacenter: isWhole ? null : dc.datacenter };
   return (
     <Prefetch queries={[clustersQuery, ...formQueries(target, table, await prefetched(retentionsQuery))]}>
       <NewSchedule dc={named} isWhole={isWhole} table={table} />

@@ -1,8 +1,8 @@
 "use client";
 
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { utcTime } from "#app/_ui/text/format-time.ts";
 import { ErrorManualLink } from "#app/_ui/controls/manual-link.tsx";
+import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./take/take.module.css";
 

@@ -1,5 +1,5 @@
-import { formatDuration } from "#app/_ui/text/format.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isNearLimit } from "#core/backup/snapshots/names.ts";
 

@@ -3,8 +3,8 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { unwrapped } from "#app/_client/action-result.ts";
 import { ApiError } from "#app/_client/api.ts";
-import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import { toast } from "#app/_ui/status/toast.ts";
+import { exactName } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
 

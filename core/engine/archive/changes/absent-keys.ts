@@ -19,7 +19,9 @@ type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean, modifyI
 /** Leaves out the keys of Enterprise's other namespaces and partitions, which a list of names doesn't show. */
 async function eachKey({ kv }: ContentsIndex, keyPath: KeyPath, onKey: OnKey): Promise<void> {
   const bytes = keyBytesOfId(keyPath.keyId);
-  for await (const { block, start, end } of kv.slices(keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes))) {
+  for await (const { block, start, end } of kv.slices(
+    keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes),
+  )) {
     const { locks, modifyIndexes, scopes } = block.marks();
     for (let at = start; at < end; at += 1) {
       if (scopes.size > 0 && !defaultScope.test(scopes.get(at) ?? "/")) continue;
@@ -88,7 +90,11 @@ export async function findAbsentPaths(
 }
 
 /** Counts the absent keys of a folder or one key, and adds them to `counted`. Locks don't count. */
-export async function countAbsentKeys(index: ContentsIndex, keyPath: KeyPath, { present, counted }: KeyNames) {
+export async function countAbsentKeys(
+  index: ContentsIndex,
+  keyPath: KeyPath,
+  { present, counted }: KeyNames,
+) {
   const found = { count: 0, of: 0, names: [] as string[], modifyIndex: 0 };
   await eachKey(index, keyPath, (keys, start, end, isLock, modifyIndex) => {
     if (isLock) return;

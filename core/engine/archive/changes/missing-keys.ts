@@ -96,7 +96,10 @@ async function asWholeFolders<Source>(
     if (keys !== (await before.kv.stats(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [...left.filter(({ place: keyPath }) => !inside.includes(keyPath)), { place: whole, name: folder }];
+    left = [
+      ...left.filter(({ place: keyPath }) => !inside.includes(keyPath)),
+      { place: whole, name: folder },
+    ];
   }
   return left.map(({ place: keyPath }) => keyPath);
 }

@@ -30,7 +30,11 @@ export function canonicalRecord(fields: RecordFields, owner: FieldOwner): Canoni
  * matter.
  * @param owner null: the text also includes what Consul writes automatically
  */
-export function canonicalField(value: FieldValue, { path, names }: FieldPosition, owner: FieldOwner | null): string {
+export function canonicalField(
+  value: FieldValue,
+  { path, names }: FieldPosition,
+  owner: FieldOwner | null,
+): string {
   const name = path[path.length - 1];
   const write: Writer = { owner, path: path.slice(0, -1), churn: "" };
   if (typeof name === "string") {

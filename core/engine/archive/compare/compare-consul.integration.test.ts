@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { compareArchives } from "./compare-archives.ts";
 import type { CompareResult, Difference } from "./contract.ts";
 

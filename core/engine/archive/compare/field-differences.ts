@@ -2,7 +2,7 @@
 import { diffArrays } from "diff";
 import type { FieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
-import { canonicalField, isPairs, type FieldPosition } from "./canonical.ts";
+import { canonicalField, type FieldPosition, isPairs } from "./canonical.ts";
 import type { FieldDifference } from "./contract.ts";
 import { type FieldOwner, isDerivedField, isForeignField, isMap } from "./derived-fields.ts";
 import { namesBelow } from "./names.ts";
@@ -72,7 +72,12 @@ function positionBelow({ path, names }: FieldPosition): FieldPosition {
   return { path, names: typeof name === "string" ? namesBelow(names, name, path[path.length - 2]) : names };
 }
 
-function tell(walk: Walk, position: FieldPosition, before: FieldValue | undefined, after: FieldValue | undefined): void {
+function tell(
+  walk: Walk,
+  position: FieldPosition,
+  before: FieldValue | undefined,
+  after: FieldValue | undefined,
+): void {
   // An item of a list exists or doesn't. In a block, all differences can come from Consul.
   const isItem = typeof position.path[position.path.length - 1] === "number";
   const churn =

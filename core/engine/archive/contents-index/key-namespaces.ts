@@ -7,7 +7,8 @@ type Namespace = Pick<KvEntry, "partition" | "namespace">;
 
 const nameOf = (ns: string): string => (ns === "" ? "default" : ns);
 /** Neither name can hold a slash. */
-const namespaceOf = ({ partition, namespace }: Namespace): string => `${nameOf(partition)}/${nameOf(namespace)}`;
+const namespaceOf = ({ partition, namespace }: Namespace): string =>
+  `${nameOf(partition)}/${nameOf(namespace)}`;
 
 /**
  * Returns the last record of a key for each partition and namespace, which is what a restore leaves. If there are

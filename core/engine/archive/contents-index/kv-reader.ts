@@ -54,7 +54,8 @@ export function createKvReader(
     return { start, end, count: end.keysBefore - start.keysBefore };
   };
   return {
-    children: (prefix, query) => listChildren(keys, (from, to) => namespacesIn(keys, from, to), prefix, query),
+    children: (prefix, query) =>
+      listChildren(keys, (from, to) => namespacesIn(keys, from, to), prefix, query),
     stats: async (prefixInput) => {
       const prefix = toKeyBytes(prefixInput);
       const { start, end, count } = await between(prefix, afterPrefix(prefix));

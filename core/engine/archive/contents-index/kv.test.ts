@@ -28,7 +28,10 @@ describe("an index of keys", () => {
   it("keeps nothing of the memory in which the keys came", async () => {
     const memory = Buffer.alloc(16);
     const chunks: Uint8Array[] = [];
-    const writer = createContentsIndexWriter({ onBytes: (chunk) => chunks.push(chunk), fingerprintOf: testFingerprinter });
+    const writer = createContentsIndexWriter({
+      onBytes: (chunk) => chunks.push(chunk),
+      fingerprintOf: testFingerprinter,
+    });
     const names = Array.from({ length: 1000 }, (_, i) => `k${(i * 7) % 1000}`.padEnd(6, "x"));
     for (const name of names) {
       memory.write(name);

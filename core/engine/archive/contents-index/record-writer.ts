@@ -14,7 +14,11 @@ export type KindWriter = {
 };
 
 /** Redacts records first, so that the index never contains a secret, not even a part of one. */
-export function createKindWriter(kind: RecordKind, sink: BlockSink, fingerprintOf: Fingerprinter): KindWriter {
+export function createKindWriter(
+  kind: RecordKind,
+  sink: BlockSink,
+  fingerprintOf: Fingerprinter,
+): KindWriter {
   const rows = new ByteWriter();
   let lines: string[] = [];
   let chars = 0;

@@ -5,9 +5,9 @@ import { Readable } from "node:stream";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
+import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
-import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import {
   decodeRecord,
   type Inspection,

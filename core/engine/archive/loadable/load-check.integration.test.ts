@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
-import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
 import { askConsul } from "#testing/consul-http.ts";
+import { type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
 import { loadCases } from "#testing/data/load-cases.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { judgeLoad } from "./verdict.ts";

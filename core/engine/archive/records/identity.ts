@@ -24,7 +24,10 @@ export function listIn(fields: RecordFields | null, name: string): readonly Fiel
  * The name of a record: its parts, after its partition, namespace and peer. `namespaces` are searched in turn for them.
  * Default values are left out.
  */
-export function toIdentity(parts: readonly string[], ...namespaces: readonly (RecordFields | null)[]): string {
+export function toIdentity(
+  parts: readonly string[],
+  ...namespaces: readonly (RecordFields | null)[]
+): string {
   let name = "";
   for (let at = 0; at < parts.length; at++) {
     const part = parts[at] ?? "";

@@ -5,7 +5,8 @@ import { type FieldValue, type RecordFields, type RecordKind, recordKinds } from
 import { redactFields, redactRecord, secretFieldsOf } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
 
-const fingerprintOf = (bytes: Uint8Array) => createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
+const fingerprintOf = (bytes: Uint8Array) =>
+  createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
 const pem = "-----BEGIN EC PRIVATE KEY-----\nMHc\n-----END EC PRIVATE KEY-----\n";
 const jwks = (key: object) => Buffer.from(JSON.stringify({ keys: [key] })).toString("base64");
 
@@ -174,7 +175,11 @@ describe("the fields that are secrets", () => {
     })).value;
     fc.assert(
       fc.property(fc.constantFrom(...recordKinds), value, (kind, nested) => {
-        const redacted = redactFields(kind, { SecretID: nested, PrivateKey: nested, Token: nested }, fingerprintOf);
+        const redacted = redactFields(
+          kind,
+          { SecretID: nested, PrivateKey: nested, Token: nested },
+          fingerprintOf,
+        );
         expect(JSON.stringify(redacted)).not.toContain(needle);
       }),
     );
@@ -201,7 +206,9 @@ describe("the fields that are secrets", () => {
   it("nested without end are closed, not followed", () => {
     let deep: FieldValue = "bottom";
     for (let i = 0; i < 5000; i += 1) deep = [deep];
-    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, fingerprintOf))).toContain('"redacted":true');
+    expect(JSON.stringify(redactFields("service", { Meta: { deep } }, fingerprintOf))).toContain(
+      '"redacted":true',
+    );
   });
 });
 

@@ -1,6 +1,6 @@
 // Browser-safe, but the fingerprints' key must never reach a browser.
 import type { FieldValue, RecordFields, RecordKind } from "../records/visitor.ts";
-import { type RedactedValue, redactValue, type Fingerprinter } from "./redacted-value.ts";
+import { type Fingerprinter, type RedactedValue, redactValue } from "./redacted-value.ts";
 import { replaceSecrets } from "./walk-secrets.ts";
 
 /** The path of a secret: field names, and numbers for positions in lists. */
@@ -17,7 +17,11 @@ export function secretFieldsOf(kind: RecordKind, fields: RecordFields): readonly
 }
 
 /** Copies the fields with a `RedactedValue` in place of each secret. */
-export function redactFields(kind: RecordKind, fields: RecordFields, fingerprintOf: Fingerprinter): RecordFields {
+export function redactFields(
+  kind: RecordKind,
+  fields: RecordFields,
+  fingerprintOf: Fingerprinter,
+): RecordFields {
   return replaceSecrets(kind, fields, (value) => redactValue(value, fingerprintOf));
 }
 
@@ -33,7 +37,8 @@ export function redactRecord(
   record: { readonly kind: RecordKind; readonly identity: string; readonly fields: RecordFields },
   fingerprintOf: Fingerprinter,
 ): { readonly identity: string; readonly fields: RecordFields } {
-  let identity = record.kind === "acl-legacy" ? legacyIdentity(record.fields, fingerprintOf) : record.identity;
+  let identity =
+    record.kind === "acl-legacy" ? legacyIdentity(record.fields, fingerprintOf) : record.identity;
   const redactSecret = (value: FieldValue): RedactedValue => {
     const encrypted = redactValue(value, fingerprintOf);
     if (isPartOf(value, identity)) identity = `sealed ${encrypted.fingerprint}`;

@@ -33,7 +33,8 @@ export function createThreadOutput(say: (message: FromThread) => void): ThreadOu
       pending += bytes.length;
       if (pending >= pieceBytes) flush();
     },
-    drained: () => (waiting > waitingBytesMax ? new Promise<void>((resolve) => wake.push(resolve)) : undefined),
+    drained: () =>
+      waiting > waitingBytesMax ? new Promise<void>((resolve) => wake.push(resolve)) : undefined,
     written: (bytes) => {
       waiting -= bytes;
       if (waiting > waitingBytesMax) return;

@@ -50,7 +50,10 @@ type Indexing = {
 function createIndexing(fingerprintKey: string, output: ThreadOutput): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
   const inspector = createInspector({ kvDepth: 0 });
-  const writer = createContentsIndexWriter({ onBytes: output.put, fingerprintOf: createFingerprinter(fingerprintKey) });
+  const writer = createContentsIndexWriter({
+    onBytes: output.put,
+    fingerprintOf: createFingerprinter(fingerprintKey),
+  });
   let fault: string | null = null;
   const unlessFailed = (act: () => void): void => {
     if (fault !== null) return;

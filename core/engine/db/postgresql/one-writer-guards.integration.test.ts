@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { makeTempFolder } from "#testing/leftovers.ts";
-import { askPostgres } from "#testing/servers/postgres.ts";
-import { refusal } from "#testing/refusal.ts";
 import { startTcpProxy } from "#testing/faults/tcp-proxy.ts";
+import { makeTempFolder } from "#testing/leftovers.ts";
+import { refusal } from "#testing/refusal.ts";
+import { askPostgres } from "#testing/servers/postgres.ts";
 import { createTestDatabase, databaseUrlOf, postgresqlMigrations } from "#testing/test-records.ts";
 import type { Database } from "../database.ts";
 import { divergedWords, type Holding, replacedWords } from "./fence.ts";

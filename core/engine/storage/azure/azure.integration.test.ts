@@ -3,9 +3,9 @@ import { buffer } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
+import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
 import { driverConfig, type RemovableDriver } from "../contract.ts";
 import { openDriver } from "../open-driver.ts";
 
@@ -44,7 +44,13 @@ describe.skipIf(!hasAzure)("a container of Azure", () => {
     signal = new AbortController().signal,
   ): Promise<RemovableDriver> {
     const account = `${proxy.address}${new URL(azure.endpoint).pathname}`;
-    const config = driverConfig.parse({ kind: "azure", account, container, key: azure.accountKey, ...change });
+    const config = driverConfig.parse({
+      kind: "azure",
+      account,
+      container,
+      key: azure.accountKey,
+      ...change,
+    });
     const driver = await openDriver(config, { targets: createTargetPolicy(allowPrivate), signal });
     opened.push(driver);
     return driver;

@@ -6,9 +6,9 @@ import { text } from "node:stream/consumers";
 import { afterEach, describe, expect, it } from "vitest";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { s3Refusal } from "#testing/data/bucket-rules.ts";
-import { createAuthority } from "#testing/servers/certificates.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { hasOwnS3, hasTemporaryKeys, startS3Server } from "#testing/s3-server.ts";
+import { createAuthority } from "#testing/servers/certificates.ts";
 import { temporaryKeys } from "#testing/temporary-keys.ts";
 import { driverConfig } from "../contract.ts";
 import { openDriver, withOwnRegion } from "../open-driver.ts";
@@ -37,7 +37,10 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
   };
   async function writeAndRead(config: object): Promise<string | null> {
     const signal = AbortSignal.timeout(20_000);
-    const driver = await openDriver(driverConfig.parse({ kind: "s3", bucket, ...config }), { targets, signal });
+    const driver = await openDriver(driverConfig.parse({ kind: "s3", bucket, ...config }), {
+      targets,
+      signal,
+    });
     ends.push(driver.close);
     await driver.put("dc1/one.snap", Readable.from([Buffer.from("content")]), { bytes: 7 });
     const found = await driver.open("dc1/one.snap");

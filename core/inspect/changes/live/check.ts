@@ -1,9 +1,9 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
-import { AppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
 import type { LiveCheck } from "../contract.ts";
 import { createJudge, type JudgeDeps, openIndex, type Update, unreadableIndex } from "../losses/judge.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
@@ -78,13 +78,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const { clusterId, datacenter } = dc;
     const standing = await removalStore.standing({ clusterId, datacenter, reach: null });
     const removal = cluster.removalPercent === 0 ? null : (standing[0] ?? null);
-    const facts = [
-      latest.id,
-      await store.takenCount(dc),
-      cluster.liveCheck,
-      removal?.id,
-      removal?.lostJson,
-    ];
+    const facts = [latest.id, await store.takenCount(dc), cluster.liveCheck, removal?.id, removal?.lostJson];
     const key = JSON.stringify(facts);
     if (known?.key === key) return known;
     const sources = await findSources(dc, latest, removal, now);
@@ -112,9 +106,7 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     }
     const seen = asks ? [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join() : "";
     const isJudged = memory.judged !== null && (memory.judged === seen || !asks);
-    const update = isJudged
-      ? null
-      : await judge(dc, basis, cluster.liveCheck ? liveNamesOf(memory) : null);
+    const update = isJudged ? null : await judge(dc, basis, cluster.liveCheck ? liveNamesOf(memory) : null);
     if (!isJudged) memory.judged = seen;
     if (!asks) return { check: cluster.liveCheck ? null : { ...fine, state: "off" }, update };
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));

@@ -1,6 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { createNameSet, type NameSet } from "#core/engine/archive/changes/index.ts";
-import { type ConsulClient, type ListRequest, openStaleList, readFullyReadable } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  type ListRequest,
+  openStaleList,
+  readFullyReadable,
+} from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { type ListedKind, lists, readKeyNames, readRecordNames, type Wanted } from "./lists.ts";
 

@@ -1,6 +1,10 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callConsul } from "#testing/consul-http.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 
 // Consul leaves out of its lists what a token can't read. Nothing is ever deleted here.
 

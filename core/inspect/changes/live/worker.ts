@@ -88,11 +88,7 @@ export function createLiveChecks(deps: LiveDeps) {
     else await save(dc, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
   }
 
-  async function save(
-    dc: Datacenter,
-    { check: result, update }: Outcome,
-    nextInMs: number,
-  ): Promise<void> {
+  async function save(dc: Datacenter, { check: result, update }: Outcome, nextInMs: number): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
       const before = await store.report(dc, tx);

@@ -85,6 +85,8 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
 /** A queue that lost two keys has soon lost all others of that snapshot, too. That doesn't make the two a large loss. */
 function weightOf({ kind, place: keyPath, count }: CountedPart, { lost }: Source): number {
   if (lost === null) return count;
-  const inside = lost.places.filter((one) => overlap(one, keyPath)).reduce((sum, one) => sum + one.removed, 0);
+  const inside = lost.places
+    .filter((one) => overlap(one, keyPath))
+    .reduce((sum, one) => sum + one.removed, 0);
   return Math.min(count, kind === "kv" ? inside : (lost.kinds.find((one) => one.kind === kind)?.count ?? 0));
 }

@@ -5,14 +5,14 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { deleteTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
-import { refusal } from "#testing/refusal.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import {
   clusterId,
-  userWith,
   startRuntime,
   type TestRuntime,
   type TestRuntimeOptions,
+  userWith,
 } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { Loss } from "../contract.ts";

@@ -109,7 +109,9 @@ export function commonFolder(keyPaths: readonly KeyPath[]): KeyPath {
 
 /** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
 export function joinPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
-  const groups = groupBy(keyPaths, ({ text, keyId }) => (/\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`));
+  const groups = groupBy(keyPaths, ({ text, keyId }) =>
+    /\/.*\//s.test(text) ? folderOf(text) : `${keyId}.`,
+  );
   const joined = [...groups.values()].flatMap(([first, ...others]): KeyPath[] => {
     if (first === undefined) return [];
     if (first.isFolder || others.length > 0) return [commonFolder([first, ...others])];

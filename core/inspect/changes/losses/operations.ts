@@ -1,5 +1,5 @@
-import { touches } from "#core/platform/access/contract.ts";
 import { operation } from "#core/engine/db/index.ts";
+import { touches } from "#core/platform/access/contract.ts";
 import { lossesAnswer, lossesInput } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
 

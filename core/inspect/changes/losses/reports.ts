@@ -1,8 +1,8 @@
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { LiveCheck, LiveState } from "../contract.ts";
 import type { RemovalStore } from "../removal-store.ts";
 import { toLost, viewOf } from "../removal-view.ts";

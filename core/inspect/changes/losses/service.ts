@@ -1,7 +1,7 @@
 import { hasKey } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
 import { createLiveChecks, type LiveDeps } from "../live/worker.ts";

@@ -1,5 +1,5 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   type AuthMethod,
   authMethod,
@@ -13,7 +13,7 @@ import { parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { conflict, toAppError } from "#core/kernel/errors.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { KeptAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";

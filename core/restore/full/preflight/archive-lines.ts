@@ -1,7 +1,7 @@
-import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { countOf, formatCount } from "#core/kernel/words.ts";
 import type { Impact } from "../contract.ts";
-import { block, duration, type CheckResult, moment, pass, warning } from "./line.ts";
+import { block, type CheckResult, duration, moment, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 /** Sessions are restored with their full TTL. */

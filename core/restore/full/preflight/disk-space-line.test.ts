@@ -36,6 +36,9 @@ describe("disk space for a restore", () => {
     const known = { freeBytes: 1e12, liveBytes: mb, chosenBytes: mb };
     expect(diskSpaceLine(known).result).toBe("pass");
     for (const name of ["freeBytes", "liveBytes", "chosenBytes"] as const)
-      expect(diskSpaceLine({ ...known, [name]: null })).toMatchObject({ result: "warning", reason: "unknown" });
+      expect(diskSpaceLine({ ...known, [name]: null })).toMatchObject({
+        result: "warning",
+        reason: "unknown",
+      });
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { wasAccepted, checkResult, warning } from "./line.ts";
+import { checkResult, warning, wasAccepted } from "./line.ts";
 
 const words = { detail: "", todo: "", accept: "" };
 const unhealthy = (title: string, extent: number) =>

@@ -60,8 +60,10 @@ export const warningText = ({ name, title }: Pick<PreflightLine, "name" | "title
   `"${name}" (${title})`;
 
 /** The warnings of a preflight that aren't among these names. */
-export const warningsBut = (lines: readonly CheckResult[], accepted: readonly PreflightName[]): CheckResult[] =>
-  lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
+export const warningsBut = (
+  lines: readonly CheckResult[],
+  accepted: readonly PreflightName[],
+): CheckResult[] => lines.filter(({ result, name }) => result === "warning" && !accepted.includes(name));
 
 const weight = { block: 0, warning: 1, pass: 2 } as const;
 

@@ -1,27 +1,27 @@
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { type SnapshotService, type StoredArchive, verifyStored } from "#core/backup/snapshots/index.ts";
 import { countRecords } from "#core/engine/archive/changes/index.ts";
 import { newestOf } from "#core/engine/archive/loadable/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { isVaultActive, type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
-import { isVaultActive, type Primary, readPrimary } from "#core/engine/consul/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { type SnapshotService, type StoredArchive, verifyStored } from "#core/backup/snapshots/index.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Impact, TokenCheck } from "../contract.ts";
 import { ageLine, damagedLine, drillLines, sessionsLine, unreadableLine } from "./archive-lines.ts";
 import { authMethodLines } from "./auth-methods-line.ts";
+import { diskSpaceLine } from "./disk-space-line.ts";
 import { fewerLine } from "./fewer-line.ts";
 import { readImpact } from "./impact.ts";
-import { inOrder, type CheckResult, pass } from "./line.ts";
+import { type CheckResult, inOrder, pass } from "./line.ts";
 import { loadFaultsIn, loadLine, wayBackLine } from "./load-line.ts";
 import { newServersLines } from "./new-servers-lines.ts";
 import { primaryLine } from "./primary-line.ts";
-import { diskSpaceLine } from "./disk-space-line.ts";
 import { findTokenBySecret, hasToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { healthLines, nodesLine, othersLine, sameClusterLine } from "./target-lines.ts";
 import { readTokenInUse, type TokenInUse, tokenLines } from "./token-lines.ts";
@@ -107,7 +107,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
    * @param liveBytes the size of the target's state if it was just read; null: use its last stored snapshot.
    * @param mustBeKnown whether an unknown size matters. Otherwise, the size of the selected archive is assumed.
    */
-  async function checkDiskSpace(target: PreflightTarget, liveBytes: number | null, mustBeKnown: boolean): Promise<CheckResult> {
+  async function checkDiskSpace(
+    target: PreflightTarget,
+    liveBytes: number | null,
+    mustBeKnown: boolean,
+  ): Promise<CheckResult> {
     const { archiveBytes: chosenBytes } = await snapshots.get(target.snapshotId);
     const last = await snapshots.lastOf(target.clusterId, target.datacenter);
     return diskSpaceLine({
@@ -149,7 +153,11 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   async function snapshotLines(
     target: PreflightTarget,
-    { snapshot, facts, current }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth },
+    {
+      snapshot,
+      facts,
+      current,
+    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth },
     { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = target;

@@ -1,6 +1,6 @@
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Preflight, PreflightLine } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
 import { mayGoWithout } from "../without-safety.ts";

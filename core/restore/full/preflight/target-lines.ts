@@ -1,6 +1,6 @@
-import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/engine/consul/index.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
+import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -145,7 +145,11 @@ const unseenLine = (detail: string) =>
   });
 
 /** Other operations in the same datacenter. */
-export function othersLine(running: { restores: number; takes: number; partialRestores: number }): CheckResult {
+export function othersLine(running: {
+  restores: number;
+  takes: number;
+  partialRestores: number;
+}): CheckResult {
   if (running.restores > 0)
     return block("others", "Another restore is running", {
       detail: "With two restores at once, the result would be undefined.",

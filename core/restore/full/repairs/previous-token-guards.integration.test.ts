@@ -1,5 +1,10 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { type ApprovalFixture, at, openApprovalFixture, restoreRow } from "#testing/fixtures/approval-fixture.ts";
+import {
+  type ApprovalFixture,
+  at,
+  openApprovalFixture,
+  restoreRow,
+} from "#testing/fixtures/approval-fixture.ts";
 import { previousAccessorOf } from "./previous-token.ts";
 
 let fixture: ApprovalFixture;

@@ -1,6 +1,6 @@
-import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { type ClusterService, hasNewAddress } from "#core/platform/clusters/index.ts";
 import type { RestoreRecord } from "../store.ts";
 
 type Deps = { clusters: ClusterService; snapshots: SnapshotService; contents: ContentsService };

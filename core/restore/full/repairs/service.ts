@@ -1,9 +1,10 @@
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { conflict, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   findStaleNodes,
   planRepair,
@@ -11,7 +12,6 @@ import {
   repairNodes,
   type Where,
 } from "#core/restore/new-servers/index.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   type NodeRepairPlan,
   type OpenRepairs,

@@ -1,6 +1,13 @@
 import { type Outcome, readPrimary } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { type Examined, examine, type Found, holds, pause, type Unexamined } from "#core/restore/verdict/index.ts";
+import {
+  type Examined,
+  examine,
+  type Found,
+  holds,
+  pause,
+  type Unexamined,
+} from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
 import type { RestoreRecord } from "../store.ts";

@@ -1,12 +1,12 @@
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
-import type { Job } from "#core/platform/jobs/index.ts";
+import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import type { RemovableStore } from "#core/engine/storage/index.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Job } from "#core/platform/jobs/index.ts";
 import type { RestorePhase } from "../contract.ts";
 import type { Preflights } from "../preflights.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";

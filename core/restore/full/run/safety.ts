@@ -1,9 +1,9 @@
-import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { bytesText } from "#core/kernel/words.ts";
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
 
 import type { RestoreRecord } from "../store.ts";
 import type { Restoring, RunDeps } from "./deps.ts";

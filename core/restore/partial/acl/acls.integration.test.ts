@@ -6,7 +6,11 @@ import { isAtLeast, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
-import { openPartialRestoreFixture, type PartialRestoreFixture, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import {
+  openPartialRestoreFixture,
+  type PartialRestoreFixture,
+  partialRestoreWords,
+} from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { type RestorableKind, type Selection, selectionsMax } from "../contract.ts";
 
@@ -50,7 +54,9 @@ async function take() {
 async function everythingTold(id: string): Promise<string> {
   const folder = path.join(fixture.snapkeep().dataFolder, "recoveries");
   const files = fixture.files().map((name) => readFileSync(path.join(folder, name), "latin1"));
-  return [...files, fixture.told(), JSON.stringify([await fixture.get(id), await fixture.items(id)])].join("\n");
+  return [...files, fixture.told(), JSON.stringify([await fixture.get(id), await fixture.items(id)])].join(
+    "\n",
+  );
 }
 
 describe("a deleted policy", () => {

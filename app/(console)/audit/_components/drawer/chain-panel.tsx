@@ -3,9 +3,9 @@
 import { useQuery } from "@tanstack/react-query";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { AuditEntryDetail, ChainReport } from "#core/platform/audit/contract.ts";
 import { digestEnds } from "../../_lib/digest.ts";
 import { chainQuery } from "../../queries.ts";

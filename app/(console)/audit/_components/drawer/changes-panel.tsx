@@ -1,8 +1,8 @@
 "use client";
 
 import { useMemo, useState } from "react";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import diff from "#app/_ui/values/text-diff.module.css";
 import { TextDiff } from "#app/_ui/values/text-diff.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";

@@ -2,13 +2,13 @@
 
 import { lazy, Suspense } from "react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
-import { inSentence } from "#app/_ui/text/format.ts";
-import { utcTime, utcTitle } from "#app/_ui/text/format-time.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { type Fact, Facts } from "#app/_ui/layout/facts.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { inSentence } from "#app/_ui/text/format.ts";
+import { utcTime, utcTitle } from "#app/_ui/text/format-time.ts";
 import { Ago, useNow } from "#app/_ui/text/time.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { editText } from "#core/platform/audit/names.ts";

@@ -1,8 +1,8 @@
 "use client";
 
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { EntryLink } from "../entry-link.tsx";

@@ -4,18 +4,18 @@ import { IconChevronDown } from "@tabler/icons-react";
 import { useState } from "react";
 import { shortTitle } from "#app/_client/alert-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { StateIcon, StateText } from "#app/_ui/status/state-text.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
+import { ShortTimes } from "#app/_ui/text/short-times.tsx";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { ConditionAct, SilenceButton } from "#app/(console)/alerts/index.ts";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
-import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
 import { topicHref } from "#core/kernel/manual.ts";
 import { keyOf } from "#core/kernel/permission.ts";
+import type { AlertGroup } from "#core/monitoring/datacenters/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 import css from "./alert-groups.module.css";
 
 /** With more, the table would start below the first screen. */

@@ -2,8 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { formatCount } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { formatCount } from "#app/_ui/text/format.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { Approvals } from "../approvals.tsx";

@@ -1,9 +1,9 @@
 "use client";
 
+import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Bucket } from "#app/_ui/text/chart-math.ts";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { utcDate, utcMinute } from "#app/_ui/text/format-time.ts";
-import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Lane } from "./lanes.ts";

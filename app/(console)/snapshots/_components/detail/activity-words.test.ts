@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { auditOutcomes, type ActivityEvent } from "#core/platform/audit/contract.ts";
+import { type ActivityEvent, auditOutcomes } from "#core/platform/audit/contract.ts";
 import { activityLine } from "./activity-words.ts";
 
 const id = "s-7f3k2m9q";

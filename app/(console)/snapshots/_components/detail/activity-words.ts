@@ -101,7 +101,12 @@ const kinds: Readonly<Record<string, Kind>> = {
   "snapshot.delete": { icon: IconTrash, done: "Deleted", act: "Deletion" },
   "restore.run": { icon: IconRestore, done: "Restored", act: "Restore", about: toTarget },
   "restore.cancel": { icon: IconRestore, done: "Restore cancelled", act: "Restore cancellation" },
-  "restore.preflight": { icon: IconClipboardCheck, done: "Preflight run", act: "Preflight", about: forTarget },
+  "restore.preflight": {
+    icon: IconClipboardCheck,
+    done: "Preflight run",
+    act: "Preflight",
+    about: forTarget,
+  },
   "restore.check_token": { icon: IconClipboardCheck, done: "Token checked", act: "Token check" },
   "restore.request": {
     icon: IconUsers,

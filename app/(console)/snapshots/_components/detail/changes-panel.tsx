@@ -2,13 +2,13 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { snapshotChangeQuery } from "#app/_client/snapshot-queries.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import { kindWords } from "#core/engine/archive/names.ts";
 import type { PathChange, SnapshotChange } from "#core/inspect/changes/contract.ts";

@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
-import { Age } from "#app/_ui/text/age.tsx";
-import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
-import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { Age } from "#app/_ui/text/age.tsx";
+import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui/text/format.ts";
+import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";

@@ -1,12 +1,12 @@
 "use client";
 
 import { IconCamera, IconHourglassLow } from "@tabler/icons-react";
-import { formatSentence } from "#app/_ui/text/format.ts";
-import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
+import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
+import { formatSentence } from "#app/_ui/text/format.ts";
+import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isMissing } from "#core/backup/snapshots/names.ts";
 import { openTake, showTakeProgress } from "../../_lib/take-store.ts";

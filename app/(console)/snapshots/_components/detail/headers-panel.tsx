@@ -2,10 +2,10 @@
 
 import { isContactLoud, isKept } from "#app/_client/snapshot-facts.ts";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { formatDuration } from "#app/_ui/text/format.ts";
-import { utcTime } from "#app/_ui/text/format-time.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import { utcTime } from "#app/_ui/text/format-time.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { headerValue } from "../../_lib/headers.ts";
 import classes from "./detail.module.css";

@@ -2,9 +2,9 @@
 
 import { IconPlayerStop } from "@tabler/icons-react";
 import { useAction } from "#app/_client/use-action.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { stepWords } from "../../_lib/snapshot-words.ts";

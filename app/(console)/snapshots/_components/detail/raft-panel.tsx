@@ -2,9 +2,9 @@
 
 import { IconCrown } from "@tabler/icons-react";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";
 

@@ -4,11 +4,11 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
-import { utcShort } from "#app/_ui/text/format-time.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { datacenterHref } from "#core/platform/clusters/names.ts";
+import { utcShort } from "#app/_ui/text/format-time.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
 
 /**
  * Says whether a snapshot has the records that are missing in its datacenter. Empty if none are missing, or if they

@@ -2,8 +2,8 @@
 
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Facts } from "#app/_ui/layout/facts.tsx";
-import { formatDuration } from "#app/_ui/text/format.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import { Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import classes from "./detail.module.css";

@@ -3,8 +3,8 @@
 import { Button } from "@mantine/core";
 import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/icons-react";
 import { isInProgress, isKept } from "#app/_client/snapshot-facts.ts";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import { compareHref, compareReason } from "../../_lib/compare-link.ts";
 import { selectionWords } from "../../_lib/snapshot-words.ts";

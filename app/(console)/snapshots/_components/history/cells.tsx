@@ -10,14 +10,14 @@ import {
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import { isContactLoud } from "#app/_client/snapshot-facts.ts";
-import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
-import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { snapshotState } from "#app/_ui/status/states.ts";
+import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
+import { utcTitle } from "#app/_ui/text/format-time.ts";
+import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
 import { isMissing } from "#core/backup/snapshots/names.ts";

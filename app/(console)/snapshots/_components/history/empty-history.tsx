@@ -6,12 +6,12 @@ import type { ReactNode } from "react";
 import { clustersQuery, datacentersQuery } from "#app/_client/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { useCan } from "#app/_client/use-viewer.ts";
-import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { NoCluster } from "#app/_ui/clusters/no-cluster.tsx";
-import { Empty } from "#app/_ui/status/empty.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -95,8 +95,7 @@ function Checklist({ one }: { one: DatacenterHealth }) {
   const connected = one.state === "ok";
   const { data } = useQuery(schedulesQuery);
   const scheduled = data?.places.some(
-    (dc) =>
-      dc.datacenter === one.datacenter && dc.clusterId === one.clusterId && dc.nextAt !== null,
+    (dc) => dc.datacenter === one.datacenter && dc.clusterId === one.clusterId && dc.nextAt !== null,
   );
   const done = [connected, scheduled].filter(Boolean).length;
   return (

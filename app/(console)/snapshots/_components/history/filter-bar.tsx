@@ -3,10 +3,10 @@
 import { Button } from "@mantine/core";
 import { FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
-import { formatNumber } from "#app/_ui/text/format.ts";
-import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
+import { formatNumber } from "#app/_ui/text/format.ts";
+import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
 import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";

@@ -1,9 +1,9 @@
 "use client";
 
 import { IconCamera, IconUpload } from "@tabler/icons-react";
-import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { openTake } from "../../_lib/take-store.ts";
 import { openUpload } from "../../_lib/upload-store.ts";

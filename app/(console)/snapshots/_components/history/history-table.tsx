@@ -3,10 +3,10 @@
 import { IconPinned } from "@tabler/icons-react";
 import { useRef } from "react";
 import { useWidth } from "#app/_client/use-width.ts";
-import { utcDayHeading } from "#app/_ui/text/format-time.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { utcDayHeading } from "#app/_ui/text/format-time.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { dayWords, groupByDay } from "../../_lib/day-groups.ts";

@@ -7,13 +7,13 @@ import { snapshotChartsQuery, snapshotListQuery } from "#app/_client/snapshot-qu
 import { useStored } from "#app/_client/use-stored.ts";
 import { useUrlState } from "#app/_client/use-url-state.ts";
 import { useWide } from "#app/_client/use-wide.ts";
-import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
+import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
-import { dayMs } from "#core/kernel/durations.ts";
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { filterParams, type HistoryFilters, isFiltered, noFilters, toListInput } from "../../_lib/filters.ts";
 import { useDownload, usePin } from "../../_lib/use-snapshot-acts.tsx";
 import { LateCharts } from "../charts/late-charts.tsx";

@@ -2,8 +2,8 @@
 
 import { ActionIcon } from "@mantine/core";
 import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { formatNumber } from "#app/_ui/text/format.ts";
 import { PanelFooter } from "#app/_ui/layout/panel.tsx";
+import { formatNumber } from "#app/_ui/text/format.ts";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 
 type Props = { page: SnapshotPage; onPage: (cursor: string | null) => void };

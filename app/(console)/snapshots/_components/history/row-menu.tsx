@@ -12,8 +12,8 @@ import { isInProgress, isKept, whyNoArchive, whyNotRestorable } from "#app/_clie
 import { type Permission, useCan } from "#app/_client/use-viewer.ts";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
-import type { Scope } from "#core/kernel/permission.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import type { Scope } from "#core/kernel/permission.ts";
 
 /**
  * Actions that the page runs for a menu or the selection bar. The functions don't change, so rows don't render again.

@@ -1,13 +1,13 @@
 "use client";
 
 import { Radio } from "@mantine/core";
-import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { Column } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
+import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { lastContactQuietMs } from "#core/backup/snapshots/names.ts";
+import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import classes from "./take.module.css";
 
 type Props = {
