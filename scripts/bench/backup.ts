@@ -28,7 +28,7 @@ const audit = createAuditService({
 });
 const part = path.join(folder, "part.tar.gz");
 
-async function pack(before: Buffer[] | null) {
+async function pack(before: Buffer | null) {
   const startMs = performance.now();
   const { user, system } = process.cpuUsage();
   const sums = await images.read((image) =>

@@ -16,10 +16,12 @@ import {
 import { createTarFile } from "./tar-file.ts";
 
 const readBytes = 64 * blockBytes;
+const sumBytes = 32;
 
 /**
  * Writes the next part of a series to a file: the changed blocks of the database, or all of them.
- * @param before the checksums of the blocks in the previous part; null: this is the first.
+ * @param before the checksums of the blocks in the previous part; null: this is the first. They are in one buffer,
+ * because a buffer for each would take many times the memory, for as long as Snapkeep runs.
  * @returns the new checksums; null: nothing has changed, and there is no file.
  */
 export async function packPart({
@@ -37,17 +39,17 @@ export async function packPart({
   file: string;
   image: DatabaseImage;
   files: readonly HeldFile[];
-  before: readonly Buffer[] | null;
+  before: Buffer | null;
   isSealed: boolean;
   sign: (sums: ReadonlyMap<string, string>) => string;
   dataFolder: string;
   version: string;
   clock: Clock;
   signal: AbortSignal;
-}): Promise<Buffer[] | null> {
+}): Promise<Buffer | null> {
   const endOf = (block: number): number => Math.min(image.bytes, (block + 1) * blockBytes);
   const read = (block: number): Promise<Buffer> => image.read(block * blockBytes, endOf(block));
-  const sums: Buffer[] = [];
+  const sums = Buffer.alloc(Math.ceil(image.bytes / blockBytes) * sumBytes);
   const changed: number[] = [];
   for (let from = 0; from < image.bytes; from += readBytes) {
     signal.throwIfAborted();
@@ -56,8 +58,10 @@ export async function packPart({
       const sum = createHash("sha256")
         .update(piece.subarray(at, at + blockBytes))
         .digest();
-      if (before?.[sums.length]?.equals(sum) !== true) changed.push(sums.length);
-      sums.push(sum);
+      const block = (from + at) / blockBytes;
+      const offset = block * sumBytes;
+      if (before?.subarray(offset, offset + sumBytes).equals(sum) !== true) changed.push(block);
+      sum.copy(sums, offset);
     }
   }
   if (before !== null && changed.length === 0) return null;
@@ -67,7 +71,7 @@ export async function packPart({
     at: new Date(clock.nowMs()).toISOString(),
     lastEntry: image.lastEntry,
     bytes: image.bytes,
-    sum: sumOfSums(sums),
+    sum: createHash("sha256").update(sums).digest("hex"),
     blocks: before === null ? null : changed,
     files: [...files],
   };
@@ -88,9 +92,6 @@ export async function packPart({
     throw error;
   }
 }
-
-export const sumOfSums = (sums: readonly Buffer[]): string =>
-  createHash("sha256").update(Buffer.concat(sums)).digest("hex");
 
 async function* each(blocks: readonly number[], read: (block: number) => Promise<Buffer>) {
   for (const block of blocks) yield await read(block);

@@ -5,7 +5,6 @@ import { examineCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { anchorsName, databaseName, isHeldName, keyName } from "./held.ts";
 import { isSentName } from "./held-files.ts";
-import { sumOfSums } from "./pack-part.ts";
 import { applyPart, type Reading, type ReadPart } from "./read-part.ts";
 import { blockBytes, changesName, heldObject, type PartAbout } from "./series.ts";
 
@@ -58,14 +57,14 @@ async function applyParts(reading: Reading, most: number): Promise<Applied | nul
 
 async function examine({ landing }: Reading, about: PartAbout): Promise<ReturnType<typeof examineCopy>> {
   const file = landing.unfinished(databaseName);
-  const sums: Buffer[] = [];
+  const sumOfSums = createHash("sha256");
   for await (const block of createReadStream(file, { highWaterMark: blockBytes }))
-    sums.push(
+    sumOfSums.update(
       createHash("sha256")
         .update(block as Buffer)
         .digest(),
     );
-  if (sumOfSums(sums) === about.sum) return examineCopy(file);
+  if (sumOfSums.digest("hex") === about.sum) return examineCopy(file);
   return { damage: "it doesn't match its checksum", installation: null };
 }
 

@@ -25,7 +25,7 @@ export type Written = {
   /** The size of each part so far, before encryption. */
   parts: readonly number[];
   /** The checksums of the database's blocks in the last part. */
-  sums: readonly Buffer[] | null;
+  sums: Buffer | null;
 };
 
 export function isFull({ parts: [first = 0, ...later] }: Written): boolean {
