@@ -37,7 +37,8 @@ test("filters are in the URL, survive a reload, and show the number of matches",
   await expect(count(page)).toHaveText(new RegExp(`^${total} of [\\d,]+ entries$`));
   await page.reload();
   await expect(rows(page)).toHaveCount(shownOf(takes));
-  for (const shown of await rows(page).all()) await expect(shown).toContainText("took a snapshot of");
+  for (const shown of await rows(page).all())
+    await expect(shown).toContainText(/took a (safety )?snapshot of/);
 });
 
 test("the search finds the entries of one snapshot, and a filter by ID can be removed", async ({ page }) => {
@@ -106,7 +107,7 @@ test("an entry opens by its link, by a press and by the keyboard, and the bracke
   const [newer, older] = takes;
   if (newer === undefined || older === undefined) throw new Error("there are no two takes");
   await page.goto(`/audit?action=snapshot.take&outcome=ok&entry=${newer.entry}`);
-  await expect(drawer(page)).toContainText("took a snapshot of");
+  await expect(drawer(page)).toContainText(/took a (safety )?snapshot of/);
   await expect(drawer(page)).toContainText(newer.requestId);
   await expect(drawer(page)).toContainText("ops-primary");
   await expect(row(page, newer.entry)).toHaveAttribute("data-selected", "true");
