@@ -242,8 +242,10 @@ describe("a restore refuses, and leaves nothing", () => {
   });
 
   it("a data folder that can't be created, without blaming the backup", async () => {
-    const { errors } = await refusal(file, path.join(file, "data"));
-    expect(errors).toContain(path.join(file, "data"));
+    const to = path.join(folder, "no-folder", "data");
+    writeFileSync(path.dirname(to), "");
+    const { errors } = await refusal(file, to);
+    expect(errors).toContain(`Can't open ${to}`);
     expect(errors).not.toMatch(/damaged|^fault/);
   });
 

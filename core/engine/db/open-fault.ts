@@ -45,9 +45,18 @@ function isFull(file: string, cause: unknown): boolean {
 function ownerWords(file: string): string {
   const uid = process.geteuid?.();
   const owner = [file, path.dirname(file)].flatMap((each) => {
-    const facts = statSync(each, { throwIfNoEntry: false });
-    return facts === undefined || facts.uid === uid ? [] : [`${each} is owned by UID ${facts.uid}`];
+    const its = ownerOf(each);
+    return its === null || its === uid ? [] : [`${each} is owned by UID ${its}`];
   })[0];
   if (uid === undefined || uid === 0 || owner === undefined) return "";
   return ` ${owner}, but Snapkeep runs as ${userName()} (${uid}). Change the owner with chown.`;
+}
+
+/** null if the file is missing, or a folder above it can't be entered. */
+function ownerOf(file: string): number | null {
+  try {
+    return statSync(file).uid;
+  } catch {
+    return null;
+  }
 }
