@@ -31,7 +31,10 @@ for (const datacenter of ["dc1", "dc2"]) {
       expect(detail.raftIndex).toBe(detail.meta?.index);
 
       await expect(page.getByRole("heading", { level: 1 })).toContainText(datacenter);
-      await page.locator("summary", { hasText: "Technical details" }).click();
+      const fold = page.locator("summary", { hasText: "Technical details" });
+      await fold.click();
+      // The details are loaded when they come into view.
+      await fold.evaluate((summary) => summary.scrollIntoView());
       for (const [name, value] of detail.responseHeaders) {
         await expect(page.getByText(name, { exact: true })).toBeVisible();
         if (!/^\d+$/.test(value)) await expect(page.getByText(value, { exact: true }).first()).toBeVisible();

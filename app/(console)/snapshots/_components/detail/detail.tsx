@@ -13,8 +13,10 @@ import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { LoadWhenVisible } from "#app/_ui/layout/load-when-visible.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
@@ -26,14 +28,11 @@ import { isNearLimit } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { Activity } from "./activity.tsx";
 import { ChangesPanel } from "./changes-panel.tsx";
-import { ChecksumsPanel } from "./checksums-panel.tsx";
 import classes from "./detail.module.css";
 import { DetailHead } from "./detail-head.tsx";
 import { DetailWaiting } from "./detail-waiting.tsx";
 import { FactsStrip } from "./facts-strip.tsx";
-import { FreshnessPanel, HeadersPanel } from "./headers-panel.tsx";
-import { RaftPanel } from "./raft-panel.tsx";
-import { RequestPanel } from "./request-panel.tsx";
+import { FreshnessPanel } from "./headers-panel.tsx";
 
 const ProgressPanel = lazy(() =>
   import("./progress-panel.tsx").then((module) => ({ default: module.ProgressPanel })),
@@ -42,6 +41,9 @@ const FailurePanel = lazy(() =>
   import("./failure-panel.tsx").then((module) => ({ default: module.FailurePanel })),
 );
 const RareNotes = lazy(() => import("./rare-notes.tsx").then((module) => ({ default: module.RareNotes })));
+const TechnicalDetails = lazy(() =>
+  import("./technical-details.tsx").then((module) => ({ default: module.TechnicalDetails })),
+);
 const DeleteDialog = lazy(() =>
   import("../delete-dialog.tsx").then((module) => ({ default: module.DeleteDialog })),
 );
@@ -147,10 +149,9 @@ function Body({ row }: { row: SnapshotDetail }) {
             sub="checksums, raft, request"
             mustOpen={!isKept(row) || row.state === "corrupt"}
           >
-            <ChecksumsPanel row={row} />
-            <RaftPanel row={row} />
-            <RequestPanel row={row} />
-            <HeadersPanel row={row} />
+            <LoadWhenVisible waiting={<SkeletonList rows={3} height={32} />}>
+              <TechnicalDetails row={row} />
+            </LoadWhenVisible>
           </Fold>
         </div>
       </div>
