@@ -107,7 +107,7 @@ test("an entry opens by its link, by a press and by the keyboard, and the bracke
   const [newer, older] = takes;
   if (newer === undefined || older === undefined) throw new Error("there are no two takes");
   await page.goto(`/audit?action=snapshot.take&outcome=ok&entry=${newer.entry}`);
-  await expect(drawer(page)).toContainText(/took a (safety )?snapshot of/);
+  await expect(drawer(page)).toContainText("took a snapshot of");
   await expect(drawer(page)).toContainText(newer.requestId);
   await expect(drawer(page)).toContainText("ops-primary");
   await expect(row(page, newer.entry)).toHaveAttribute("data-selected", "true");
