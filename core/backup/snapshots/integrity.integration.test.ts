@@ -1,4 +1,5 @@
 import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
@@ -130,14 +131,15 @@ it("a damaged index is created again", async () => {
   const { id } = await snapkeep.take();
   const index = snapkeep.archivePath(id).replace(/\.snap$/, ".contents");
   const size = statSync(index).size;
-  await startAgain(() => changeByte(index));
+  let damaged = Buffer.alloc(0);
+  await startAgain(() => {
+    changeByte(index);
+    damaged = readFileSync(index);
+  });
+  // A background job can create the new index right after the deletion.
   await waitFor("the damaged one to go", async () => {
-    try {
-      statSync(index);
-      return null;
-    } catch {
-      return true;
-    }
+    const now = await readFile(index).catch(() => null);
+    return now === null || !now.equals(damaged) || null;
   });
   expect((await snapkeep.execute("contents.summary", { id })).keys).toBeGreaterThan(0);
   expect(statSync(index).size).toBe(size);
