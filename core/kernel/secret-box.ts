@@ -32,7 +32,7 @@ export function createSecretBox(masterKey: string): SecretBox {
     },
     decrypt(encrypted, context) {
       try {
-        if (!encrypted.startsWith(`${version}.`)) throw new Error("unknown version of a sealed value");
+        if (!encrypted.startsWith(`${version}.`)) throw new Error("unknown version of an encrypted value");
         const bytes = Buffer.from(encrypted.slice(version.length + 1), "base64url");
         const decipher = createDecipheriv("aes-256-gcm", encryptionKey, bytes.subarray(0, nonceBytes));
         decipher.setAAD(Buffer.from(context));

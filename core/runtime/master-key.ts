@@ -24,7 +24,7 @@ export const newKey = (): string => randomBytes(32).toString("base64url");
 
 /**
  * The keys of the server. The instance key is created at the first start, and only a rotation replaces it. Entries of the
- * audit log sealed with another key would break the chain forever, like manipulated ones.
+ * audit log signed with another key would break the chain forever, like manipulated ones.
  * @throws AppError `conflict` if the database has another key, unless SNAPKEEP_KEY_LOST confirms that it is lost.
  */
 export async function keyOfServer(

@@ -37,7 +37,7 @@ async function pack(before: Buffer | null) {
       image,
       files: [],
       before,
-      isSealed: false,
+      isEncrypted: false,
       sign: () => "",
       dataFolder: folder,
       version: "bench",

@@ -148,7 +148,7 @@ describe("reading a copy", () => {
 
   it.each([
     ["can't be decrypted to its end", failure("archive_invalid"), "damaged"],
-    ["has no known key", failure("conflict"), "sealed"],
+    ["has no known key", failure("conflict"), "undecryptable"],
     ["is refused by the destination", failure("forbidden"), "forbidden"],
     ["loses its connection after the last byte", failing(new Error("reset")), "storage_failed"],
   ])("that %s doesn't count, and only blames the copy for its own faults", async (_, around, result) => {

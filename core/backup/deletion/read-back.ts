@@ -5,8 +5,8 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
 
-/** The result of reading a whole copy. `sealed`: it is encrypted, and no known key can decrypt it. */
-export type Found = "good" | "damaged" | "gone" | "sealed";
+/** The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. */
+export type Found = "good" | "damaged" | "gone" | "undecryptable";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
 export async function readBack(
@@ -20,7 +20,7 @@ export async function readBack(
   } catch (error) {
     // All other errors concern the destination, not the copy.
     if (isAppError(error) && error.code === "archive_invalid") return "damaged";
-    if (isAppError(error) && error.code === "conflict") return "sealed";
+    if (isAppError(error) && error.code === "conflict") return "undecryptable";
     throw error;
   }
 }

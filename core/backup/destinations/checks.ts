@@ -12,7 +12,7 @@ import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
 const findings = {
   gone: { state: "gone", text: "The copy is missing.", noCopy: "is intact" },
   damaged: { state: "damaged", text: "The copy was changed.", noCopy: "is intact" },
-  sealed: {
+  undecryptable: {
     state: "damaged",
     text: "Snapkeep no longer has the key of this copy. Decrypt it with its recovery kit.",
     noCopy: "can be decrypted here",

@@ -235,7 +235,7 @@ export function createCopyService(deps: {
       const record = await find(id);
       const driver = await drivers.open(record, AbortSignal.timeout(trialMs));
       try {
-        await tryDriver(deps.deletion, driver, { isSealed: drivers.isEncrypted(record) });
+        await tryDriver(deps.deletion, driver, { isEncrypted: drivers.isEncrypted(record) });
       } finally {
         driver.close();
       }

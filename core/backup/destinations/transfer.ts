@@ -56,10 +56,10 @@ export async function removeBefore(
 export async function tryDriver(
   deletion: Pick<Deletion, "readCopy" | "removeTrial">,
   driver: Driver,
-  { isSealed }: { isSealed: boolean },
+  { isEncrypted }: { isEncrypted: boolean },
 ): Promise<void> {
   const content = Buffer.from(`Snapkeep destination test, ${new Date().toISOString()}\n`);
-  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isSealed ? encryptedSuffix : ""}`;
+  const objectName = `${trialPrefix}${process.pid}-${Date.now()}${isEncrypted ? encryptedSuffix : ""}`;
   const copy = {
     id: objectName,
     snapshotId: "",

@@ -21,18 +21,18 @@ export const timesOf = (some: readonly Series[]): string =>
  */
 export function candidatesOf(all: readonly Series[], asked: Asked) {
   const { holder, installation, until, hasKit, hasKey } = asked;
-  const isForKit = hasKit && all.some(({ isSealed }) => isSealed);
+  const isForKit = hasKit && all.some(({ isEncrypted }) => isEncrypted);
   // A kit only opens the backups of one installation, whichever has written the marker since.
   const wanted = installation ?? (isForKit ? null : holder);
   const matching = all.filter(
     (series) => (wanted === null || mayBeOf(series, wanted)) && (until === null || series.begunAt <= until),
   );
   // Everyone who can write to the destination can add an unencrypted backup.
-  const isTrusted = ({ isSealed, owner }: Series): boolean =>
-    !hasKit || isSealed || (!isForKit && hasKey && owner !== null);
+  const isTrusted = ({ isEncrypted, owner }: Series): boolean =>
+    !hasKit || isEncrypted || (!isForKit && hasKey && owner !== null);
   // That includes one without a signature, so it only counts if none that can be checked is whole.
   const canCheck = hasKey && matching.some(({ owner }) => owner !== null);
-  const comesLast = ({ isSealed, owner }: Series): boolean => canCheck && !isSealed && owner === null;
+  const comesLast = ({ isEncrypted, owner }: Series): boolean => canCheck && !isEncrypted && owner === null;
   const trusted = matching.filter(isTrusted);
   const candidates = [...trusted.filter((series) => !comesLast(series)), ...trusted.filter(comesLast)];
   return {
@@ -72,8 +72,8 @@ export function othersLines(all: readonly Series[], restored: Series | null): st
 }
 
 /** Says if nothing proves who wrote a series. */
-export function unsignedWarning({ isSealed, owner }: Series, { hasKey }: Asked): string[] {
-  if (isSealed || (owner !== null && hasKey)) return [];
+export function unsignedWarning({ isEncrypted, owner }: Series, { hasKey }: Asked): string[] {
+  if (isEncrypted || (owner !== null && hasKey)) return [];
   const why =
     owner === null
       ? "an earlier version of Snapkeep wrote this backup without a signature"

@@ -70,7 +70,7 @@ export async function chooseSeries(
   /** @returns null if the series can't be used. */
   async function tryDatabase(reading: Reading): Promise<ReadDatabase | null> {
     const { series } = reading;
-    if (series.isSealed && !asked.hasKit) throw needsKit(where, faults, candidates);
+    if (series.isEncrypted && !asked.hasKit) throw needsKit(where, faults, candidates);
     const name = `The backup of ${timesOf([series])}`;
     try {
       const read = await readDatabase(reading);
@@ -90,7 +90,7 @@ export async function chooseSeries(
     async restore(landing: Landing): Promise<{ names: string[]; backup: ChosenBackup }> {
       for (const series of candidates) {
         // The recovery kit authenticates an encrypted series.
-        const its = series.isSealed || series.owner === null ? null : key;
+        const its = series.isEncrypted || series.owner === null ? null : key;
         const reading = { driver, series, landing, onBytes, key: its, until: asked.until };
         const read = await tryDatabase(reading);
         await landing.drop(changesName);
@@ -118,7 +118,7 @@ const isSameOwner = ({ owner }: Series, other: Series): boolean =>
   owner === null || owner.instance === other.owner?.instance;
 
 function needsKit(where: string, faults: readonly string[], candidates: readonly Series[]): AppError {
-  const plain = candidates.filter(({ isSealed }) => !isSealed);
+  const plain = candidates.filter(({ isEncrypted }) => !isEncrypted);
   const older = `To restore an older one that isn't encrypted, add --at with its time: ${timesOf(plain)}.`;
   const title = `The latest backups in ${where} are encrypted. Put the key of the recovery kit into a file and add --recovery-key FILE.`;
   return refusal([...faults, title, ...(plain.length > 0 ? [older] : [])].join(" "));

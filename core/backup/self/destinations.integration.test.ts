@@ -98,14 +98,14 @@ const stateOf = async (snapkeep: TestRuntime) =>
   (await snapkeep.execute("copies.destinations", {})).destinations[0]?.backup;
 
 const cases = [
-  { kind: "folder", isSealed: true, hasSecret: false, needs: "kit" },
-  { kind: "folder", isSealed: false, hasSecret: true, needs: "secret" },
-  { kind: "bucket", isSealed: true, hasSecret: true, needs: "kit and secret" },
-  { kind: "bucket", isSealed: false, hasSecret: false, needs: "key" },
+  { kind: "folder", isEncrypted: true, hasSecret: false, needs: "kit" },
+  { kind: "folder", isEncrypted: false, hasSecret: true, needs: "secret" },
+  { kind: "bucket", isEncrypted: true, hasSecret: true, needs: "kit and secret" },
+  { kind: "bucket", isEncrypted: false, hasSecret: false, needs: "key" },
 ] as const;
 
 describe.runIf(hasS3)("the host is lost, and all that is left is a destination", () => {
-  it.each(cases)("a $kind that needs the $needs", async ({ kind, isSealed, hasSecret, needs }) => {
+  it.each(cases)("a $kind that needs the $needs", async ({ kind, isEncrypted, hasSecret, needs }) => {
     const name = `loss-${needs.replaceAll(" ", "-")}`;
     const destination = await destinations[kind](name);
     const env = hasSecret ? secret : {};
@@ -114,7 +114,7 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     const snapkeep = await start(lost, env);
     const { id } = await snapkeep.execute("copies.saveDestination", { name, config: destination.config });
     const kit = path.join(fixture, `${name}-kit`);
-    if (isSealed) await encrypt(snapkeep, id, kit);
+    if (isEncrypted) await encrypt(snapkeep, id, kit);
     const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
     expect(await stateOf(snapkeep)).toEqual({ lastAt: expect.any(String), fault: null, needs });
     await snapkeep.execute("snapshots.note", { id: ids[0] ?? "", note: "after the last backup" });
@@ -123,11 +123,11 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     rmSync(lost, { recursive: true });
 
     const dataFolder = path.join(fixture, `${name}-new`, "data");
-    if (isSealed)
+    if (isEncrypted)
       expect((await restore(dataFolder, destination)).errors).toContain(
         "are encrypted. Put the key of the recovery kit",
       );
-    const done = await restore(dataFolder, destination, isSealed ? ["--recovery-key", kit] : []);
+    const done = await restore(dataFolder, destination, isEncrypted ? ["--recovery-key", kit] : []);
     expect(done).toMatchObject({ code: 0, errors: "" });
     expect(done.out).toMatch(
       /restored the database as of \d{4}-\d\d-\d\d \d\d:\d\d UTC\. Changes made later are lost\./,

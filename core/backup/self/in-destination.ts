@@ -41,8 +41,8 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     (await ownership.whyHeld(destination, driver, { atOnce: true })) !== null;
 
   async function wantedIn({ destination, owner }: Visit) {
-    const isSealed = drivers.isEncrypted(destination);
-    const getsValues = isSealed && getsDatabase(destination) && destination.databaseChoice !== "inherited";
+    const isEncrypted = drivers.isEncrypted(destination);
+    const getsValues = isEncrypted && getsDatabase(destination) && destination.databaseChoice !== "inherited";
     const kit = drivers.kitOf(destination);
     const local = await heldFiles();
     const files = local
@@ -50,11 +50,11 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       .map((file) => (kit === null ? file : { ...file, kit }));
     const wanted: Omit<Wanted, "current"> = {
       ...{ getsValues, local, nowMs: clock.nowMs() },
-      gets: !getsDatabase(destination) ? "nothing" : isSealed ? "encrypted" : "plain",
+      gets: !getsDatabase(destination) ? "nothing" : isEncrypted ? "encrypted" : "plain",
       isOwn: (series) => isOwnSeries(series, owner, destination),
-      needed: new Set(files.map((file) => heldObject(file, isSealed))),
+      needed: new Set(files.map((file) => heldObject(file, isEncrypted))),
     };
-    return { isSealed, files, wanted };
+    return { isEncrypted, files, wanted };
   }
 
   async function removeUnwanted({ destination, driver }: Visit, listed: readonly Listed[], wanted: Wanted) {
@@ -67,7 +67,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       });
   }
 
-  function seriesFor({ destination, owner }: Visit, listed: readonly Listed[], isSealed: boolean) {
+  function seriesFor({ destination, owner }: Visit, listed: readonly Listed[], isEncrypted: boolean) {
     const terms = `${termsOf(destination)} ${ownerName(owner)}`;
     const known = written.get(destination.id);
     if (known?.terms === terms && !isFull(known)) {
@@ -77,7 +77,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
         "a part of the database's backup is gone; starting a new one",
       );
     }
-    return { series: newSeries(new Date(clock.nowMs()), owner), isSealed, parts: [], sums: null, terms };
+    return { series: newSeries(new Date(clock.nowMs()), owner), isEncrypted, parts: [], sums: null, terms };
   }
 
   return {
@@ -89,9 +89,9 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
     async backUp(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
       if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
-      const { isSealed, files, wanted } = await wantedIn(visit);
+      const { isEncrypted, files, wanted } = await wantedIn(visit);
       const listed = await backupsIn(driver);
-      const before = seriesFor(visit, listed, isSealed);
+      const before = seriesFor(visit, listed, isEncrypted);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.
       await removeUnwanted(visit, listed, { ...wanted, current: isNew ? null : before.series });

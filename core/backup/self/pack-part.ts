@@ -29,7 +29,7 @@ export async function packPart({
   image,
   files,
   before,
-  isSealed,
+  isEncrypted,
   sign,
   dataFolder,
   version,
@@ -40,7 +40,7 @@ export async function packPart({
   image: DatabaseImage;
   files: readonly HeldFile[];
   before: Buffer | null;
-  isSealed: boolean;
+  isEncrypted: boolean;
   sign: (sums: ReadonlyMap<string, string>) => string;
   dataFolder: string;
   version: string;
@@ -80,7 +80,7 @@ export async function packPart({
     await tar.addBytes(aboutName, Buffer.from(JSON.stringify(about)));
     await addAnchors(tar, dataFolder, image.lastEntry);
     // Never in an unencrypted backup: the key would decrypt everything in the database beside it.
-    if (isSealed && isKeyFileOf(dataFolder, image.keyMark))
+    if (isEncrypted && isKeyFileOf(dataFolder, image.keyMark))
       await tar.addBytes(keyName, await readFile(keyFileOf(dataFolder)));
     const bytes = changed.reduce((sum, block) => sum + endOf(block) - block * blockBytes, 0);
     await tar.add(before === null ? databaseName : changesName, bytes, each(changed, read));

@@ -79,7 +79,7 @@ export async function readFiles({ driver, series, landing }: Reading, { about, b
     names.push(name);
   }
   for (const file of about.files.filter(({ name }) => isHeldName(name) && isSentName(name))) {
-    const source = await driver.open(heldObject(file, series.isSealed));
+    const source = await driver.open(heldObject(file, series.isEncrypted));
     const unreadable = (error: unknown): string => {
       if (isDiskFull(error)) throw error;
       return "";

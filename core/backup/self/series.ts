@@ -74,7 +74,7 @@ export type Series = {
   owner: Owner | null;
   /** By the clock of its owner. */
   begunAt: Date;
-  isSealed: boolean;
+  isEncrypted: boolean;
   parts: Part[];
   /** The time of the last part before a missing one: a restore gets this far. null: the first part is missing. */
   changedAt: Date | null;
@@ -102,11 +102,11 @@ export function seriesIn(listed: readonly Listed[]): Series[] {
   return [...found.values()].sort((a, b) => timeOf(b) - timeOf(a) || (a.id < b.id ? 1 : -1));
 }
 
-function emptySeries(id: string, isSealed: boolean): Series {
+function emptySeries(id: string, isEncrypted: boolean): Series {
   const [, hour, minute, second, installation, instance] = idPattern.exec(id) ?? [];
   const owner = installation === undefined || instance === undefined ? null : { installation, instance };
   const begunAt = new Date(Date.parse(`${hour}:${minute}:${second}Z`) || 0);
-  return { id, owner, begunAt, isSealed, parts: [], changedAt: null };
+  return { id, owner, begunAt, isEncrypted, parts: [], changedAt: null };
 }
 
 const newestKept = 3;

@@ -30,7 +30,7 @@ export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): stri
   const all = seriesIn(listed);
   const own = all.filter(isOwn);
   const outdated = outdatedSeries(own);
-  const going = own.filter((one) => one.id !== current && (isBanned(one.isSealed) || outdated.includes(one)));
+  const going = own.filter((one) => one.id !== current && (isBanned(one.isEncrypted) || outdated.includes(one)));
   const staying = all.filter((one) => !going.includes(one));
   const around = { isBanned, staying, isShared: own.length < all.length };
   return listed
@@ -55,7 +55,7 @@ function isUnwantedFile(object: Listed, wanted: Wanted, { isBanned, staying, isS
   if (isShared && related.length === 0) return false;
   const isEncrypted = object.name.includes(encryptedSuffix);
   if (hasValues(name) && !(isEncrypted && wanted.getsValues)) return true;
-  const isReplaced = isBanned(isEncrypted) && !staying.some((series) => series.isSealed === isEncrypted);
+  const isReplaced = isBanned(isEncrypted) && !staying.some((series) => series.isEncrypted === isEncrypted);
   // The audit log is kept for good, so its last copy stays.
   if (isAuditName(name)) return isReplaced && related.some(({ sha256 }) => sha256.startsWith(sum));
   return (

@@ -21,7 +21,7 @@ const changesLeast = 20_000_000;
 /** The series that this process writes to a destination. */
 export type Written = {
   series: string;
-  isSealed: boolean;
+  isEncrypted: boolean;
   /** The size of each part so far, before encryption. */
   parts: readonly number[];
   /** The checksums of the database's blocks in the last part. */
@@ -34,13 +34,13 @@ export function isFull({ parts: [first = 0, ...later] }: Written): boolean {
 }
 
 /** Whether all parts are there. A user or a lifecycle rule may have deleted one, and each needs all earlier ones. */
-export function isComplete({ series, isSealed, parts }: Written, listed: readonly Listed[]): boolean {
+export function isComplete({ series, isEncrypted, parts }: Written, listed: readonly Listed[]): boolean {
   const there = new Map(listed.map((object) => [object.name, object]));
   return parts.every((bytes, part) => {
-    const found = there.get(partName(series, part, isSealed));
+    const found = there.get(partName(series, part, isEncrypted));
     if (found === undefined || found.isArchived) return false;
     // The header of an encrypted file has no fixed size.
-    return isSealed ? found.bytes > bytes : found.bytes === bytes;
+    return isEncrypted ? found.bytes > bytes : found.bytes === bytes;
   });
 }
 
@@ -68,10 +68,10 @@ export async function writePart(
   written: Written,
   { driver, listed, files, file }: Writing,
 ): Promise<Written> {
-  const { series, isSealed, parts, sums: before } = written;
+  const { series, isEncrypted, parts, sums: before } = written;
   const there = new Set(listed.map(({ name }) => name));
   for (const held of files) {
-    const name = heldObject(held, isSealed);
+    const name = heldObject(held, isEncrypted);
     if (!there.has(name)) await send(driver, name, path.join(deps.dataFolder, held.name));
   }
   const part = parts.length;
@@ -79,7 +79,7 @@ export async function writePart(
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
   try {
     const sums = await deps.images.read(async (image) => {
-      const packing = { file, image, files, before, isSealed, sign, signal: driver.signal };
+      const packing = { file, image, files, before, isEncrypted, sign, signal: driver.signal };
       const packed = await packPart({ ...deps, ...packing });
       const damage = packed === null ? null : await image.damage(driver.signal);
       if (damage === null) return packed;
@@ -90,7 +90,7 @@ export async function writePart(
     return {
       ...written,
       sums,
-      parts: [...parts, await send(driver, partName(series, part, isSealed), file)],
+      parts: [...parts, await send(driver, partName(series, part, isEncrypted), file)],
     };
   } finally {
     await rm(file, { force: true });

@@ -35,7 +35,7 @@ const words = (work: Promise<unknown>): Promise<string> =>
 const piece = 64 * 1024;
 const sizes = [0, 1, piece - 1, piece, piece + 1, 3 * piece, 300_000];
 
-describe("a sealed copy", () => {
+describe("an encrypted copy", () => {
   it.each(sizes)("of %i bytes is opened by the library with either key", async (size) => {
     const plain = randomBytes(size);
     const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));

@@ -47,9 +47,9 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     return true;
   }
 
-  async function newCodes(): Promise<{ shown: string[]; sealed: string }> {
+  async function newCodes(): Promise<{ shown: string[]; encrypted: string }> {
     const shown = Array.from({ length: recoveryCodeCount }, () => `${randomText(5)}-${randomText(5)}`);
-    return { shown, sealed: await encrypt(JSON.stringify(shown.map(hashOfRecoveryCode))) };
+    return { shown, encrypted: await encrypt(JSON.stringify(shown.map(hashOfRecoveryCode))) };
   }
 
   async function enabled(userId: string, tx?: Tx) {
@@ -108,7 +108,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
       const step = await stepOf(row.secret, code);
       if (step === null || !(await takeStep(userId, step, tx))) throw wrongCode();
       const codes = await newCodes();
-      await store.confirmTwoFactor(userId, codes.sealed, tx);
+      await store.confirmTwoFactor(userId, codes.encrypted, tx);
       await store.changeUser(userId, { twoFactorEnabled: true }, tx);
       return codes.shown;
     },
@@ -118,7 +118,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
         throw new AppError({ code: "conflict", userMessage: "No authenticator app is set up." });
       }
       const codes = await newCodes();
-      await store.confirmTwoFactor(userId, codes.sealed, tx);
+      await store.confirmTwoFactor(userId, codes.encrypted, tx);
       return codes.shown;
     },
 

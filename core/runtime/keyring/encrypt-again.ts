@@ -14,10 +14,10 @@ const columns = Object.entries(encryptedColumns).flatMap(([table, contexts]) =>
 export async function encryptAgain(from: SecretBox, to: SecretBox, tx: Tx) {
   const counts = { secrets: 0, lost: 0 };
   for (const { table, column, contextOf } of columns) {
-    const rows = await tx.$queryRawUnsafe<{ id: string; sealed: string }[]>(
-      `SELECT "id", "${column}" AS "sealed" FROM "${table}" WHERE "${column}" IS NOT NULL`,
+    const rows = await tx.$queryRawUnsafe<{ id: string; encrypted: string }[]>(
+      `SELECT "id", "${column}" AS "encrypted" FROM "${table}" WHERE "${column}" IS NOT NULL`,
     );
-    for (const { id, sealed: encrypted } of rows) {
+    for (const { id, encrypted } of rows) {
       const plain = openIfFits(from, encrypted, contextOf(id));
       if (plain === null) {
         counts.lost += 1;
