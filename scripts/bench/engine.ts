@@ -90,8 +90,8 @@ async function missing() {
   const [before, latest] = [await openIndex(first), await indexOfKeys(0)];
   const all = { keyId: "", text: "", isUtf8: true, isFolder: true };
   const cpuBefore = process.cpuUsage();
-  const { places: keyPaths } = await findMissingKeys(latest, [
-    { source: first, places: [all], open: async () => before },
+  const { keyPaths } = await findMissingKeys(latest, [
+    { source: first, keyPaths: [all], open: async () => before },
   ]);
   return { ok: true, findings: [], keys: keyPaths[0]?.keys, cpuMs: cpuSince(cpuBefore) };
 }

@@ -22,7 +22,7 @@ const provenSql = `
   FROM "Snapshot" WHERE "id" IN (SELECT "snapshotId" FROM "Drill" UNION SELECT "snapshotId" FROM "Restore")`;
 const byDatacenter = "Snapshot_clusterId_datacenter_takenAt_id_mode_state_archiveBytes_raftIndex_idx";
 const columns = ["clusterId", "datacenter", "id", "state", "archiveBytes", "failureCode", "failureText"];
-const inPlace = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1 AND "mode" <> 'file'`;
+const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1 AND "mode" <> 'file'`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
 const toPairs = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
@@ -44,7 +44,7 @@ export function createLatestStore({ prisma, words }: Database) {
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, Latest>> => {
       const rows = await askJson<Datacenter & Latest>({
         text: `SELECT ${words.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
-          SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inPlace} AND ${condition} ${newestFirst} LIMIT 1)
+          SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${words.elements("?", "dc")})`,
         params: [time, toPairs(datacenters)],
       });
@@ -86,7 +86,7 @@ export function createLatestStore({ prisma, words }: Database) {
       most: number,
     ): Promise<Map<string, number[]>> {
       const sizes = `(SELECT ${words.jsonList('"archiveBytes"')} FROM (SELECT "archiveBytes" FROM "Snapshot" ${index}
-        WHERE ${inPlace} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
+        WHERE ${inDatacenter} AND "takenAt" >= ? AND "takenAt" < ? AND "archiveBytes" IS NOT NULL ${newestFirst} LIMIT ${most}) AS "sized")`;
       const found = words.jsonArray(words.json('"dc"."value"'), words.json(sizes));
       const rows = await askJson<[[string, string], number[]]>({
         text: `SELECT ${words.jsonText(found)} AS "json" FROM ${words.elements("?", "dc")}`,

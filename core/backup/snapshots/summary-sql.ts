@@ -26,7 +26,7 @@ export const takenDatacentersSql = `${datacentersSql} AND EXISTS (SELECT 1 FROM 
     WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter"
       AND "s"."mode" <> 'file' AND "s"."state" IN ('verified', 'stale'))`;
 
-const attemptsOfPlace = `FROM "Snapshot" AS "s"
+const attemptsOfDatacenter = `FROM "Snapshot" AS "s"
     WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."mode" <> 'file'`;
 
 /**
@@ -35,8 +35,8 @@ const attemptsOfPlace = `FROM "Snapshot" AS "s"
  */
 export const namedDatacentersSql = ([from, to]: Span): Sql => ({
   text: `${withDatacenters} SELECT "id" AS "clusterId", "datacenter",
-    (SELECT "s"."clusterName" ${attemptsOfPlace} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
-    (SELECT "s"."id" ${attemptsOfPlace} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
+    (SELECT "s"."clusterName" ${attemptsOfDatacenter} ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "clusterName",
+    (SELECT "s"."id" ${attemptsOfDatacenter} AND "s"."takenAt" >= ? AND "s"."takenAt" < ?
       AND ("s"."archiveBytes" IS NOT NULL OR "s"."state" = 'failed') LIMIT 1) AS "drawnId"
     FROM "dc" WHERE "datacenter" IS NOT NULL`,
   params: [from, to],

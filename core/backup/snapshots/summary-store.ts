@@ -41,7 +41,7 @@ export function createSummaryStore(db: Database) {
       return datacenters.filter((dc) => touches(reach, dc));
     },
     /** The visible datacenters with their names, and whether each has a snapshot or a failure in a period. */
-    async namedPlaces(reach: Reach, period: Span) {
+    async namedDatacenters(reach: Reach, period: Span) {
       type Found = Datacenter & { clusterName: string | null; drawnId: string | null };
       return (await ask<Found>(namedDatacentersSql(period))).flatMap(({ clusterName, drawnId, ...dc }) =>
         clusterName !== null && touches(reach, dc) ? [{ ...dc, clusterName, isDrawn: drawnId !== null }] : [],

@@ -37,7 +37,7 @@ export async function chartsOf(
     all[0].getTime(),
     from === undefined ? nowMs - chartDays * dayMs : Date.parse(from),
   );
-  const datacenters = (await store.namedPlaces(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
+  const datacenters = (await store.namedDatacenters(reach, [new Date(fromMs), new Date(to ?? all[1])])).sort(
     byName,
   );
   const matching = datacenters.filter(

@@ -54,12 +54,12 @@ export function createEarlierSnapshots({ store, archives }: { store: ChangeStore
     }
     const earlier = [...found].map(([source, keyPaths]) => ({
       source,
-      places: keyPaths,
+      keyPaths,
       open: open(source),
     }));
     const [, before] = good;
     const isCompared = before === undefined || (await store.find(latest.id)) !== null;
-    const uncompared = isCompared ? null : { source: before, places: [rootFolder], open: open(before) };
+    const uncompared = isCompared ? null : { source: before, keyPaths: [rootFolder], open: open(before) };
     return { latest, openLatest: open(latest), earlier, isWhole: removals.length < removalsMax, uncompared };
   };
 }

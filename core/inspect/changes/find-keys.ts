@@ -53,7 +53,7 @@ export function createKeyFinder(deps: { store: ChangeStore; archives: ArchiveSto
     const all = new Uint8Array();
     if (!isPattern) await look(latest, Buffer.from(search.q), "");
     await look(latest, all, anywhere);
-    for (const { places: keyPaths, open } of earlier.slice(0, earlierMax)) {
+    for (const { keyPaths, open } of earlier.slice(0, earlierMax)) {
       const index = hits.size >= search.limit ? null : await open();
       if (index === null) continue;
       for (const { keyId } of keyPaths) await look(index, Buffer.from(keyId, "base64url"), anywhere);
@@ -113,10 +113,10 @@ async function missingOf(
   const touches = ({ text, isFolder }: KeyPath) =>
     (isFolder && hit.text.startsWith(text)) || (hit.isFolder ? text.startsWith(hit.text) : text === hit.text);
   const looks = earlier
-    .filter(({ places: keyPaths }) => keyPaths.some(touches))
+    .filter(({ keyPaths }) => keyPaths.some(touches))
     .slice(0, earlierMax)
-    .map((one) => ({ ...one, places: [hit] }));
-  const [loss] = (await findMissingKeys(latest, looks, comparedMax)).places;
+    .map((one) => ({ ...one, keyPaths: [hit] }));
+  const [loss] = (await findMissingKeys(latest, looks, comparedMax)).keyPaths;
   if (loss === undefined) return null;
   const { keys, of, source, lastIndex } = loss;
   return { keys, of, last: { ...toHeldBy(source), raftIndex: lastIndex } };

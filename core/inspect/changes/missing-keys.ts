@@ -31,7 +31,7 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
     const { latest, earlier } = looked;
     const key = JSON.stringify([
       latest.id,
-      ...earlier.map(({ source, places: keyPaths }) => [source.id, keyPaths]),
+      ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths]),
     ]);
     const found = answers.get(key) ?? find(looked);
     answers.delete(key);
@@ -51,11 +51,11 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
     const found = await findOnce(looked);
     if (found === null) return null;
     return {
-      places: found.places.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
+      places: found.keyPaths.slice(0, pathsMax).map(({ source, lastIndex, ...keyPath }) => ({
         ...keyPath,
         last: { ...toHeldBy(source), raftIndex: lastIndex },
       })),
-      keys: found.places.reduce((sum, { keys }) => sum + keys, 0),
+      keys: found.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
       from: toHeldBy(looked.latest),
       isWhole: found.isWhole && looked.isWhole,
     };

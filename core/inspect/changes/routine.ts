@@ -12,8 +12,8 @@ export type Summary = Pick<SnapshotChange, "takenAt"> & {
 
 /** The part of a summary's removals, or of its additions and changes, that isn't routine. */
 export type Unusual = {
-  places: PathChange[];
-  /** By record type, with the keys of `places` as `kv`. */
+  keyPaths: PathChange[];
+  /** By record type, with the keys of `keyPaths` as `kv`. */
   kinds: { kind: LossKind; count: number }[];
   count: number;
   /** Ten or more records, or any ACL policy, role or config entry. */
@@ -100,7 +100,7 @@ function createJudge(
       (keyPath) => countOf(keyPath) > 0 && folders.some(({ name }) => name === folderOf(keyPath.text)),
     );
     return {
-      places: keyPaths,
+      keyPaths,
       kinds,
       count: kinds.reduce((sum, { count }) => sum + count, 0),
       leads: isLeading(kinds),

@@ -98,7 +98,7 @@ async function makeIndex(
 export async function readValue(archive: StoredArchive, entry: KvEntry): Promise<Uint8Array | null> {
   const record = await readRecord(archive, entry);
   if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortKey(record.key))) {
-    throw damaged("the index names another key at this place");
+    throw damaged("the index names another key at this offset");
   }
   return record.value;
 }
@@ -109,7 +109,7 @@ export async function readOther(
   range: { readonly offset: number; readonly bytes: number },
 ): Promise<OtherRecord> {
   const record = await readRecord(archive, range);
-  if (isKvRecord(record)) throw damaged("the index names a key at this place");
+  if (isKvRecord(record)) throw damaged("the index names a key at this offset");
   return record;
 }
 

@@ -73,12 +73,12 @@ async function lossOf(
     .slice(0, comparedMax)
     .map((source) => ({
       source,
-      places: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],
+      keyPaths: [{ ...toKeyName(Buffer.from(name)), isFolder: true }],
       open: () => openOf(source.snapshotId),
     }));
   const index = earlier.length === 0 ? null : await openOf(latest.snapshotId);
   if (index === null) return null;
-  const [loss] = (await findMissingKeys(index, earlier)).places;
+  const [loss] = (await findMissingKeys(index, earlier)).keyPaths;
   return loss === undefined ? null : { keys: loss.keys, of: loss.of, last: loss.source };
 }
 

@@ -42,8 +42,8 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     if (known !== undefined) return known;
     const [before, after] = [await open(id), await open(latestId)];
     if (before === null || after === null) return null;
-    const { places: keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
-    const found = { ...counts, places: keyPaths.slice(0, revertedMax) };
+    const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
+    const found = { ...counts, keyPaths: keyPaths.slice(0, revertedMax) };
     if (pairs.size >= pairsKept) pairs.clear();
     pairs.set(`${id} ${latestId}`, found);
     return found;
@@ -59,7 +59,7 @@ export function createPick({ snapshots, contents, losses, clock }: Deps) {
     const nowMs = clock.nowMs();
     const hasOthers = back.parts.some(({ lossId }) => lossId === null);
     const history = hasOthers ? await losses.history(dc, new Date(nowMs - routineMs)) : [];
-    const reverted = changed?.places.map(changedGroup) ?? [];
+    const reverted = changed?.keyPaths.map(changedGroup) ?? [];
     const unlisted = (changed?.changed ?? 0) - reverted.reduce((sum, { count }) => sum + count, 0);
     const isLive = back.comparedWith === "live";
     const note = sentences(

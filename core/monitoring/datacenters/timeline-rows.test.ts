@@ -7,7 +7,7 @@ function titleOf(...names: string[]): string {
   const keyPaths = names.map((text) => ({ keyId: "", text, isUtf8: true, isFolder: false, ...counts }));
   const count = names.length;
   const between = { id: "s-2", takenAt: "2026-07-23T02:32:00Z", beforeId: "s-1", href: null };
-  const lost = { places: keyPaths, kinds: [{ kind: "kv" as const, count }], count, leads: false };
+  const lost = { keyPaths, kinds: [{ kind: "kv" as const, count }], count, leads: false };
   return textOf(changeRow("removed", lost, between).title);
 }
 

@@ -82,7 +82,7 @@ function commonFolder(names: readonly string[]): string {
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
 }
 
-function pathsPhrase(word: string, { places: keyPaths }: Unusual): Phrase {
+function pathsPhrase(word: string, { keyPaths }: Unusual): Phrase {
   // A summary lists the keys of a small folder one by one.
   const folder = keyPaths.length > namedMax ? commonFolder(keyPaths.map(({ text }) => text)) : "";
   if (folder !== "") return say(` ${word} `, named(folder));

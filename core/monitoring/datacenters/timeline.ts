@@ -43,7 +43,7 @@ const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-function writtenWords({ places: keyPaths, kinds }: Unusual, change: SnapshotChange) {
+function writtenWords({ keyPaths, kinds }: Unusual, change: SnapshotChange) {
   const counts = [
     ...keyPaths,
     ...change.kinds.filter(({ kind }) => kind !== "kv" && kinds.some((one) => one.kind === kind)),

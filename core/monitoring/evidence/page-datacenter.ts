@@ -57,7 +57,7 @@ ${
 ${deletedTable(one.deleted)}
 <h3>Archives and copies</h3>
 ${table(
-  ["Place", "Good", "Damaged or missing", "Read in full in this period"],
+  ["Location", "Good", "Damaged or missing", "Read in full in this period"],
   [
     ["Good snapshots taken", snapshots.good, "", ""],
     ["Archives on the Snapkeep host", "", bad(snapshots.corrupt), snapshots.checked],

@@ -58,7 +58,7 @@ export async function putRecord(
     if (found === null) return { result: "conflict", index: 0, text: movedText };
     const { live, said } = found;
     const now = await find(idIn(said)).catch(() => null);
-    const isThere = isInPlace(now, wanted, item.index);
+    const isThere = isWritten(now, wanted, item.index);
     if (said.status !== 200 && !isThere) return refusedOr(said, "unknown");
     const hasId = endpoint.newIdText !== "" && now !== null && !now.ref.startsWith("/");
     const isNew = live === null && hasId && now.ref !== wanted.ref;
@@ -101,7 +101,7 @@ export async function undoRecord(
     if (written.said.status !== 200)
       return { ...applied, ...refusedOr(written.said, "unknown"), index: applied.index };
     const now = item.deadLinks === undefined ? null : await findOurs().catch(() => null);
-    return undone(applied, before !== null && isInPlace(now, before, applied.index) ? now : null);
+    return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
   return found.result === "refused" ? { ...applied, text: found.text, stops: found.stops === true } : found;
@@ -129,10 +129,10 @@ export async function settleRecord(
   const now = await find(applied?.ref);
   if (applied !== undefined) {
     if (standsAt(now, applied.index)) return { ...applied, result: "applied", text: "" };
-    const isUndone = before === null ? now === null : isInPlace(now, before, applied.index);
+    const isUndone = before === null ? now === null : isWritten(now, before, applied.index);
     return isUndone ? undone(applied, now) : { result: "undo_conflict", index: 0, text: movedSinceText };
   }
-  if (isInPlace(now, wanted, item.index))
+  if (isWritten(now, wanted, item.index))
     return { result: "applied", index: 0, text: unknownIndexText, ref: now?.ref ?? wanted.ref };
   if (standsAt(now, item.index)) return null;
   return { result: "conflict", index: 0, text: movedText };
@@ -159,7 +159,7 @@ async function writeAt(
   }
 }
 
-function isInPlace(now: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
+function isWritten(now: LiveRecord | null, wanted: StoredRecord, indexBefore: number): boolean {
   return now !== null && !standsAt(now, indexBefore) && differingFields(now.body, wanted.body).length === 0;
 }
 

@@ -11,7 +11,7 @@ import { createPathTally } from "./path-tally.ts";
 export const rootFolder: KeyPath = { keyId: "", text: "", isUtf8: true, isFolder: true };
 
 const namesShown = 20;
-const defaultScope = /^(default)?\/(default)?$/;
+const defaultNamespace = /^(default)?\/(default)?$/;
 const replacement = Buffer.from("\ufffd");
 
 type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean, modifyIndex: number) => void;
@@ -22,9 +22,9 @@ async function eachKey({ kv }: ContentsIndex, keyPath: KeyPath, onKey: OnKey): P
   for await (const { block, start, end } of kv.slices(
     keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes),
   )) {
-    const { locks, modifyIndexes, scopes } = block.marks();
+    const { locks, modifyIndexes, namespaces } = block.marks();
     for (let at = start; at < end; at += 1) {
-      if (scopes.size > 0 && !defaultScope.test(scopes.get(at) ?? "/")) continue;
+      if (namespaces.size > 0 && !defaultNamespace.test(namespaces.get(at) ?? "/")) continue;
       onKey(
         block.keys,
         block.ends[at] ?? 0,

@@ -4,8 +4,8 @@ import type { KeyPath } from "./contract.ts";
 import { compareKeys } from "./key-changes.ts";
 
 export type ChangedPath = KeyPath & { count: number; names: string[] };
-/** `changed` includes the keys of folders that `places` leaves out. */
-export type ChangedKeys = { places: ChangedPath[]; changed: number; added: number };
+/** `changed` includes the keys of folders that `keyPaths` leaves out. */
+export type ChangedKeys = { keyPaths: ChangedPath[]; changed: number; added: number };
 
 const slash = 47;
 /** Limits the memory if every key has a folder of its own. */
@@ -32,5 +32,5 @@ export async function findChangedKeys(
     keyPath.count += 1;
     if (keyPath.names.length < namesMax) keyPath.names.push(key.toString("utf8"));
   });
-  return { places: [...keyPaths.values()].sort((a, b) => b.count - a.count), changed, added };
+  return { keyPaths: [...keyPaths.values()].sort((a, b) => b.count - a.count), changed, added };
 }

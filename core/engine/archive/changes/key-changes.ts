@@ -102,11 +102,11 @@ function compareSides(old: Side, now: Side): number {
     to += 1;
   }
   const order = endA - from - (endB - to);
-  return order === 0 && old.marks.scopes.size + now.marks.scopes.size > 0 ? compareScopes(old, now) : order;
+  return order === 0 && old.marks.namespaces.size + now.marks.namespaces.size > 0 ? compareNamespaces(old, now) : order;
 }
 
 /** Several namespaces of Consul Enterprise can have the key. */
-function compareScopes(old: Side, now: Side): number {
-  const [a, b] = [old.marks.scopes.get(old.at) ?? "", now.marks.scopes.get(now.at) ?? ""];
+function compareNamespaces(old: Side, now: Side): number {
+  const [a, b] = [old.marks.namespaces.get(old.at) ?? "", now.marks.namespaces.get(now.at) ?? ""];
   return a === b ? 0 : a < b ? -1 : 1;
 }

@@ -28,7 +28,7 @@ async function missingIn(states: readonly State[]) {
       isUtf8,
       isFolder,
     }));
-    earlier.unshift({ source: at, places: keyPaths, open: async () => index });
+    earlier.unshift({ source: at, keyPaths, open: async () => index });
   }
   return findMissingKeys(latest, earlier);
 }
@@ -41,7 +41,7 @@ it("counts every key that any snapshot had and the latest lacks, once", async ()
   const states = fc.array(fc.uniqueArray(name, { maxLength: 40 }), { minLength: 2, maxLength: 5 });
   await fc.assert(
     fc.asyncProperty(states, async (all) => {
-      const { places: keyPaths, isWhole } = await missingIn(
+      const { keyPaths, isWhole } = await missingIn(
         all.map((names, at) => Object.fromEntries(names.map((one) => [one, at]))),
       );
       const latest = new Set(all.at(-1));
@@ -57,7 +57,7 @@ const folder = (count: number, writtenAt = 0): State =>
   Object.fromEntries(Array.from({ length: count }, (_, at) => [`locks/${at}`, writtenAt]));
 
 it("counts the removed keys of a folder, and finds the snapshot with all of them", async () => {
-  const { places: keyPaths } = await missingIn([
+  const { keyPaths } = await missingIn([
     { ...folder(15), other: 0 },
     { ...folder(10), other: 0 },
     { other: 0 },
@@ -67,7 +67,7 @@ it("counts the removed keys of a folder, and finds the snapshot with all of them
 
 it("names the folder of a few keys, and a key that is alone", async () => {
   const few = { "few/1": 0, "few/2": 0, "few/3": 0, "one/1": 0, "one/2": 0, other: 0 };
-  const { places: keyPaths } = await missingIn([few, { "few/3": 0, "one/2": 0, other: 0 }]);
+  const { keyPaths } = await missingIn([few, { "few/3": 0, "one/2": 0, other: 0 }]);
   expect(keyPaths.map(({ text, keys, of }) => [text, keys, of])).toEqual([
     ["few/", 2, 3],
     ["one/1", 1, 1],
@@ -83,14 +83,14 @@ it("lists a removed folder once, with all its subfolders", async () => {
     "pay/gw/us/key": 0,
   };
   const kept = { "pay/other": 0 };
-  const { places: keyPaths } = await missingIn([{ ...gateway, ...kept }, kept]);
+  const { keyPaths } = await missingIn([{ ...gateway, ...kept }, kept]);
   expect(keyPaths.map(({ text, keys, of }) => [text, keys, of])).toEqual([["pay/gw/", 5, 5]]);
   const alone = await missingIn([{ ...gateway, other: 0 }, { other: 0 }]);
-  expect(alone.places.map(({ text }) => text)).toEqual(["pay/gw/"]);
+  expect(alone.keyPaths.map(({ text }) => text)).toEqual(["pay/gw/"]);
 });
 
 it("keeps steps apart when keys were written between them: the older snapshot has other values", async () => {
-  const { places: keyPaths } = await missingIn([
+  const { keyPaths } = await missingIn([
     { ...folder(15), other: 0 },
     { ...folder(10, 1), other: 0 },
     { other: 0 },
@@ -105,10 +105,10 @@ it("treats a single key separately, and reports an unreadable snapshot", async (
   const [latest, before] = [await open({ ab: 0 }, 1), await open({ a: 0, ab: 0 }, 0)];
   const keyPath = { keyId: Buffer.from("a").toString("base64url"), text: "a", isUtf8: true, isFolder: false };
   const found = await findMissingKeys(latest, [
-    { source: "unread", places: [keyPath], open: async () => null },
-    { source: "read", places: [keyPath], open: async () => before },
+    { source: "unread", keyPaths: [keyPath], open: async () => null },
+    { source: "read", keyPaths: [keyPath], open: async () => before },
   ]);
-  expect(found).toMatchObject({ isWhole: false, places: [{ text: "a", keys: 1, of: 1, source: "read" }] });
+  expect(found).toMatchObject({ isWhole: false, keyPaths: [{ text: "a", keys: 1, of: 1, source: "read" }] });
 });
 
 it("a long key in the index of an earlier version is only missing if its shortened name is gone", async () => {
@@ -118,6 +118,6 @@ it("a long key in the index of an earlier version is only missing if its shorten
   const latest = await open({ [kept]: 10 }, 1);
   const { removedFrom: keyPaths } = await summarizeChanges(before, latest);
   expect(keyPaths.reduce((sum, { removed }) => sum + removed, 0)).toBe(2);
-  const found = await findMissingKeys(latest, [{ source: 0, places: keyPaths, open: async () => before }]);
-  expect(found.places.map(({ keys }) => keys)).toEqual([2]);
+  const found = await findMissingKeys(latest, [{ source: 0, keyPaths, open: async () => before }]);
+  expect(found.keyPaths.map(({ keys }) => keys)).toEqual([2]);
 });

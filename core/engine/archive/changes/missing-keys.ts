@@ -7,14 +7,14 @@ import { compareKeys } from "./key-changes.ts";
 /** An earlier snapshot, and the folders or keys that were removed after it. */
 export type Earlier<Source> = {
   readonly source: Source;
-  readonly places: readonly KeyPath[];
+  readonly keyPaths: readonly KeyPath[];
   /** Null where its index can't be read. */
   readonly open: () => Promise<ContentsIndex | null>;
 };
 
 export type FoundMissing<Source> = {
   /** Most keys first. */
-  readonly places: readonly MissingKeys<Source>[];
+  readonly keyPaths: readonly MissingKeys<Source>[];
   /** False: older snapshots were not searched, because there was too much to compare. */
   readonly isWhole: boolean;
 };
@@ -37,7 +37,7 @@ export async function findMissingKeys<Source>(
   const counted = new Set<string>();
   let compared = 0;
   let isWhole = true;
-  for (const { source, places: keyPaths, open } of earlier) {
+  for (const { source, keyPaths, open } of earlier) {
     const before = compared > comparedMax || counted.size > namesMax ? null : await open();
     if (before === null) {
       isWhole = false;
@@ -63,7 +63,7 @@ export async function findMissingKeys<Source>(
     }
     found.push(...(await asWholeFolders(here, before)));
   }
-  return { places: together(found).sort((a, b) => b.keys - a.keys), isWhole };
+  return { keyPaths: together(found).sort((a, b) => b.keys - a.keys), isWhole };
 }
 
 /** Groups several keys of a folder into the folder. Keys inside another listed folder count there. */
@@ -87,9 +87,9 @@ async function asWholeFolders<Source>(
   here: readonly Writable<MissingKeys<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeys<Source>>[]> {
-  let left = here.map((keyPath) => ({ place: keyPath, name: keyBytesOfId(keyPath.keyId) }));
+  let left = here.map((keyPath) => ({ keyPath, name: keyBytesOfId(keyPath.keyId) }));
   for (const folder of sharedFolders(left.map(({ name }) => name))) {
-    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ place: keyPath }) => keyPath);
+    const inside = left.filter(({ name }) => startsWith(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
     const keys = inside.reduce((sum, one) => sum + one.keys, 0);
@@ -97,11 +97,11 @@ async function asWholeFolders<Source>(
     const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
     left = [
-      ...left.filter(({ place: keyPath }) => !inside.includes(keyPath)),
-      { place: whole, name: folder },
+      ...left.filter(({ keyPath }) => !inside.includes(keyPath)),
+      { keyPath: whole, name: folder },
     ];
   }
-  return left.map(({ place: keyPath }) => keyPath);
+  return left.map(({ keyPath }) => keyPath);
 }
 
 /**

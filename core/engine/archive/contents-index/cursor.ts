@@ -19,7 +19,7 @@ export function decodeCursor(question: string, cursor: string): Buffer {
   const isWhole =
     bytes.length >= 4 && bytes.length <= keyBytesMax + 8 && bytes.toString("base64url") === cursor;
   if (isWhole && bytes.readUInt32BE(0) === checksum(question, resume)) return resume;
-  throw new ContentsQueryError("after", "This place in the list belongs to another question.");
+  throw new ContentsQueryError("after", "This cursor belongs to another query.");
 }
 
 function checksum(question: string, resume: Uint8Array): number {

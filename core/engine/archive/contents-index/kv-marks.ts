@@ -14,7 +14,7 @@ export type KvMarks = {
   /**
    * Partition and namespace by position in the block, only for keys that have them. Only Consul Enterprise writes them.
    */
-  readonly scopes: ReadonlyMap<number, string>;
+  readonly namespaces: ReadonlyMap<number, string>;
 };
 
 /** @throws ContentsIndexError DAMAGED */
@@ -22,7 +22,7 @@ export function decodeMarks(from: ByteReader, count: number): KvMarks {
   const createIndexes = new Float64Array(count);
   const modifyIndexes = new Float64Array(count);
   const locks = new Uint8Array(count);
-  const scopes = new Map<number, string>();
+  const namespaces = new Map<number, string>();
   let created = 0;
   for (let i = 0; i < count; i += 1) {
     const mask = from.varint();
@@ -43,10 +43,10 @@ export function decodeMarks(from: ByteReader, count: number): KvMarks {
     if (mask & entryBit.session) from.raw(from.varint());
     if (mask & entryBit.scoped) {
       const namespace = from.text(from.left);
-      scopes.set(i, `${from.text(from.left)}/${namespace}`);
+      namespaces.set(i, `${from.text(from.left)}/${namespace}`);
     }
     locks[i] = lockIndex > 0 || mask & entryBit.session ? 1 : 0;
   }
   if (from.left !== 0) throw damaged("a block has bytes left over");
-  return { createIndexes, modifyIndexes, locks, scopes };
+  return { createIndexes, modifyIndexes, locks, namespaces };
 }

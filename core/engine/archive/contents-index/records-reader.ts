@@ -88,7 +88,7 @@ export async function readLines(
 function decodeOrdinal(bytes: Buffer): number {
   const text = bytes.toString("latin1");
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw new ContentsQueryError("after", "This place in the list belongs to another question.");
+  throw new ContentsQueryError("after", "This cursor belongs to another query.");
 }
 
 function blockOf(directory: KindDirectory, ordinal: number): number {

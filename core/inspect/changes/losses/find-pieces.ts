@@ -63,7 +63,7 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
   const { lost, missingIn, removalId } = source;
   if (lost !== null)
     return partsIn(
-      lost.places,
+      lost.keyPaths,
       lost.kinds.map(({ kind }) => kind),
     );
   // Only live names can show what was removed after the latest snapshot.
@@ -77,7 +77,7 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
   const counts = records.map(({ kind, count }) => ({ kind, added: 0, changed: 0, removed: count }));
   const unusual = await search.lostIn({ kinds: counts, mostlyIn: [], removedFrom }, missingIn?.takenAt);
   return [
-    ...(await partsIn(unusual.places, [])),
+    ...(await partsIn(unusual.keyPaths, [])),
     ...records.filter((part) => unusual.kinds.some(({ kind }) => kind === part.kind)),
   ];
 }
@@ -85,7 +85,7 @@ async function partsOf(index: ContentsIndex, source: Source, finder: PartFinder,
 /** A queue that lost two keys has soon lost all others of that snapshot, too. That doesn't make the two a large loss. */
 function weightOf({ kind, place: keyPath, count }: CountedPart, { lost }: Source): number {
   if (lost === null) return count;
-  const inside = lost.places
+  const inside = lost.keyPaths
     .filter((one) => overlap(one, keyPath))
     .reduce((sum, one) => sum + one.removed, 0);
   return Math.min(count, kind === "kv" ? inside : (lost.kinds.find((one) => one.kind === kind)?.count ?? 0));
