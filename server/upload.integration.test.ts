@@ -297,7 +297,7 @@ describe("an upload that doesn't come to its end", () => {
 
   it("because the sender sends nothing for too long leaves nothing", async () => {
     // Others keep the usual timeout, so that a busy machine doesn't exceed it.
-    const patient = { snapkeep, door: server };
+    const patient = { snapkeep, server };
     snapkeep = await startRuntime({
       consulAddress: consul.server.httpAddress,
       env: { SNAPKEEP_IDLE_TIMEOUT_MS: "1000" },
@@ -312,7 +312,7 @@ describe("an upload that doesn't come to its end", () => {
     } finally {
       await server.close();
       await snapkeep.remove();
-      ({ snapkeep, door: server } = patient);
+      ({ snapkeep, server } = patient);
     }
   });
 

@@ -14,7 +14,7 @@ afterEach(async () => {
 async function open(env: Record<string, string> = {}) {
   snapkeep = await startRuntime({ consulAddress: "", env });
   server = await openTestServer(snapkeep.runtime);
-  return { snapkeep, door: server };
+  return { snapkeep, server };
 }
 
 type Answer = { status: number; headers: Record<string, unknown>; text: string };
@@ -36,7 +36,7 @@ function ask(method: string, path: string, headers: Record<string, string> = {})
 
 describe("behind a base URL with https", () => {
   it("browsers have to use https from then on, and only pages of the same origin may change anything", async () => {
-    const { door: server } = await open({ SNAPKEEP_BASE_URL: "https://snapkeep.example" });
+    const { server } = await open({ SNAPKEEP_BASE_URL: "https://snapkeep.example" });
     const page = await ask("GET", "/");
     expect(page.headers["strict-transport-security"]).toBe("max-age=31536000; includeSubDomains");
     const change = (origin: string | null, more: Record<string, string> = {}) =>
@@ -73,7 +73,7 @@ it("an idle connection stays longer than the 600 s of Google's load balancers", 
 
 describe("without one", () => {
   it("https isn't required, and the page's own host counts, regardless of proxy headers", async () => {
-    const { door: server } = await open();
+    const { server } = await open();
     expect((await ask("GET", "/")).headers["strict-transport-security"]).toBeUndefined();
     const forged = await ask("PUT", "/stream/uploads/t-1.x", {
       Cookie: server.cookie,
@@ -212,7 +212,7 @@ describe("the Origin", () => {
   });
 
   it("is checked for a request with a cookie, even if a proxy adds a Bearer token to every request", async () => {
-    const { door: server } = await open();
+    const { server } = await open();
     const added = { Authorization: "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x", Cookie: server.cookie };
     expect((await signIn(added, "/api/v1/snapshots/upload")).status).toBe(403);
   });
