@@ -1,5 +1,6 @@
 import type { Point } from "#app/_ui/text/chart-math.ts";
 import type { SnapshotCharts } from "#core/backup/snapshots/contract.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 
 export type Lane = {
   key: string;
@@ -26,7 +27,7 @@ export function toLanes(
       const times = (of: "staleAt" | "failedAt"): number[] =>
         one.days.flatMap((day) => (day[of] === null ? [] : [Date.parse(day[of])])).filter(inside);
       return {
-        key: `${one.clusterId ?? ""}/${one.datacenter}`,
+        key: keyOf(one),
         name: one.datacenter,
         points: sizes.map((size) => ({ atMs: size.atMs, value: size.archiveBytes })),
         raft: sizes.flatMap((size) =>

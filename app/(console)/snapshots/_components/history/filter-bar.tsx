@@ -9,6 +9,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import type { DatacenterSummary } from "#core/backup/snapshots/contract.ts";
 import { snapshotSources } from "#core/backup/snapshots/names.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import { type HistoryFilters, isFiltered, noFilters } from "../../_lib/filters.ts";
 import { filterStates } from "../../_lib/vocabulary.ts";
 import type { ColumnChoices } from "./columns.ts";
@@ -82,14 +83,12 @@ function DatacenterChip({
   datacenters,
   onChange,
 }: Pick<Props, "filters" | "datacenters" | "onChange">) {
-  const toValue = (clusterId: string | null, datacenter: string): string =>
-    `${clusterId ?? ""}/${datacenter}`;
   const options = datacenters.map((one) => ({
-    value: toValue(one.clusterId, one.datacenter),
+    value: keyOf(one),
     label: one.datacenter,
     hint: one.clusterName,
   }));
-  const exact = filters.datacenter === null ? null : toValue(filters.clusterId, filters.datacenter);
+  const exact = filters.datacenter === null ? null : keyOf(filters);
   // A link can contain only the datacenter's name, which then matches in every cluster.
   if (filters.datacenter !== null && !options.some((option) => option.value === exact)) {
     options.push({ value: exact ?? "", label: filters.datacenter, hint: "any cluster" });
@@ -100,9 +99,8 @@ function DatacenterChip({
       value={exact}
       options={options}
       onChange={(next) => {
-        const slash = next?.indexOf("/") ?? -1;
-        if (next === null || slash === -1) onChange({ clusterId: null, datacenter: null });
-        else onChange({ clusterId: next.slice(0, slash) || null, datacenter: next.slice(slash + 1) });
+        const picked = next === exact ? filters : datacenters.find((one) => keyOf(one) === next);
+        onChange({ clusterId: picked?.clusterId ?? null, datacenter: picked?.datacenter ?? null });
       }}
     />
   );
