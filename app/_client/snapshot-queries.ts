@@ -7,6 +7,7 @@ import type {
   SnapshotRow,
   SnapshotStatus,
 } from "#core/backup/snapshots/contract.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import type { ChangeAnswer } from "#core/inspect/changes/contract.ts";
 import { apiListQuery, apiPath, apiQuery } from "./api-query.ts";
 import { pollInterval } from "./changes.ts";
@@ -28,7 +29,7 @@ export const snapshotDetailQuery = (id: string) =>
     every: (row) => {
       if (row !== undefined && isInProgress(row)) return 500;
       // Any user can start to download its archive.
-      return row !== undefined && row.awayAt !== null ? busyMs : pollInterval(10_000);
+      return row !== undefined && isRemoteOnly(row) ? busyMs : pollInterval(10_000);
     },
   });
 

@@ -97,7 +97,8 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
 export async function untilComplete(page: Page): Promise<void> {
   await page.waitForFunction(() =>
     [...document.querySelectorAll("fieldset:disabled > *")].every(
-      (one) => one.closest("details:not([open])") !== null || one.getBoundingClientRect().top >= window.innerHeight,
+      (one) =>
+        one.closest("details:not([open])") !== null || one.getBoundingClientRect().top >= window.innerHeight,
     ),
   );
 }

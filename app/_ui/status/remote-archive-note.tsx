@@ -3,6 +3,7 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { snapshotDetailQuery } from "#app/_client/snapshot-queries.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { formatBytes } from "../text/format.ts";
 import { Note } from "./note.tsx";
 
@@ -15,7 +16,7 @@ type Props = {
 /** Says that an archive is stored only in its copies, and shows the progress or error of its download. */
 export function RemoteArchiveNote({ snapshotId, action }: Props) {
   const { data } = useQuery({ ...snapshotDetailQuery(snapshotId ?? ""), enabled: snapshotId !== null });
-  if (data === undefined || data.awayAt === null) return null;
+  if (data === undefined || !isRemoteOnly(data)) return null;
   const { fetching, fetchFault } = data;
   if (fetching !== null)
     return (

@@ -176,14 +176,17 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
 
 describe("a copy of a listed snapshot", () => {
   const listed: Step<Fixture> = (r) => r.addSnapshots({ old: {} });
-  const away: Step<Fixture> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });
+  const remoteOnly: Step<Fixture> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });
   const second: Step<Fixture> = (r) => r.addCopies({ "old@b": {} });
   const damageArchive: Step<Fixture> = (r) => r.damage(r.archiveFile("old"));
   const interrupted = old({ state: "expired" });
 
   it.each<Row>([
     ["the destination's own rules don't keep it", inTurn(listed, ownRules)],
-    ["they don't keep it, and only another destination has the archive", inTurn(away, second, ownRules)],
+    [
+      "they don't keep it, and only another destination has the archive",
+      inTurn(remoteOnly, second, ownRules),
+    ],
     ["its deletion was interrupted", inTurn(listed, interrupted)],
   ])("is deleted, and not created again, if %s", async (_, change) => {
     const fixture = await swept({ "old@a": {} }, change);
@@ -194,9 +197,12 @@ describe("a copy of a listed snapshot", () => {
   it.each<Row>([
     ["the destination has no rules of its own", listed],
     ["the snapshot is pinned", inTurn(listed, ownRules, (r) => r.setSnapshot("old", { pinned: true }))],
-    ["it is the only archive", inTurn(away, ownRules)],
+    ["it is the only archive", inTurn(remoteOnly, ownRules)],
     ["the local archive is damaged", inTurn(listed, ownRules, damageArchive)],
-    ["the only other copy is damaged", inTurn(away, second, ownRules, (r) => r.damage(r.copyFile("old@b")))],
+    [
+      "the only other copy is damaged",
+      inTurn(remoteOnly, second, ownRules, (r) => r.damage(r.copyFile("old@b"))),
+    ],
     ["many records of its datacenter are gone", inTurn(listed, ownRules, empty)],
     ["the database may be outdated", inTurn(listed, ownRules, outdate)],
   ])("stays good if %s", async (_, change) => {
@@ -207,7 +213,7 @@ describe("a copy of a listed snapshot", () => {
 
   it.each<Row>([
     ["the archive was damaged since", inTurn(listed, damageArchive)],
-    ["the archive was removed since", away],
+    ["the archive was removed since", remoteOnly],
     ["the database may be outdated", inTurn(listed, outdate)],
   ])("is read again after an interrupted deletion, because it may be gone, if %s", async (_, change) => {
     const fixture = await swept({ "old@a": {} }, inTurn(change, interrupted));

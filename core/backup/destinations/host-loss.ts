@@ -7,6 +7,8 @@ type Datacenter = Coverage["datacenters"][number];
 
 const namedMost = 3;
 
+const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !== null;
+
 function namesIn(all: readonly Datacenter[]) {
   const nameOf = namesAmong(all);
   const datacenterName = ({ datacenter, ...dc }: Datacenter): string =>
@@ -21,8 +23,8 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
   const { datacenters, destinations } = coverage;
   const { datacenterName, namesOf } = namesIn(datacenters);
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
-  const lost = datacenters.filter(({ latestAwayAt }) => latestAwayAt === null);
-  const safe = datacenters.filter(({ latestAwayAt }) => latestAwayAt !== null);
+  const lost = datacenters.filter((one) => !hasCopyOffHost(one));
+  const safe = datacenters.filter(hasCopyOffHost);
   const late = safe.filter((one) => isLate(one, offHost));
   const [first] = lost;
   if (datacenters.length === 0)
@@ -62,8 +64,11 @@ export function hostLoss(coverage: Coverage, now: number): HostLoss {
 }
 
 /** A snapshot that is being copied isn't late. */
-function isLate({ latestAt, latestAwayAt, copies }: Datacenter, offHost: Coverage["destinations"]): boolean {
-  if (latestAt === null || latestAwayAt === null || latestAwayAt >= latestAt) return false;
+function isLate(
+  { latestAt, latestAwayAt: offHostAt, copies }: Datacenter,
+  offHost: Coverage["destinations"],
+): boolean {
+  if (latestAt === null || offHostAt === null || offHostAt >= latestAt) return false;
   return !copies.some(
     ({ destinationId, state }) => state === "copying" && offHost.some(({ id }) => id === destinationId),
   );

@@ -68,7 +68,7 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
   it.skipIf(!isHere)("passes the test, which leaves its file there", async () => {
     const driver = await guarded.open(config);
     await proxy.use(refusal, { method: "DELETE" });
-    await tryDriver(guarded.deletion, driver, { isSealed: false });
+    await tryDriver(guarded.deletion, driver, { isEncrypted: false });
     await proxy.clear();
     const before = new Date(Date.now() + 60_000);
     await guarded.deletion.removeLeftovers(driver, { isOwn: () => false, before });

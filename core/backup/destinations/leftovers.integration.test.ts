@@ -81,7 +81,7 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
 
   it("from a test that a lock protected is hidden immediately, and deleted when the lock has ended", async () => {
     const driver = await open("locked");
-    await tryDriver(guarded.deletion, driver, { isSealed: false });
+    await tryDriver(guarded.deletion, driver, { isEncrypted: false });
     const listed = [];
     for await (const one of driver.list()) listed.push(one);
     expect(listed).toEqual([]);

@@ -71,7 +71,7 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
         if ("lockDays" in config)
           expect((await driver.lock(name, version, later))?.getTime()).toBeCloseTo(later.getTime(), -4);
       }
-      await tryDriver(guarded.deletion, guarded.guard(driver), { isSealed: false });
+      await tryDriver(guarded.deletion, guarded.guard(driver), { isEncrypted: false });
       expect(proxy.requests.filter(({ faults }) => faults.length > 0)).toEqual([]);
       driver.close();
     },
@@ -97,7 +97,7 @@ describe.skipIf(!hasS3)("a bucket with object lock", () => {
     const driver = await open({ lockDays: 2 });
     const trial = (identity: string) => {
       const encrypted = createEncryptingDriver(driver, { recipients, identities: [identity] });
-      return tryDriver(guarded.deletion, guarded.guard(encrypted), { isSealed: true });
+      return tryDriver(guarded.deletion, guarded.guard(encrypted), { isEncrypted: true });
     };
     await trial(own);
     await expect(trial(other)).rejects.toThrow();

@@ -1,6 +1,7 @@
 import type { Readable } from "node:stream";
 import type { Deletion, Found } from "#core/backup/deletion/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
@@ -89,7 +90,7 @@ export function createCopyWriter(
     const snapshot = await snapshotOf(copy);
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
-    const isLocal = canWrite && snapshot.awayAt === null;
+    const isLocal = canWrite && !isRemoteOnly(snapshot);
     if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, isLocal);
     const { found, version } = await read(driver, copy);
     if (found === "good") {

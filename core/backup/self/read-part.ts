@@ -49,7 +49,12 @@ export async function applyPart(
   const source = await driver.open(objectName);
   if (source === null) throw new Error(`${objectName} is missing`);
   source.on("data", (chunk: Buffer) => reading.onBytes(chunk.length));
-  const small = [aboutName, anchorsName, series.isEncrypted && keyName, series.owner !== null && signatureName];
+  const small = [
+    aboutName,
+    anchorsName,
+    series.isEncrypted && keyName,
+    series.owner !== null && signatureName,
+  ];
   const beside = new Map<string, Buffer>();
   const sums = new Map<string, string>();
   let about: PartAbout | null = null;

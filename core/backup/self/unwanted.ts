@@ -30,7 +30,9 @@ export function unwantedObjects(listed: readonly Listed[], wanted: Wanted): stri
   const all = seriesIn(listed);
   const own = all.filter(isOwn);
   const outdated = outdatedSeries(own);
-  const going = own.filter((one) => one.id !== current && (isBanned(one.isEncrypted) || outdated.includes(one)));
+  const going = own.filter(
+    (one) => one.id !== current && (isBanned(one.isEncrypted) || outdated.includes(one)),
+  );
   const staying = all.filter((one) => !going.includes(one));
   const around = { isBanned, staying, isShared: own.length < all.length };
   return listed

@@ -40,7 +40,7 @@ export type BackupReport = {
   archives: number;
   /** Archives of the history that aren't included: those that should be in the folder, and those in destinations. */
   missing: number;
-  away: number;
+  remoteOnly: number;
   hasKey: boolean;
 };
 
@@ -112,11 +112,11 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
     if (now.every((id) => missing.includes(id))) break;
     missing = now;
   }
-  const { keyMark, lastEntry, stored, away } = factsOfCopy(copy);
+  const { keyMark, lastEntry, stored, remoteOnly } = factsOfCopy(copy);
   await archives?.forgetDeleted(stored);
   const count = [...tar.sums.keys()].filter(isArchive).length;
   const absent = archives?.missing(stored) ?? [];
-  const lost = absent.filter((id) => !away.has(id)).length;
+  const lost = absent.filter((id) => !remoteOnly.has(id)).length;
   // Usually a disk that isn't mounted.
   if (lost > 0 && absent.length === stored.size)
     throw new AppError({
@@ -136,7 +136,7 @@ async function fill(tar: TarFile, { env, dataFolder, copy, withArchives }: Filli
   await tar.addFile(databaseName, copy);
   const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
   await tar.addBytes(sumsName, Buffer.from(sums));
-  return { archives: count, missing: lost, away: absent.length - lost, hasKey };
+  return { archives: count, missing: lost, remoteOnly: absent.length - lost, hasKey };
 }
 
 const isArchive = (name: string): boolean => name.endsWith(".snap");

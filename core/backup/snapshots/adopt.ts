@@ -7,6 +7,7 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
 import { timeInName } from "./name-time.ts";
+import { asLocal } from "./names.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import { storeArchive } from "./store-archive.ts";
@@ -92,7 +93,7 @@ export function createAdopter(deps: {
     const about = { ...subject, target: { id, label: name } };
     // After the database was rolled back, the archive can still be in the archive folder.
     const isLocal = (await archives.stat(id))?.bytes === report.archiveBytes;
-    const row = { ...rowOf(foreign, id, clock), ...(isLocal && { awayAt: null }) };
+    const row = { ...rowOf(foreign, id, clock), ...(isLocal && asLocal) };
     const end = outcomes.imported(row, { report, facts, subject: about });
     await deps.settle({
       ...end,

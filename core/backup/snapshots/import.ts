@@ -13,6 +13,7 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { createSettle } from "#core/platform/jobs/index.ts";
 import { loadProblemColumn } from "./load-problem.ts";
 import { createMountCheck } from "./mount-check.ts";
+import { isRemoteOnly } from "./names.ts";
 import { createOutcomes } from "./outcomes.ts";
 import { createSnapshotStore } from "./store.ts";
 import { storeArchive } from "./store-archive.ts";
@@ -107,7 +108,7 @@ export function createImporter(deps: Deps) {
       const open = () => createReadStream(file, { highWaterMark: readBytes });
       const sha256 = await digestOf(open());
       const known = await store.ownBySha256(sha256);
-      if (known?.awayAt === null && (await archives.stat(known.id)) === null)
+      if (known !== null && !isRemoteOnly(known) && (await archives.stat(known.id)) === null)
         throw new AppError({
           code: "conflict",
           userMessage: `It is in the history as ${known.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${known.id}.snap.`,

@@ -8,7 +8,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { systemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./mount-check.ts";
-import { isMissing, keptStates, missingCode } from "./names.ts";
+import { isMissing, isRemoteOnly, keptStates, missingCode } from "./names.ts";
 import { goodStateOf } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import { snapshotLabel } from "./targets.ts";
@@ -123,7 +123,10 @@ export function createIntegrity(deps: IntegrityDeps) {
       await archives.removeContents(id);
     }
     // A failed download isn't damage. The checks of copies find out what is wrong.
-    if (typeof found === "string" && (await store.find(id))?.awayAt !== null) return;
+    if (typeof found === "string") {
+      const now = await store.find(id);
+      if (now === null || isRemoteOnly(now)) return;
+    }
     await note(row, typeof found === "string" ? damaged(found) : damageIn(found.report, row), readAt);
   }
 
@@ -196,7 +199,7 @@ export function createIntegrity(deps: IntegrityDeps) {
     /** For an archive that only exists as copies. `isDamaged`: there are copies, but none is intact. */
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
-      if (row === null || row.awayAt === null || row.state === "corrupt") return;
+      if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
       await note(row, isDamaged ? damaged(text) : missing(text));
     },
     noteSize,

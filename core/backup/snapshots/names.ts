@@ -28,6 +28,11 @@ export function isMissing(row: { state: SnapshotState; failureCode: string | nul
   return row.state === "corrupt" && row.failureCode === missingCode;
 }
 
+/** Whether the archive exists only as copies in destinations. `awayAt` is the stored name of the time since when. */
+export const isRemoteOnly = ({ awayAt }: { awayAt: Date | string | null }): boolean => awayAt !== null;
+/** The change of a row whose archive is on this host again. */
+export const asLocal = { awayAt: null };
+
 export const snapshotSources = ["manual", "upload", "api", "schedule", "safety"] as const;
 export type SnapshotSource = (typeof snapshotSources)[number];
 

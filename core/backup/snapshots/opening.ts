@@ -3,6 +3,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import { isMissing, keptStates } from "./contract.ts";
 import type { createIntegrity } from "./integrity.ts";
 import { type MountCheck, missingStoreText } from "./mount-check.ts";
+import { isRemoteOnly } from "./names.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import type { StoredArchive } from "./verify-stored.ts";
 
@@ -45,7 +46,7 @@ export function createOpening({
       changedAtMs,
       sha256: found.archiveSha256 ?? "",
       fileName: found.fileName ?? `${id}.snap`,
-      isRemoteOnly: found.awayAt !== null,
+      isRemoteOnly: isRemoteOnly(found),
       takenAt: found.takenAt,
       state: found.state,
       failureCode: found.failureCode,

@@ -5,7 +5,7 @@ import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
-import { keptStates } from "./names.ts";
+import { asLocal, isRemoteOnly, keptStates } from "./names.ts";
 import type { SnapshotStore } from "./store.ts";
 
 /** Passes each copy of an archive to `put` until one succeeds. @throws AppError if none does. */
@@ -28,7 +28,7 @@ export function createRemoteArchives(deps: {
   isInTransaction: () => boolean;
 }) {
   const { store, archives, clock } = deps;
-  const outside = new AsyncResource("away");
+  const outside = new AsyncResource("fetch");
   const fetches = new Map<string, { done: Promise<void>; progress: Fetching | null }>();
   const faults = new Map<string, string>();
   let fromCopies: FromCopies = async () => {
@@ -66,7 +66,7 @@ export function createRemoteArchives(deps: {
         progress.bytesDone += more;
       });
     });
-    const fetched = { awayAt: null, fetchedAt: new Date(clock.nowMs()) };
+    const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
     // The snapshot was deleted meanwhile, and its secrets must not stay.
     if (!(await store.updateIf(id, [...keptStates], fetched))) await deps.deletion.removeStray(id);
   }
@@ -79,7 +79,7 @@ export function createRemoteArchives(deps: {
       return true;
     }
     const row = await store.find(id);
-    if (row?.awayAt === null || row === null) return false;
+    if (row === null || !isRemoteOnly(row)) return false;
     const begin = (): Promise<void> => {
       faults.delete(id);
       const done = fetchNow(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
@@ -139,7 +139,7 @@ export function createRemoteArchives(deps: {
     async cleanUpAfterCrash(): Promise<void> {
       const remoteOnly = await store.remoteOnlyIds();
       for (const id of await archives.list())
-        if (remoteOnly.has(id)) await store.updateIf(id, [...keptStates], { awayAt: null, checkedAt: null });
+        if (remoteOnly.has(id)) await store.updateIf(id, [...keptStates], { ...asLocal, checkedAt: null });
     },
   };
 }

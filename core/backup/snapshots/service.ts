@@ -27,6 +27,7 @@ import { cleanUpSnapshots } from "./crash-cleanup.ts";
 import { createDiskSpace } from "./disk-space.ts";
 import { createIntegrity } from "./integrity.ts";
 import { createMountCheck } from "./mount-check.ts";
+import { asLocal, isRemoteOnly } from "./names.ts";
 import { createNewSnapshots } from "./new-snapshots.ts";
 import { createOpening } from "./opening.ts";
 import { createOutcomes } from "./outcomes.ts";
@@ -110,7 +111,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function fetch(id: string): Promise<void> {
-    if ((await row(id)).awayAt !== null) await remoteArchives.bringHere(id);
+    if (isRemoteOnly(await row(id))) await remoteArchives.bringHere(id);
   }
 
   return {
@@ -252,7 +253,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
      */
     async replaceArchive(id: string, source: Readable): Promise<void> {
       await remoteArchives.write(id, source, () => undefined);
-      await store.updateIf(id, [...keptStates], { awayAt: null });
+      await store.updateIf(id, [...keptStates], asLocal);
       await integrity.check(id);
     },
 

@@ -130,9 +130,9 @@ function writtenLines(file: string, done: Written, withArchives: boolean): strin
       : [
           `It is incomplete: the archive folder doesn't have ${countOf(done.missing, "archive")} of the history.`,
         ]),
-    ...(done.away === 0
+    ...(done.remoteOnly === 0
       ? []
-      : [`It doesn't include ${countOf(done.away, "archive")} that only destinations have.`]),
+      : [`It doesn't include ${countOf(done.remoteOnly, "archive")} that only destinations have.`]),
     ...(done.hasKey
       ? []
       : [

@@ -52,7 +52,7 @@ export function factsOfCopy(copy: string): {
   /** The snapshots that should have their archive in the store. */
   stored: ReadonlySet<string>;
   /** Those whose archive exists only as copies. */
-  away: ReadonlySet<string>;
+  remoteOnly: ReadonlySet<string>;
 } {
   const db = new Sqlite(copy, { readonly: true, fileMustExist: true });
   try {
@@ -65,7 +65,7 @@ export function factsOfCopy(copy: string): {
       keyMark: keyMarkIn(db),
       lastEntry: Number(one(`SELECT "entry" FROM "AuditHead"`) ?? 0),
       stored: idsWhere(`"state" IN ('verified', 'stale')`),
-      away: idsWhere(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
+      remoteOnly: idsWhere(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
     };
   } finally {
     db.close();

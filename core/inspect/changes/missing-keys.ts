@@ -29,10 +29,7 @@ export function createMissingKeys({ store, archives }: { store: ChangeStore; arc
 
   function findOnce(looked: Looked): Promise<Found | null> {
     const { latest, earlier } = looked;
-    const key = JSON.stringify([
-      latest.id,
-      ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths]),
-    ]);
+    const key = JSON.stringify([latest.id, ...earlier.map(({ source, keyPaths }) => [source.id, keyPaths])]);
     const found = answers.get(key) ?? find(looked);
     answers.delete(key);
     answers.set(key, found);

@@ -1,4 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import {
   type ChangeSummary,
   countRecords,
@@ -56,12 +57,12 @@ export function createSummaries(deps: SummariesDeps) {
   async function open(id: string) {
     const found = await contents.openWhole(id, null);
     if (found !== null || bytesPerDay <= 0 || clock.monotonicMs() < nextMakingMs) return found;
-    const { awayAt, archiveBytes } = await snapshots.get(id);
+    const snapshot = await snapshots.get(id);
     // To fetch a whole archive for this would be too much.
-    if (awayAt !== null) return null;
+    if (isRemoteOnly(snapshot)) return null;
     // The unused allowance of the last hour can still be used.
     const fromMs = Math.max(nextMakingMs, clock.monotonicMs() - againMs);
-    nextMakingMs = fromMs + ((archiveBytes ?? 0) / bytesPerDay) * dayMs;
+    nextMakingMs = fromMs + ((snapshot.archiveBytes ?? 0) / bytesPerDay) * dayMs;
     return contents.openWhole(id, stopping.signal);
   }
 

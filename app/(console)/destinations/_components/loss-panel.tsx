@@ -107,9 +107,9 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
   }
 }
 
-function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt } }: { datacenter: Datacenter }) {
+function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
   if (onlyHere === 0) return <span className="t2">Nothing</span>;
-  const isSafe = latestAwayAt !== null && (latestAt === null || latestAwayAt >= latestAt);
+  const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
   if (isSafe) return <span className="t2">{formatCount(onlyHere, "older snapshot")}</span>;
   return <StateBadge state="atRisk" word={formatCount(onlyHere, "snapshot")} />;
 }

@@ -1,9 +1,7 @@
 import { IconCloud } from "@tabler/icons-react";
-import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 /** Marks a snapshot without a local archive. Opening it downloads the archive first. */
-export function RemoteArchiveMark({ awayAt }: Pick<SnapshotRow, "awayAt">) {
-  if (awayAt === null) return null;
+export function RemoteArchiveMark() {
   const words = "The archive is stored only at its destinations. It is downloaded when needed.";
   return (
     <span title={words} className="t3">

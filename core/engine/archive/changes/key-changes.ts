@@ -102,7 +102,9 @@ function compareSides(old: Side, now: Side): number {
     to += 1;
   }
   const order = endA - from - (endB - to);
-  return order === 0 && old.marks.namespaces.size + now.marks.namespaces.size > 0 ? compareNamespaces(old, now) : order;
+  return order === 0 && old.marks.namespaces.size + now.marks.namespaces.size > 0
+    ? compareNamespaces(old, now)
+    : order;
 }
 
 /** Several namespaces of Consul Enterprise can have the key. */

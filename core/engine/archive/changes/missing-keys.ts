@@ -96,10 +96,7 @@ async function asWholeFolders<Source>(
     if (keys !== (await before.kv.stats(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((one) => one.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };
-    left = [
-      ...left.filter(({ keyPath }) => !inside.includes(keyPath)),
-      { keyPath: whole, name: folder },
-    ];
+    left = [...left.filter(({ keyPath }) => !inside.includes(keyPath)), { keyPath: whole, name: folder }];
   }
   return left.map(({ keyPath }) => keyPath);
 }

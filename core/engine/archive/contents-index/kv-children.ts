@@ -39,7 +39,8 @@ export async function listChildren(
   let at = start;
   if (query.after !== undefined) {
     at = await keys.locate(decodeCursor(question, query.after));
-    if (at.keysBefore < start.keysBefore) throw new ContentsQueryError("after", "This cursor doesn't belong to this folder.");
+    if (at.keysBefore < start.keysBefore)
+      throw new ContentsQueryError("after", "This cursor doesn't belong to this folder.");
   }
   const items: KvChild[] = [];
   let resume: Uint8Array | null = null;

@@ -24,7 +24,7 @@ import { Inside, OpenTable, useContentsUrl } from "#app/(console)/_contents/inde
 import { DrillPanel } from "#app/(console)/drills/index.ts";
 import { Tray } from "#app/(console)/recoveries/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isNearLimit } from "#core/backup/snapshots/names.ts";
+import { isNearLimit, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { TakeHost } from "../take/take-host.tsx";
 import { Activity } from "./activity.tsx";
 import { ChangesPanel } from "./changes-panel.tsx";
@@ -102,7 +102,7 @@ function useHasNotes(row: SnapshotDetail | undefined): boolean {
   const dc = data?.datacenters.find(
     (one) => one.clusterId === row?.clusterId && one.datacenter === row.datacenter,
   );
-  return row !== undefined && (row.awayAt !== null || isNearLimit(row) || dc?.removal != null);
+  return row !== undefined && (isRemoteOnly(row) || isNearLimit(row) || dc?.removal != null);
 }
 
 function Body({ row }: { row: SnapshotDetail }) {

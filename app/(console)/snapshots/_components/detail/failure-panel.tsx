@@ -8,7 +8,7 @@ import { snapshotState, stateSpec } from "#app/_ui/status/states.ts";
 import { formatSentence } from "#app/_ui/text/format.ts";
 import { datacenterOf } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isMissing } from "#core/backup/snapshots/names.ts";
+import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { openTake, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import classes from "./detail.module.css";
@@ -79,7 +79,7 @@ function titleWords(row: SnapshotDetail): string {
 function storedWords(row: SnapshotDetail): string {
   // Not Consul's words: the request had succeeded.
   const why = formatSentence(row.failureText ?? "");
-  if (isMissing(row) && row.awayAt === null)
+  if (isMissing(row) && !isRemoteOnly(row))
     return `${why} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;
   if (isMissing(row)) return `${why} It can't be restored until a copy is available.`;
   if (row.state === "corrupt") return `${why} The archive is kept for inspection but can't be restored.`;

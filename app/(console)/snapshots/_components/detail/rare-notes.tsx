@@ -2,6 +2,7 @@
 
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { NearLimit } from "../near-limit.tsx";
 import { FetchButton } from "./fetch-button.tsx";
 import { RemovalNote } from "./removal-note.tsx";
@@ -10,7 +11,7 @@ import { RemovalNote } from "./removal-note.tsx";
 export function RareNotes({ row }: { row: SnapshotDetail }) {
   return (
     <>
-      {row.awayAt !== null && <RemoteArchiveNote snapshotId={row.id} action={<FetchButton row={row} />} />}
+      {isRemoteOnly(row) && <RemoteArchiveNote snapshotId={row.id} action={<FetchButton row={row} />} />}
       <RemovalNote row={row} />
       <NearLimit row={row} />
     </>

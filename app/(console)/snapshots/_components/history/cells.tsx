@@ -20,7 +20,7 @@ import { utcTitle } from "#app/_ui/text/format-time.ts";
 import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Utc } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
-import { isMissing } from "#core/backup/snapshots/names.ts";
+import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { contactWords } from "../../_lib/snapshot-words.ts";
 import { modeWords } from "../../_lib/vocabulary.ts";
 import { DrillMark } from "../drill-mark.tsx";
@@ -80,12 +80,13 @@ export function cellContent(key: ColumnKey, row: SnapshotRow): ReactNode {
   }
 }
 
-function stateDetail({ loadProblem, drill, awayAt }: SnapshotRow): ReactNode {
+function stateDetail(row: SnapshotRow): ReactNode {
+  const { loadProblem, drill } = row;
   if (loadProblem !== null) return <LoadMark problem={loadProblem} />;
-  if (drill === null && awayAt === null) return null;
+  if (drill === null && !isRemoteOnly(row)) return null;
   return (
     <>
-      <DrillMark drill={drill} /> <RemoteArchiveMark awayAt={awayAt} />
+      <DrillMark drill={drill} /> {isRemoteOnly(row) && <RemoteArchiveMark />}
     </>
   );
 }
