@@ -1,0 +1,87 @@
+import type { Deletion } from "#core/backup/deletion/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { createChangeGuards } from "#core/kernel/change-guards.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { keptStates } from "./contract.ts";
+import type { MountCheck } from "./mount-check.ts";
+import type { RecordChanges } from "./rows.ts";
+import { pinnedUntil, type SnapshotRecord, type SnapshotStore } from "./store.ts";
+
+type DrillColumns = Required<
+  Pick<SnapshotRecord, "drillId" | "drillState" | "drilledAt" | "drillMs" | "drillConsulVersion">
+>;
+
+/** Changes a snapshot that already has a row: its pin, its note, what is known about it, and its deletion. */
+export function createEdits(deps: {
+  store: SnapshotStore;
+  deletion: Pick<Deletion, "leaveTo" | "removeSnapshot">;
+  mountCheck: MountCheck;
+  clock: SeenClock;
+  row: (id: string) => Promise<SnapshotRecord>;
+}) {
+  const { store, mountCheck, clock, row } = deps;
+  const { addChangeGuard, assertFree } = createChangeGuards();
+
+  return {
+    addChangeGuard,
+
+    /** @param until when it is automatically unpinned; null: never. */
+    async setPinned(id: string, pinned: boolean, until: Date | null, tx: Tx): Promise<void> {
+      if (!pinned) await assertFree(id);
+      const done = await store.updateIf(
+        id,
+        ["taking", "uploading", ...keptStates],
+        { pinned, ...pinnedUntil(until, clock) },
+        tx,
+      );
+      if (!done) throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
+    },
+
+    setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
+
+    /**
+     * Marks the row as `deleting` before the archive is removed. After a crash in between, the next start finishes the
+     * deletion, and no row is left without an archive.
+     * @throws AppError `conflict` if it is pinned or in progress.
+     */
+    async remove(id: string): Promise<void> {
+      const found = await row(id);
+      if (found.pinned)
+        throw new AppError({
+          code: "conflict",
+          userMessage: "This snapshot is pinned. Unpin it first.",
+        });
+      await assertFree(id);
+      // Otherwise, the row would be deleted, and the archive would return with the folder.
+      await mountCheck.assertThere(0);
+      if (!(await store.markDeleting(id))) {
+        throw new AppError({
+          code: "conflict",
+          userMessage: "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
+        });
+      }
+      await deps.deletion.removeSnapshot(id);
+    },
+
+    /**
+     * Removes a local archive with a verified copy. Opening it downloads it again.
+     * @throws AppError `conflict` while it is in use.
+     */
+    async leaveTo(copy: { id: string; snapshotId: string }): Promise<boolean> {
+      await assertFree(copy.snapshotId);
+      return deps.deletion.leaveTo(copy);
+    },
+
+    /** Saves the result of a drill. Does nothing if the snapshot was deleted in the meantime. */
+    setDrill: (id: string, drill: DrillColumns, tx: Tx) => store.updateIf(id, [...keptStates], drill, tx),
+
+    /** Writes down that a live datacenter was found to hold this archive after a restore. */
+    setRestored: (id: string, restoredBy: string, restoredAt: Date, tx: Tx) =>
+      store.updateIf(id, [...keptStates], { restoredBy, restoredAt }, tx),
+
+    /** Saves the changes since the previous good snapshot. */
+    setRecordChanges: (id: string, changes: RecordChanges, tx: Tx) =>
+      store.updateIf(id, [...keptStates], { recordChangesJson: JSON.stringify(changes) }, tx),
+  };
+}
