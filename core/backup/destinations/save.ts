@@ -1,0 +1,125 @@
+import type { z } from "zod";
+import type { Tx } from "#core/engine/db/index.ts";
+import {
+  changedConfig,
+  type DriverConfig,
+  locationWords,
+  retypedConfig,
+} from "#core/engine/storage/contract.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { AppError, noSuch } from "#core/kernel/errors.ts";
+import { newDestinationId } from "#core/kernel/ids.ts";
+import type { Managed } from "#core/kernel/managed-settings.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { saveDestinationInput } from "./contract.ts";
+import type { Drivers } from "./drivers.ts";
+import { assertNothingLeftBehind } from "./move.ts";
+import { assertNoOverlap } from "./no-overlap.ts";
+import type { createOwnRules } from "./own-rules.ts";
+import type { CopyStore, DestinationRecord } from "./store.ts";
+
+type SaveInput = z.output<typeof saveDestinationInput>;
+
+/** Saves the form of a destination, and decides what a changed location keeps of the old one. */
+export function createSave(deps: {
+  /** The folder of the local archives. */
+  archivesFolder: string;
+  store: CopyStore;
+  drivers: Drivers;
+  own: ReturnType<typeof createOwnRules>;
+  clusters: ClusterService;
+  managed: Managed;
+  clock: SeenClock;
+  find: (id: string) => Promise<DestinationRecord>;
+}) {
+  const { store, drivers, own, clusters, managed, clock, find } = deps;
+
+  /** The entered location, if any, and whether it differs from the saved one. */
+  function locationOf({ config: typed, placeChanges }: SaveInput, before: DestinationRecord | null) {
+    const known = before === null ? null : drivers.knownConfigOf(before);
+    const config =
+      before === null || placeChanges === undefined
+        ? typed && retypedConfig(known, typed)
+        : changedConfig(drivers.configOf(before), placeChanges);
+    return {
+      known,
+      config,
+      isMoved: known !== null && config !== undefined && !isSameLocation(known, config),
+    };
+  }
+
+  return {
+    /** Call it before `save`, outside of the transaction. @throws AppError if a new location lacks needed archives. */
+    async checkMove(input: SaveInput): Promise<void> {
+      const before = input.id === undefined ? null : await find(input.id);
+      const { config, isMoved } = locationOf(input, before);
+      if (before === null || config === undefined || !isMoved) return;
+      await assertNothingLeftBehind(deps, before, {
+        ...before,
+        sealedConfig: drivers.encrypt(before.id, config),
+      });
+    },
+
+    async save(input: SaveInput, byName: string, tx: Tx) {
+      const before = input.id === undefined ? null : await store.findDestination(input.id, tx);
+      if (input.id !== undefined && before === null) throw noSuch("destination");
+      if (before !== null) managed.assertFree(before.id);
+      if (input.clusterId !== null) await clusters.get(input.clusterId);
+      const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
+      const { known, config, isMoved } = locationOf(input, before);
+      const id = before?.id ?? newDestinationId();
+      const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encrypt(id, config);
+      if (sealedConfig === undefined)
+        throw new AppError({
+          code: "invalid_input",
+          field: "config",
+          userMessage: "Enter the location of the destination.",
+        });
+      if (config !== undefined && (known === null || isMoved))
+        await assertNoOverlap(config, deps.archivesFolder);
+      const now = new Date(clock.nowMs());
+      const after: DestinationRecord = {
+        ...rest,
+        id,
+        kind: config?.kind ?? before?.kind ?? "folder",
+        sealedConfig,
+        sealedKeys: before?.sealedKeys ?? null,
+        databaseChoice: before !== null && isSameScope(before, input) ? before.databaseChoice : null,
+        searchedAt: before?.adopts && !isMoved ? before.searchedAt : null,
+        searchText: null,
+        rulesJson: own.jsonOf(input, before),
+        since: before?.since ?? new Date(clock.seenMs()),
+        // The new location can be a replica, with the marker of the old one.
+        ...(before === null || isMoved
+          ? { ...unmarked, nextMarker: before?.marker ?? before?.nextMarker ?? null }
+          : markerOf(before)),
+        // After a change of the key or address, the time limit for alerts starts again.
+        failingSince: null,
+        placedAt: before === null || isMoved ? now : before.placedAt,
+        byName,
+        createdAt: before?.createdAt ?? now,
+        updatedAt: now,
+        seenAt: new Date(clock.seenMs()),
+      };
+      if (drivers.locksByRules(after)) await own.assertToLockBy(after);
+      await store.putDestination(after, tx);
+      // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
+      if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
+      if (isMoved) await store.readAllAgain(id, { isMoved }, tx);
+      return { before, after };
+    },
+  };
+}
+
+const unmarked = { marker: null, heldFor: null, heldText: null, heldSince: null };
+const markerOf = ({ marker, nextMarker, heldFor, heldText, heldSince }: DestinationRecord) => ({
+  marker,
+  nextMarker,
+  heldFor,
+  heldText,
+  heldSince,
+});
+const isSameScope = (one: DestinationRecord, other: SaveInput): boolean =>
+  one.clusterId === other.clusterId && one.datacenter === other.datacenter;
+const isSameLocation = (one: DriverConfig, other: DriverConfig): boolean =>
+  locationWords(one) === locationWords(other);
