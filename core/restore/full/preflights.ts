@@ -30,7 +30,8 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
-import type { createPreflightChecks, Found } from "./preflight/preflight.ts";
+import type { Found } from "./preflight/deps.ts";
+import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { restoreSubject } from "./system-subject.ts";

@@ -1,0 +1,36 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { Impact } from "../contract.ts";
+import type { CheckResult } from "./line.ts";
+
+export type PreflightDeps = {
+  snapshots: SnapshotService;
+  contents: ContentsService;
+  comparisons: ComparisonService;
+  clusters: ClusterService;
+  health: HealthMonitor;
+  clock: Clock;
+  fingerprintKey: string;
+  /** Other operations in the same datacenter. */
+  running: (clusterId: string, datacenter: string) => Promise<{ restores: number; partialRestores: number }>;
+};
+
+export type PreflightTarget = { snapshotId: string; clusterId: string; datacenter: string };
+export type PreflightContext = {
+  token: string | undefined;
+  signal: AbortSignal;
+  /** Lines so far. */
+  onLines: (lines: readonly CheckResult[]) => void;
+  onPhase: (phase: "target" | "taking" | "comparing") => void;
+  /** Gets the comparison, for the progress. */
+  onComparison: (id: string) => void;
+};
+export type Found = {
+  lines: CheckResult[];
+  impact: Impact | null;
+  liveIndex: number | null;
+  comparisonId: string | null;
+};
