@@ -3,10 +3,9 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
-import { AppError, conflict, noSuch, toAppError } from "#core/kernel/errors.ts";
+import { noSuch, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { countOf } from "#core/kernel/words.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
@@ -16,26 +15,14 @@ import {
   type Prepared,
   type StartedBy,
 } from "#core/platform/jobs/index.ts";
-import {
-  alwaysRequired,
-  type Impact,
-  impact as impactSchema,
-  type Preflight,
-  type PreflightLine,
-  type PreflightName,
-  preflightLine,
-  preflightValidMs,
-  type startPreflightInput,
-  type TokenCheck,
-  type WithoutSafety,
-} from "./contract.ts";
-import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
+import type { Preflight, PreflightLine, startPreflightInput, TokenCheck } from "./contract.ts";
 import type { Found } from "./preflight/deps.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFacts } from "./preflight/target-facts.ts";
+import { createPreflightBinding } from "./preflight-binding.ts";
+import { impactOf, linesOf, summaryOf, validUntil } from "./preflight-row.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { restoreSubject } from "./system-subject.ts";
-import { mayGoWithout } from "./without-safety.ts";
 
 export type PreflightsDeps = {
   db: Database;
@@ -139,18 +126,6 @@ export function createPreflights(deps: PreflightsDeps) {
     }
   }
 
-  /**
-   * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
-   * @throws AppError `conflict`.
-   */
-  async function assertCurrent(found: PreflightRecord): Promise<void> {
-    const { updatedAt } = await clusters.get(found.clusterId);
-    if (Date.parse(updatedAt) !== found.clusterUpdatedAt?.getTime())
-      throw conflict("The cluster settings have changed since the preflight. Run the checks again.");
-    if ((await store.sentSince(found, found.sendsBefore)) > 0)
-      throw conflict(`${found.datacenter} has been restored since the preflight. Run the checks again.`);
-  }
-
   return {
     /** Writes the row. Call `start` after the commit. */
     async prepare(input: z.output<typeof startPreflightInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
@@ -212,75 +187,7 @@ export function createPreflights(deps: PreflightsDeps) {
       };
     },
 
-    /**
-     * Checks that a restore can use the preflight: the same snapshot and target, recent, without a blocker, and with
-     * the required warnings accepted.
-     * @throws AppError `conflict` or `invalid_input`, with the reason.
-     */
-    async accept(
-      wanted: {
-        preflightId: string;
-        snapshotId: string;
-        clusterId: string;
-        datacenter: string;
-        accepted: readonly PreflightName[];
-        strict: boolean;
-      },
-      archiveSha256: string,
-    ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
-      const found = await row(wanted.preflightId);
-      const isSameRestore =
-        found.snapshotId === wanted.snapshotId &&
-        found.clusterId === wanted.clusterId &&
-        found.datacenter === wanted.datacenter &&
-        found.archiveSha256 === archiveSha256;
-      if (!isSameRestore)
-        throw conflict("This preflight is for another snapshot or target. Run the checks again.");
-      if (found.state !== "ready" || found.finishedAt === null)
-        throw conflict("The preflight hasn't finished successfully. Run the checks again.");
-      await assertCurrent(found);
-      const ageMs = clock.nowMs() - found.finishedAt.getTime();
-      // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
-      // too.
-      if (ageMs > preflightValidMs || ageMs < -60_000)
-        throw conflict("The preflight is out of date. Run the checks again.");
-      const lines = linesOf(found);
-      const blocks = lines.filter(({ result }) => result === "block");
-      if (blocks.length > 0)
-        throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
-      const warnings = lines.filter(({ result }) => result === "warning");
-      const missing = warnings.filter(
-        ({ name }) => !wanted.accepted.includes(name) && (wanted.strict || alwaysRequired.includes(name)),
-      );
-      if (missing.length > 0)
-        throw new AppError({
-          code: "invalid_input",
-          field: "accepted",
-          userMessage: `Accept all warnings first. Missing: ${missing.map(warningText).join("; ")}.`,
-        });
-      const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
-      const withoutSafety = await mayGoWithout(deps, found, lines);
-      return { liveIndex: found.liveIndex, accepted, withoutSafety };
-    },
-
-    assertCurrent,
-
-    /**
-     * Checks the target again right before anything is sent.
-     * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
-     * @returns new problems since then. A warning with another reason or a larger extent counts as new.
-     */
-    async recheck(
-      target: { snapshotId: string; clusterId: string; datacenter: string },
-      preflightId: string | null,
-      token: string | undefined,
-    ): Promise<PreflightLine[]> {
-      const lines = await checks.repeatQuickChecks(target, token);
-      const blocks = lines.filter(({ result }) => result === "block");
-      if (preflightId === null) return blocks;
-      const known = storedLines(await row(preflightId));
-      return [...blocks, ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, known))];
-    },
+    ...createPreflightBinding({ ...deps, row }),
 
     async checkToken(id: string, token: string): Promise<TokenCheck> {
       return checks.checkToken((await row(id)).snapshotId, token);
@@ -299,21 +206,4 @@ export function createPreflights(deps: PreflightsDeps) {
 
     stop: () => jobs.stop(),
   };
-}
-
-function linesOf(row: PreflightRecord): PreflightLine[] {
-  return preflightLine.array().parse(JSON.parse(row.linesJson));
-}
-
-function impactOf(row: PreflightRecord): Impact | null {
-  return row.impactJson === null ? null : impactSchema.parse(JSON.parse(row.impactJson));
-}
-
-function validUntil(finishedAt: Date): string {
-  return new Date(finishedAt.getTime() + preflightValidMs).toISOString();
-}
-
-function summaryOf(lines: readonly PreflightLine[]): string {
-  const number = (result: PreflightLine["result"]) => lines.filter((line) => line.result === result).length;
-  return `${number("pass")} passed, ${countOf(number("warning"), "warning")}, ${countOf(number("block"), "blocker")}`;
 }

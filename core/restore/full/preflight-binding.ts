@@ -1,0 +1,112 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import {
+  alwaysRequired,
+  type PreflightLine,
+  type PreflightName,
+  preflightValidMs,
+  type WithoutSafety,
+} from "./contract.ts";
+import { storedLines, warningText, wasAccepted } from "./preflight/line.ts";
+import type { createPreflightChecks } from "./preflight/preflight.ts";
+import { linesOf } from "./preflight-row.ts";
+import type { PreflightRecord, RestoreStore } from "./store.ts";
+import { mayGoWithout } from "./without-safety.ts";
+
+/** Binds a restore to its preflight: whether it can use the result, and what has changed since. */
+export function createPreflightBinding(deps: {
+  store: RestoreStore;
+  checks: ReturnType<typeof createPreflightChecks>;
+  snapshots: SnapshotService;
+  clusters: ClusterService;
+  clock: Clock;
+  row: (id: string) => Promise<PreflightRecord>;
+}) {
+  const { store, checks, clusters, clock, row } = deps;
+
+  /**
+   * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
+   * @throws AppError `conflict`.
+   */
+  async function assertCurrent(found: PreflightRecord): Promise<void> {
+    const { updatedAt } = await clusters.get(found.clusterId);
+    if (Date.parse(updatedAt) !== found.clusterUpdatedAt?.getTime())
+      throw conflict("The cluster settings have changed since the preflight. Run the checks again.");
+    if ((await store.sentSince(found, found.sendsBefore)) > 0)
+      throw conflict(`${found.datacenter} has been restored since the preflight. Run the checks again.`);
+  }
+
+  return {
+    /**
+     * Checks that a restore can use the preflight: the same snapshot and target, recent, without a blocker, and with
+     * the required warnings accepted.
+     * @throws AppError `conflict` or `invalid_input`, with the reason.
+     */
+    async accept(
+      wanted: {
+        preflightId: string;
+        snapshotId: string;
+        clusterId: string;
+        datacenter: string;
+        accepted: readonly PreflightName[];
+        strict: boolean;
+      },
+      archiveSha256: string,
+    ): Promise<{ liveIndex: bigint | null; accepted: PreflightName[]; withoutSafety: WithoutSafety }> {
+      const found = await row(wanted.preflightId);
+      const isSameRestore =
+        found.snapshotId === wanted.snapshotId &&
+        found.clusterId === wanted.clusterId &&
+        found.datacenter === wanted.datacenter &&
+        found.archiveSha256 === archiveSha256;
+      if (!isSameRestore)
+        throw conflict("This preflight is for another snapshot or target. Run the checks again.");
+      if (found.state !== "ready" || found.finishedAt === null)
+        throw conflict("The preflight hasn't finished successfully. Run the checks again.");
+      await assertCurrent(found);
+      const ageMs = clock.nowMs() - found.finishedAt.getTime();
+      // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
+      // too.
+      if (ageMs > preflightValidMs || ageMs < -60_000)
+        throw conflict("The preflight is out of date. Run the checks again.");
+      const lines = linesOf(found);
+      const blocks = lines.filter(({ result }) => result === "block");
+      if (blocks.length > 0)
+        throw conflict(`Blockers can't be overridden: ${blocks.map(({ title }) => title).join("; ")}.`);
+      const warnings = lines.filter(({ result }) => result === "warning");
+      const missing = warnings.filter(
+        ({ name }) => !wanted.accepted.includes(name) && (wanted.strict || alwaysRequired.includes(name)),
+      );
+      if (missing.length > 0)
+        throw new AppError({
+          code: "invalid_input",
+          field: "accepted",
+          userMessage: `Accept all warnings first. Missing: ${missing.map(warningText).join("; ")}.`,
+        });
+      const accepted = warnings.map(({ name }) => name).filter((name) => wanted.accepted.includes(name));
+      const withoutSafety = await mayGoWithout(deps, found, lines);
+      return { liveIndex: found.liveIndex, accepted, withoutSafety };
+    },
+
+    assertCurrent,
+
+    /**
+     * Checks the target again right before anything is sent.
+     * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
+     * @returns new problems since then. A warning with another reason or a larger extent counts as new.
+     */
+    async recheck(
+      target: { snapshotId: string; clusterId: string; datacenter: string },
+      preflightId: string | null,
+      token: string | undefined,
+    ): Promise<PreflightLine[]> {
+      const lines = await checks.repeatQuickChecks(target, token);
+      const blocks = lines.filter(({ result }) => result === "block");
+      if (preflightId === null) return blocks;
+      const known = storedLines(await row(preflightId));
+      return [...blocks, ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, known))];
+    },
+  };
+}
