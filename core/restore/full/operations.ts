@@ -1,32 +1,28 @@
 import type { z } from "zod";
 import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ActContext, operation } from "#core/engine/db/index.ts";
+import { operation } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
 import {
   checkAgainInput,
-  checkTokenInput,
   declineInput,
-  preflight,
   restoreDetail,
   restoreListInput,
   restorePage,
   restoreRef,
   returnInput,
-  startPreflightInput,
   startRestoreInput,
-  tokenCheck,
   writeAuthMethodsInput,
   writtenAuthMethods,
 } from "./contract.ts";
+import { labelOf } from "./label.ts";
+import { createPreflightOperations } from "./preflight-operations.ts";
 import type { Preflights } from "./preflights.ts";
 import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const all = { kind: "restore", id: null, label: "restores" };
-const labelOf = (aim: { snapshotId: string; datacenter: string; clusterName: string }): string =>
-  `${aim.datacenter} in ${aim.clusterName} from ${aim.snapshotId}`;
 
 export function createRestoreOperations(deps: {
   restores: RestoreService;
@@ -35,7 +31,7 @@ export function createRestoreOperations(deps: {
   snapshots: SnapshotService;
   audit: AuditService;
 }) {
-  const { restores, preflights, clusters, snapshots, audit } = deps;
+  const { restores, clusters, snapshots, audit } = deps;
   const targetOf = async (id: string) => {
     const row = await restores.row(id);
     const { snapshotId, clusterId, datacenter } = row;
@@ -52,13 +48,6 @@ export function createRestoreOperations(deps: {
     };
   };
   const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
-  const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
-    const row = await preflights.row(id);
-    const { snapshotId, clusterId, datacenter } = row;
-    const from = await snapshots.scopeOf(snapshotId);
-    const scopes = [{ clusterId, datacenter }, from];
-    return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
-  };
   const before = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
     await snapshots.checkArchive(input.snapshotId);
     await restores.assertTokenAfter(input);
@@ -91,47 +80,7 @@ export function createRestoreOperations(deps: {
       target: (_, input) => targetOf(input.id),
       run: (context, input) => restores.get(input.id, context.caller),
     }),
-    "restores.startPreflight": operation({
-      api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
-      uses: "restore",
-      input: startPreflightInput,
-      output: restoreRef,
-      permission: "restore.run",
-      audit: "long-act",
-      auditAction: "restore.preflight",
-      seenWith: "cluster.read",
-      target: newTarget,
-      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
-      run: async (context, input) =>
-        beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
-    }),
-    "restores.preflight": operation({
-      api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],
-      input: restoreRef,
-      output: preflight,
-      permission: "restore.read",
-      audit: "none",
-      auditAction: "restore.preflight",
-      seenWith: "restore.read",
-      target: preflightTarget,
-      run: (_, input) => preflights.get(input.id),
-    }),
-    "restores.checkToken": operation({
-      api: [
-        "POST /restores/preflights/{id}/check-token",
-        "Check whether the snapshot contains a token and whether it is a management token",
-      ],
-      uses: "answer",
-      input: checkTokenInput,
-      output: tokenCheck,
-      permission: "restore.run",
-      // Checking whether a snapshot contains a secret is worth logging.
-      audit: "read",
-      auditAction: "restore.check_token",
-      seenWith: "restore.read",
-      target: preflightTarget,
-      run: (_, input) => preflights.checkToken(input.id, input.token),
-    }),
+    ...createPreflightOperations(deps),
     "restores.start": operation({
       api: ["POST /restores", "Restore a snapshot into a datacenter", { status: 202 }],
       uses: "restore",

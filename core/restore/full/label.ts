@@ -1,0 +1,3 @@
+/** A restore or a preflight in the audit log: `dc1 in prod-us from s-7f3k…`. */
+export const labelOf = (aim: { snapshotId: string; datacenter: string; clusterName: string }): string =>
+  `${aim.datacenter} in ${aim.clusterName} from ${aim.snapshotId}`;

@@ -1,0 +1,67 @@
+import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { type ActContext, operation } from "#core/engine/db/index.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { beginAfterCommit, startedBy } from "#core/platform/jobs/index.ts";
+import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
+import { labelOf } from "./label.ts";
+import type { Preflights } from "./preflights.ts";
+
+export function createPreflightOperations(deps: {
+  preflights: Preflights;
+  clusters: ClusterService;
+  snapshots: SnapshotService;
+}) {
+  const { preflights, clusters, snapshots } = deps;
+  const newTarget = createRestoreTarget({ clusters, snapshots }, labelOf);
+  const preflightTarget = async (_: ActContext, { id }: { id: string }) => {
+    const row = await preflights.row(id);
+    const { snapshotId, clusterId, datacenter } = row;
+    const from = await snapshots.scopeOf(snapshotId);
+    const scopes = [{ clusterId, datacenter }, from];
+    return { kind: "preflight", id, label: labelOf(row), snapshotId, scopes };
+  };
+
+  return {
+    "restores.startPreflight": operation({
+      api: ["POST /restores/preflights", "Run a preflight", { status: 202 }],
+      uses: "restore",
+      input: startPreflightInput,
+      output: restoreRef,
+      permission: "restore.run",
+      audit: "long-act",
+      auditAction: "restore.preflight",
+      seenWith: "cluster.read",
+      target: newTarget,
+      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
+      run: async (context, input) =>
+        beginAfterCommit(context, await preflights.prepare(input, startedBy(context), context.tx)),
+    }),
+    "restores.preflight": operation({
+      api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],
+      input: restoreRef,
+      output: preflight,
+      permission: "restore.read",
+      audit: "none",
+      auditAction: "restore.preflight",
+      seenWith: "restore.read",
+      target: preflightTarget,
+      run: (_, input) => preflights.get(input.id),
+    }),
+    "restores.checkToken": operation({
+      api: [
+        "POST /restores/preflights/{id}/check-token",
+        "Check whether the snapshot contains a token and whether it is a management token",
+      ],
+      uses: "answer",
+      input: checkTokenInput,
+      output: tokenCheck,
+      permission: "restore.run",
+      // Checking whether a snapshot contains a secret is worth logging.
+      audit: "read",
+      auditAction: "restore.check_token",
+      seenWith: "restore.read",
+      target: preflightTarget,
+      run: (_, input) => preflights.checkToken(input.id, input.token),
+    }),
+  };
+}
