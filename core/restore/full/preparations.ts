@@ -1,0 +1,149 @@
+import type { z } from "zod";
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { Tx } from "#core/engine/db/index.ts";
+import { AppError, conflict } from "#core/kernel/errors.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
+import type { Prepared, StartedBy } from "#core/platform/jobs/index.ts";
+import { approvalValidMs, type returnInput, type startRestoreInput } from "./contract.ts";
+import type { RestoreJobs } from "./jobs.ts";
+import { type createNewRows, secretsFrom } from "./new-row.ts";
+import { isOtherConsul } from "./other-consul.ts";
+import { noCheck, noReturn } from "./rows.ts";
+import type { RunDeps } from "./run/deps.ts";
+import type { RestoreRecord } from "./store.ts";
+import { assertMayGoWithout, mayGoWithout } from "./without-safety.ts";
+
+type Deps = Pick<RunDeps, "store" | "snapshots" | "clusters" | "clock" | "watchMs"> & {
+  runner: string;
+  jobs: RestoreJobs;
+  newRows: ReturnType<typeof createNewRows>;
+  row: (id: string) => Promise<RestoreRecord>;
+  isOverrun: (found: RestoreRecord, tx: Tx) => Promise<boolean>;
+  safetyOf: (found: RestoreRecord) => Promise<SnapshotDetail | null>;
+};
+
+/** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
+export function createPreparations(deps: Deps) {
+  const { store, clusters, clock, jobs, newRows, row, isOverrun, safetyOf } = deps;
+
+  const needsApproval = async (clusterId: string) =>
+    (await clusters.get(clusterId)).restoreApproval === "second-person";
+
+  /** Accepts the datacenter's name, alone or as `staging/dc1`, because two clusters can have a dc1. */
+  async function assertConfirmed(
+    typed: string,
+    target: { clusterId: string | null; clusterName?: string; datacenter: string },
+  ): Promise<void> {
+    const { clusterId, clusterName, datacenter } = target;
+    if (typed === datacenter || typed === `${clusterName}/${datacenter}`) return;
+    const name = clusterId === null ? null : (await clusters.get(clusterId)).name;
+    if (typed === `${name}/${datacenter}`) return;
+    const userMessage = "This doesn't match the datacenter name";
+    throw new AppError({ code: "invalid_input", field: "confirmDatacenter", userMessage });
+  }
+
+  /** @param isRequest whether it waits for approval. */
+  async function prepare(
+    input: z.output<typeof startRestoreInput>,
+    by: StartedBy,
+    isRequest: boolean,
+    tx: Tx,
+  ): Promise<Prepared> {
+    jobs.assertNotStopping();
+    await assertConfirmed(input.confirmDatacenter, input);
+    const isNeeded = await needsApproval(input.clusterId);
+    if (isNeeded && !isRequest)
+      throw conflict("Restores in this cluster require approval. Request approval instead.");
+    if (!isNeeded && isRequest)
+      throw conflict("Restores in this cluster don't require approval. Start the restore directly.");
+    const { liveIndex, accepted } = await newRows.bound(input);
+    await newRows.assertAlone(input.clusterId, input.datacenter, tx);
+    const secrets = secretsFrom(input);
+    const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
+    const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
+    const wanted = { ...input, liveIndex, accepted, returnOf: null, approvalExpiresAt, hasTypedToken };
+    const created = await newRows.create(wanted, by, tx);
+    if (isRequest) jobs.typedSecrets.set(created.id, secrets);
+    return { id: created.id, start: jobs.startOf(created, secrets) };
+  }
+
+  /** Whether a rollback needs no further approval: during the monitoring, and for as long if the outcome is unknown. */
+  async function isReturnFree(found: RestoreRecord, clusterId: string): Promise<boolean> {
+    const isWatched = found.phase === "watching" && (found.watchUntil?.getTime() ?? 0) > clock.nowMs();
+    const sinceEndMs = Math.abs(clock.nowMs() - (found.finishedAt?.getTime() ?? 0));
+    const isOpen = found.state === "unknown" && sinceEndMs <= deps.watchMs;
+    return isWatched || isOpen || !(await needsApproval(clusterId));
+  }
+
+  return {
+    /** Writes the row. Call `start` after the commit. */
+    prepare: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+      prepare(input, by, false, tx),
+    request: (input: z.output<typeof startRestoreInput>, by: StartedBy, tx: Tx) =>
+      prepare(input, by, true, tx),
+
+    /**
+     * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
+     * covers its rollback during the monitoring.
+     */
+    async prepareReturn(input: z.output<typeof returnInput>, by: StartedBy, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      const found = await row(input.id);
+      const { safetySnapshotId, clusterId, datacenter } = found;
+      await assertConfirmed(input.confirmDatacenter, found);
+      const parts = {
+        isOverrun: await isOverrun(found, tx),
+        isOtherConsul: await isOtherConsul(clusters, found),
+        nowMs: clock.nowMs(),
+      };
+      const whyNot = noReturn(found, await safetyOf(found), parts);
+      if (whyNot !== null || safetySnapshotId === null || clusterId === null)
+        throw conflict(whyNot ?? "This restore can't be rolled back.");
+      if (!(await isReturnFree(found, clusterId)))
+        throw conflict(
+          "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
+        );
+      await newRows.assertAlone(clusterId, datacenter, tx);
+      const { reason, withoutSafetyReason } = input;
+      assertMayGoWithout(withoutSafetyReason, await mayGoWithout(deps, found, []));
+      const created = await newRows.create(
+        {
+          snapshotId: safetySnapshotId,
+          clusterId,
+          datacenter,
+          reason,
+          withoutSafetyReason,
+          preflightId: null,
+          accepted: [],
+          liveIndex: null,
+          returnOf: found.id,
+          approvalExpiresAt: null,
+          hasTypedToken: false,
+        },
+        by,
+        tx,
+      );
+      return { id: created.id, start: jobs.startOf(created, secretsFrom(input)) };
+    },
+
+    /** Compares once more, where the outcome is not known. */
+    async prepareCheck(id: string, token: string | undefined, tx: Tx): Promise<Prepared> {
+      jobs.assertNotStopping();
+      const found = await row(id);
+      const whyNot = noCheck(found, {
+        isOverrun: await isOverrun(found, tx),
+        isOtherConsul: await isOtherConsul(clusters, found),
+        nowMs: clock.nowMs(),
+      });
+      if (whyNot !== null) throw conflict(whyNot);
+      await newRows.assertAlone(found.clusterId ?? "", found.datacenter, tx);
+      const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
+      if (!(await store.updateIf(id, found.state, data, tx)))
+        throw conflict("A comparison is already running.");
+      const secrets = secretsFrom({ tokenAfter: token });
+      const claimed = { ...found, ...data };
+      const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
+      return { id, start };
+    },
+  };
+}
