@@ -1,29 +1,21 @@
 import type { z } from "zod";
-import {
-  type ConsulClient,
-  type ConsulConnection,
-  createConsulClient,
-  type Proxies,
-  parseConsulAddress,
-} from "#core/engine/consul/index.ts";
+import type { Proxies } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createChangeGuards } from "#core/kernel/change-guards.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { AppError, noSuch } from "#core/kernel/errors.ts";
 import { newClusterId } from "#core/kernel/ids.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import { notInRehearsal } from "#core/kernel/rehearsal.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
-import { type ClusterOf, testConnection } from "./connection-test.ts";
-import type { ClusterView, ConnectionReport, clusterInput, testConnectionInput } from "./contract.ts";
+import { createClients } from "./clients.ts";
+import type { ClusterView, clusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
-import { withChangesHeld } from "./held-client.ts";
+import { createExaminer } from "./examiner.ts";
 import { assertConnectionKept, assertRemovable, assertSecretsStayHome, checkInput } from "./input-checks.ts";
-import { withoutChanges } from "./read-only-client.ts";
 import { type ClusterRow, type ClusterStore, firstWatching } from "./store.ts";
-import { parseTexts, toView } from "./view.ts";
+import { toView } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
 export type ClusterService = ReturnType<typeof createClusterService>;
@@ -45,7 +37,7 @@ export function createClusterService(deps: {
   const credentials = createCredentials(box, proxies);
   const { connectionOf, encrypt, secretsOf } = credentials;
   const environment = createEnvironmentCluster({ store, clock, ...credentials });
-  const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
+  const clients = createClients({ ...deps, environment, connectionOf, row });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertFree } = createChangeGuards();
 
@@ -61,13 +53,6 @@ export function createClusterService(deps: {
     if (renewed === null) return { ...toView(found), fixed };
     const { caPem, clientCertPem } = renewed.read();
     return { ...toView({ ...found, caPem, clientCertPem }), filesProblem: renewed.problem(), fixed };
-  }
-
-  async function forget(id: string): Promise<void> {
-    const known = clients.get(id);
-    clients.delete(id);
-    // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
-    known?.client.closeGently().catch(() => undefined);
   }
 
   async function assertNameFree(name: string, except: string | null): Promise<void> {
@@ -91,16 +76,6 @@ export function createClusterService(deps: {
     return view({ ...before, ...changes });
   }
 
-  function examine(
-    client: ConsulClient,
-    { addresses, tlsVerify, token }: ConsulConnection,
-    clusterOf: ClusterOf,
-  ) {
-    const tls = addresses.some((address) => parseConsulAddress(address).tls);
-    const tlsWords = tls ? (tlsVerify ? "TLS verified" : "TLS not verified") : "without TLS";
-    return testConnection(client, tlsWords, { hasToken: token !== null, nowMs: clock.nowMs, clusterOf });
-  }
-
   return {
     async list(): Promise<ClusterView[]> {
       return (await store.list()).map(view);
@@ -118,18 +93,7 @@ export function createClusterService(deps: {
       return found?.id ?? (await store.renamedFrom(text));
     },
 
-    /** The client of a cluster, made anew when its settings changed. */
-    async client(id: string): Promise<ConsulClient> {
-      const found = await row(id);
-      const known = clients.get(id);
-      if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
-      await forget(id);
-      const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
-      const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
-      const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
-      clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
-      return client;
-    },
+    client: clients.client,
 
     addChangeGuard,
 
@@ -190,51 +154,14 @@ export function createClusterService(deps: {
       managed.assertFree(id);
       await assertFree(id);
       await store.remove(id, tx);
-      await forget(id);
+      await clients.forget(id);
     },
 
-    /** Tests a saved connection. */
-    async examine(id: string): Promise<ConnectionReport> {
-      const found = await row(id);
-      return examine(
-        await this.client(id),
-        environment.renewed(found)?.read() ?? connectionOf(found),
-        () => null,
-      );
-    },
-
-    /** Tests the connection in the form. Missing secrets come from the saved one. */
-    async test(input: z.output<typeof testConnectionInput>, clusterOf: ClusterOf): Promise<ConnectionReport> {
-      const before = input.id === undefined ? null : await row(input.id);
-      const isFromEnvironment = before?.source === "environment";
-      checkInput(input, targets, isFromEnvironment ? parseTexts(before.addressesJson) : []);
-      if (before !== null) assertSecretsStayHome(before, input);
-      const stored = before === null ? null : (environment.renewed(before)?.read() ?? connectionOf(before));
-      const candidate: ConsulConnection = {
-        addresses: input.addresses,
-        token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,
-        httpAuth: input.httpAuth ?? stored?.httpAuth ?? null,
-        caPem: input.caPem ?? stored?.caPem ?? "",
-        clientCertPem: input.clientCertPem ?? stored?.clientCertPem ?? "",
-        clientKeyPem: input.clientKeyPem ?? stored?.clientKeyPem ?? "",
-        tlsServerName: input.tlsServerName,
-        tlsVerify: input.tlsVerify,
-        proxies,
-      };
-      const client = createConsulClient(candidate, targets);
-      try {
-        return await examine(client, candidate, clusterOf);
-      } finally {
-        await client.close();
-      }
-    },
+    ...createExaminer({ ...deps, environment, connectionOf, row, clientOf: clients.client }),
 
     syncEnvironment: environment.sync,
 
-    async close(): Promise<void> {
-      await Promise.all([...clients.values()].map((known) => known.client.close()));
-      clients.clear();
-    },
+    close: clients.close,
   };
 }
 

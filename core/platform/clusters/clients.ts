@@ -1,0 +1,51 @@
+import { type ConsulClient, createConsulClient } from "#core/engine/consul/index.ts";
+import { notInRehearsal } from "#core/kernel/rehearsal.ts";
+import type { TargetPolicy } from "#core/kernel/target-policy.ts";
+import type { Credentials } from "./credentials.ts";
+import type { createEnvironmentCluster } from "./environment-cluster.ts";
+import { withChangesHeld } from "./held-client.ts";
+import { withoutChanges } from "./read-only-client.ts";
+import type { ClusterRow } from "./store.ts";
+
+/** Keeps one Consul client per cluster. */
+export function createClients(deps: {
+  environment: ReturnType<typeof createEnvironmentCluster>;
+  connectionOf: Credentials["connectionOf"];
+  row: (id: string) => Promise<ClusterRow>;
+  targets: TargetPolicy;
+  /** With several instances: resolves while this one is certainly the active one. */
+  whenActive?: (() => Promise<void>) | undefined;
+  isRehearsal?: boolean;
+}) {
+  const { environment, connectionOf, row, targets } = deps;
+  const clients = new Map<string, { updatedAtMs: number; client: ConsulClient }>();
+
+  async function forget(id: string): Promise<void> {
+    const known = clients.get(id);
+    clients.delete(id);
+    // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
+    known?.client.closeGently().catch(() => undefined);
+  }
+
+  return {
+    /** The client of a cluster, made anew when its settings changed. */
+    async client(id: string): Promise<ConsulClient> {
+      const found = await row(id);
+      const known = clients.get(id);
+      if (known !== undefined && known.updatedAtMs === found.updatedAt.getTime()) return known.client;
+      await forget(id);
+      const plain = createConsulClient(environment.renewed(found)?.read ?? connectionOf(found), targets);
+      const held = deps.whenActive === undefined ? plain : withChangesHeld(plain, deps.whenActive);
+      const client = deps.isRehearsal ? withoutChanges(plain, () => notInRehearsal("consul")) : held;
+      clients.set(id, { updatedAtMs: found.updatedAt.getTime(), client });
+      return client;
+    },
+
+    forget,
+
+    async close(): Promise<void> {
+      await Promise.all([...clients.values()].map((known) => known.client.close()));
+      clients.clear();
+    },
+  };
+}
