@@ -1,0 +1,72 @@
+import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
+import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { RemovalStore } from "./removal-store.ts";
+import { toLost } from "./removal-view.ts";
+import { hasUsual, type Lost, type Reason, usualDays } from "./rule.ts";
+
+/** Snapkeep's own writes into a datacenter, which explain missing records. */
+export type OwnWrites = {
+  /** The latest restore that may have replaced all data. */
+  restored: { id: string; snapshotId: string; at: Date } | null;
+  /** Undone partial restores, with the maximum number of records that each removed. */
+  undone: readonly { at: Date; removed: RecordCounts }[];
+};
+
+const historyMs = usualDays * dayMs;
+
+/** Reads how many records a datacenter usually has, and which snapshot still has them. */
+export function createUsualCounts(deps: {
+  store: RemovalStore;
+  contents: Pick<ContentsService, "openWhole">;
+  ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
+}) {
+  const { store, contents } = deps;
+
+  /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
+  async function countsOf(snapshotId: string): Promise<RecordCounts | null> {
+    const stored = await store.countsOf(snapshotId);
+    if (stored !== null) return stored;
+    const index = await contents.openWhole(snapshotId, null).catch(() => null);
+    return index === null ? null : countRecords(index);
+  }
+
+  /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
+  async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
+    const since = new Date(at.getTime() - historyMs);
+    const { restored, undone } = await deps.ownWrites(dc, since, at);
+    const span = { since, until: at, restoreId: restored?.id ?? "" };
+    const recent = await store.history(dc, span);
+    const older = await store.latestUntil(dc, since);
+    const history = [...recent, ...older];
+    const confirmed = await store.confirmedSince(dc, since);
+    const reasons: Reason[] = [
+      ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
+      ...confirmed.map((row) => ({
+        atMs: row.confirmedAt?.getTime() ?? 0,
+        most: Object.fromEntries(toLost(row).map(({ name, left }) => [name, left])),
+      })),
+    ];
+    if (restored === null) return { history, reasons, explained: reasons, restoreId: null };
+    const atMs = restored.at.getTime();
+    // If the archive can't be read any more, uses the first snapshot after it.
+    const most =
+      (await countsOf(restored.snapshotId)) ??
+      history.findLast((one) => one.atMs > atMs)?.counts ??
+      counts ??
+      {};
+    return { history, reasons, explained: [...reasons, { atMs, most }], restoreId: restored.id };
+  }
+
+  /**
+   * The latest good snapshot with the usual records.
+   * @param lost see `hasUsual`
+   */
+  async function findFull(dc: Datacenter, usual: RecordCounts, lost?: readonly Lost[]) {
+    for await (const one of store.kept(dc)) if (hasUsual(one.counts, usual, lost)) return one;
+    return null;
+  }
+
+  return { usualBefore, findFull };
+}
