@@ -1,27 +1,17 @@
-import type { Readable } from "node:stream";
 import { AppError } from "#core/kernel/errors.ts";
 import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
-import { createAddressOrder, isSilence, moreTelling, noAddress, readFromFirst } from "./address-order.ts";
-import type {
-  ChangeRequest,
-  FreshAnswer,
-  ItemsOptions,
-  QueryOptions,
-  RestoreRequest,
-  SnapshotAnswer,
-  SnapshotRequest,
-} from "./client-types.ts";
+import { createAddressOrder, isSilence, noAddress, readFromFirst } from "./address-order.ts";
+import { bodyBufferBytes, createRefusalReader, readText, toJson } from "./answer-bodies.ts";
+import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { fromAnswer } from "./errors.ts";
-import type { ConsulAnswer } from "./gateway-answers.ts";
-import { freshnessOf, type HeaderPair, headerOf, pairsOf } from "./headers.ts";
+import { freshnessOf, headerOf, pairsOf } from "./headers.ts";
 import { jsonItems } from "./json-items.ts";
-import { isBeforeWork, isNeverSent } from "./no-work.ts";
-import { retryIfOvertaken } from "./overtaken.ts";
 import { type Answer, createSender, toFailure } from "./sender.ts";
 import { pageTitle } from "./server-text.ts";
+import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
 
 /** Small answers (status, catalog, autopilot) are far below this; more is not Consul. */
 const jsonBytesMax = 16 * 1024 * 1024;
@@ -29,16 +19,6 @@ const queryTimeoutMs = 10_000;
 const leaderTimeoutMs = 3_000;
 /** A transaction waits for raft, which a busy leader makes wait. */
 const changeTimeoutMs = 30_000;
-const errorBytesMax = 64 * 1024;
-/**
- * How much the body stream buffers before Consul must wait. With larger buffers, memory lives long enough to be
- * promoted in the heap, and garbage collection takes half of the time of a snapshot.
- */
-const bodyBufferBytes = 1024 * 1024;
-
-type SnapshotOrRefusal =
-  | { snapshot: SnapshotAnswer; refusal?: never }
-  | { snapshot?: never; refusal: ConsulAnswer };
 
 export type ConsulClient = ReturnType<typeof createConsulClient>;
 
@@ -56,6 +36,7 @@ export function createConsulClient(
 ) {
   const sender = createSender(typeof source === "function" ? source : () => source, targets);
   const rounds = createAddressOrder(sender.addresses);
+  const { toRefusal, refusalIn } = createRefusalReader(sender);
 
   const askLeader = (address: ConsulAddress) =>
     queryFrom(address, "/v1/status/leader", { timeoutMs: leaderTimeoutMs });
@@ -119,17 +100,6 @@ export function createConsulClient(
       userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
     });
   }
-
-  function toRefusal(answer: Answer, text: string, token: string | undefined): ConsulAnswer {
-    const server = headerOf(pairsOf(answer), "server");
-    return { status: answer.statusCode, text: sender.clean(text, token), server };
-  }
-  const refusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> =>
-    toRefusal(answer, await readText(answer.body, errorBytesMax), token);
-  const snapshotRefusalIn = async (answer: Answer, token: string | undefined): Promise<ConsulAnswer> => ({
-    ...(await refusalIn(answer, token)),
-    isSnapshot: true,
-  });
 
   /** Resolves with the unread body of a response with 200 or 404. */
   const openList = (path: string, wanted: Omit<ItemsOptions, "itemBytesMax">): Promise<Answer> =>
@@ -207,114 +177,11 @@ export function createConsulClient(
       throw last ?? noAddress();
     },
 
-    /**
-     * `GET /v1/snapshot?dc=`. Resolves with an unread body after Consul responded with 200.
-     * @throws AppError in Consul's words for all other responses.
-     */
-    getSnapshot: async (wanted: SnapshotRequest): Promise<SnapshotAnswer> => {
-      const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}${wanted.stale ? "&stale=" : ""}`;
-      const askOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
-        const startedAt = performance.now();
-        const answer = await sender.get(address, path, {
-          token: wanted.token,
-          headersTimeout: wanted.firstByteTimeoutMs,
-          bodyTimeout: wanted.idleTimeoutMs,
-          highWaterMark: bodyBufferBytes,
-          signal: wanted.signal,
-        });
-        if (answer.statusCode !== 200) return { refusal: await snapshotRefusalIn(answer, wanted.token) };
-        const clean = (text: string) => sender.clean(text, wanted.token);
-        return { snapshot: toSnapshot(answer, address, path, { startedAt, clean }) };
-      };
-      let last: AppError | null = null;
-      for (const address of wanted.address === undefined ? rounds.inOrder() : rounds.only(wanted.address)) {
-        // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
-        if (last !== null && !(await answers(address))) continue;
-        try {
-          const { snapshot, refusal } = await retryIfOvertaken(() => askOnce(address), wanted.signal);
-          if (snapshot !== undefined) return snapshot;
-          last = moreTelling(last, fromAnswer(refusal));
-          if (!isBeforeWork(refusal)) break;
-        } catch (error) {
-          last = moreTelling(last, toFailure(error, wanted.signal, address.text));
-          if (!isNeverSent(error)) break;
-        }
-      }
-      throw last ?? noAddress();
-    },
-
-    /**
-     * Sends a whole archive to one address with `PUT /v1/snapshot?dc=`. Resolves with every response of Consul. If
-     * there was none, rejects with the original error: its meaning depends on how much of the body was sent, which only
-     * the caller knows.
-     */
-    putSnapshot: async (wanted: RestoreRequest, addressText: string): Promise<ConsulAnswer> => {
-      const [address] = rounds.only(addressText);
-      if (address === undefined) throw noAddress();
-      const path = `/v1/snapshot?dc=${encodeURIComponent(wanted.datacenter)}`;
-      const answer = await sender.send(address, path, {
-        method: "PUT",
-        token: wanted.token,
-        headers: {
-          "content-type": "application/octet-stream",
-          "content-length": String(wanted.bytes),
-        },
-        body: wanted.body,
-        // Consul responds only after raft has applied everything, without a time limit. But a server that never
-        // responds must not block other operations.
-        headersTimeout: wanted.answerTimeoutMs,
-        bodyTimeout: wanted.idleTimeoutMs,
-        signal: wanted.signal,
-      });
-      return snapshotRefusalIn(answer, wanted.token);
-    },
+    ...createSnapshotEndpoint({ sender, rounds, answers }),
 
     /** Finishes the running requests and accepts no new ones. */
     closeGently: () => sender.close(),
 
     close: () => sender.destroy(),
   };
-}
-
-function toSnapshot(
-  answer: Answer,
-  address: ConsulAddress,
-  path: string,
-  { startedAt, clean }: { startedAt: number; clean: (text: string) => string },
-): SnapshotAnswer {
-  // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
-  const headers = pairsOf(answer).map(([name, value]): HeaderPair => {
-    return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : clean(value)];
-  });
-  return {
-    requestLine: `GET ${address.base}${path}`,
-    address: address.text,
-    status: answer.statusCode,
-    headers,
-    ...freshnessOf(headers),
-    firstByteMs: Math.round(performance.now() - startedAt),
-    body: answer.body,
-  };
-}
-
-function toJson(text: string): unknown {
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
-}
-
-async function readText(body: Readable, bytesMax: number): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of body as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > bytesMax) {
-      body.destroy();
-      break;
-    }
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString("utf8");
 }
