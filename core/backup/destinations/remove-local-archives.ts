@@ -44,7 +44,7 @@ export function createLocalArchiveRemoval(deps: {
       const dayAgo = new Date(clock.nowMs() - dayMs);
       // Archives of other programs were only downloaded to open them.
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
-      for (const copy of await store.givable(id, takenBefore, dayAgo)) {
+      for (const copy of await store.withRemovableArchive(id, takenBefore, dayAgo)) {
         if (driver.signal.aborted) return;
         if (!(await deps.check(destination, driver, copy))) continue;
         try {

@@ -9,7 +9,7 @@ import type { CopyStore } from "./store.ts";
 const retryAfterMs = hourMs;
 
 type Deps = {
-  store: Pick<CopyStore, "replaceBad" | "mendable">;
+  store: Pick<CopyStore, "replaceBad" | "repairable">;
   snapshots: Pick<SnapshotService, "replaceArchive">;
   fromCopies: ReturnType<typeof createFromCopies>;
   clock: Clock;
@@ -21,7 +21,7 @@ export function createRepair({ store, snapshots, fromCopies, clock, log }: Deps)
   const triedAtMs = new Map<string, number>();
   return async () => {
     await store.replaceBad();
-    for (const { id } of await store.mendable()) {
+    for (const { id } of await store.repairable()) {
       if (clock.monotonicMs() - (triedAtMs.get(id) ?? Number.NEGATIVE_INFINITY) < retryAfterMs) continue;
       triedAtMs.set(id, clock.monotonicMs());
       await fromCopies(id, (source) => snapshots.replaceArchive(id, source)).catch((error: unknown) =>

@@ -1,0 +1,81 @@
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { newestFirst } from "./copy-sql.ts";
+
+/** Queries about all copies in a destination, for when it is recognized, moved, encrypted or removed. */
+export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
+  return {
+    /** A few copies that should be in a destination, to recognize it. A rule there may have deleted new or old ones. */
+    async samples(destinationId: string) {
+      const where = { destinationId, state: { in: ["good", "waiting"] }, copiedAt: { not: null } } as const;
+      const newest = await prisma.copy.findMany({ where, orderBy: newestFirst, take: 3 });
+      return [...newest, ...(await prisma.copy.findMany({ where, orderBy: { takenAt: "asc" }, take: 2 }))];
+    },
+    /**
+     * Call it after the location of a destination was changed or confirmed: its copies only count again after they were
+     * read. After a move, those of deleted snapshots are forgotten, unless the new location has them.
+     */
+    async readAllAgain(destinationId: string, { isMoved }: { isMoved: boolean }, tx: Tx): Promise<void> {
+      const where = { destinationId, state: { not: "expired" } } as const;
+      const unread = { state: "waiting", attempts: 0, nextTryAt: null, checkedAt: null, text: null } as const;
+      const data = { ...unread, lockedUntil: null, isLockFinal: false, ...(isMoved && { version: null }) };
+      await tx.copy.updateMany({ where: { ...where, leftAt: null }, data });
+      if (isMoved)
+        await tx.copy.updateMany({
+          where: { ...where, isFound: false, NOT: { leftAt: null } },
+          data: { ...data, copiedAt: null },
+        });
+    },
+    /** The number of snapshots with one of Snapkeep's names that were found in a destination, and aren't accepted. */
+    async unaccepted(destinationId: string): Promise<number> {
+      // SQLite uses no index for IS NOT NULL.
+      const [found] = await prisma.$queryRaw<{ count: bigint }[]>`
+        SELECT COUNT(*) AS "count" FROM "Snapshot" AS "s" WHERE "foundIn" >= ''
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
+      return Number(found?.count ?? 0n);
+    },
+    /** Makes them Snapkeep's own, with their copies in all destinations. @returns how many there were. */
+    async accept(destinationId: string, tx: Tx): Promise<number> {
+      const count = await tx.$executeRaw`
+        UPDATE "Snapshot" AS "s" SET "foundIn" = NULL WHERE "foundIn" IS NOT NULL
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = CAST(${destinationId} AS TEXT) || '/' || "s"."id")`;
+      await tx.$executeRaw`
+        UPDATE "Copy" AS "c" SET "isFound" = FALSE, "startedAt" = "s"."startedAt", "seenAt" = "s"."seenAt"
+        FROM "Snapshot" AS "s" WHERE "c"."isFound" AND "s"."id" = "c"."snapshotId" AND "s"."foundIn" IS NULL
+          AND "c"."id" = "c"."destinationId" || '/' || "s"."id"`;
+      return count;
+    },
+    /**
+     * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
+     * they were written while it was in use, because this installation has probably taken them.
+     */
+    async onlyThere(destinationId: string): Promise<string[]> {
+      const found = await prisma.$queryRaw<{ objectName: string }[]>`
+        SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
+        WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
+          AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
+            AND "c"."takenAt" > (SELECT "createdAt" FROM "Destination" WHERE "id" = "c"."destinationId")))
+          AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
+          AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
+            WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
+              AND "o"."destinationId" <> ${destinationId})`;
+      return found.map(({ objectName }) => objectName);
+    },
+    /**
+     * Replaces unencrypted copies by encrypted ones. Copies without a local archive stay until they expire, and locked
+     * ones until they can be deleted.
+     * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
+     */
+    encryptAll: (
+      destinationId: string,
+      { now, seenAfter }: { now: Date; seenAfter: Date },
+      tx: Tx = prisma,
+    ) =>
+      tx.$executeRaw`
+        UPDATE "Copy" SET "objectName" = "objectName" || '.age', "nextTryAt" = NULL, "attempts" = 0,
+          "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END,
+          "copiedAt" = CASE "state" WHEN 'expired' THEN "copiedAt" END
+        WHERE "destinationId" = ${destinationId} AND "objectName" NOT LIKE '%.age' AND NOT "isFound"
+          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now}) AND COALESCE("seenAt", "takenAt") > ${seenAfter}
+          AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "Copy"."snapshotId" AND "s"."awayAt" IS NULL AND "s"."state" <> 'corrupt')`,
+  };
+}

@@ -1,0 +1,125 @@
+import type { Database } from "#core/engine/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { atOnce, badSql, newestFirst } from "./copy-sql.ts";
+import type { DestinationRecord } from "./destination-store.ts";
+
+/** No copy waits longer than a day, so a later time was set by a wrong clock. */
+const tooLate = (now: Date): Date => new Date(now.getTime() + 2 * dayMs);
+const isDue = (now: Date) => [{ nextTryAt: { lte: now } }, { nextTryAt: { gt: tooLate(now) } }];
+
+/** Finds the copier's work: what to write, read again, repair, remove locally or download. */
+export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
+  return {
+    /**
+     * Good snapshots that a destination should have but doesn't, newest first. Archives of other programs don't count
+     * as copies, because they can be deleted at any time. New snapshots are recognized by both clocks: the system clock
+     * may have been set back, and a crash loses up to a minute of the other.
+     */
+    missing: ({ id, clusterId, datacenter, since, createdAt }: DestinationRecord) =>
+      prisma.$queryRaw<{ id: string }[]>`
+        SELECT "id" FROM "Snapshot" AS "s" WHERE "state" IN ('verified', 'stale') AND "archiveSha256" IS NOT NULL AND "foundIn" IS NULL
+          AND ("seenAt" >= ${since} OR "startedAt" >= ${createdAt})
+          AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
+          AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")
+        ORDER BY "takenAt" DESC LIMIT ${atOnce}`,
+    /** Which of these snapshots a destination is for, and no destination has a good copy of. */
+    async waitingForFirst(ids: readonly string[]): Promise<ReadonlySet<string>> {
+      const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE "s"."id" IN (${words.texts("?")}) AND "s"."archiveSha256" IS NOT NULL
+          AND NOT EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "h" ON "h"."id" = "c"."destinationId"
+            WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isFound" AND "h"."heldFor" IS NULL)
+          AND EXISTS (SELECT 1 FROM "Destination" AS "d" WHERE "d"."enabled"
+            AND ("s"."seenAt" >= "d"."since" OR "s"."startedAt" >= "d"."createdAt")
+            AND ("d"."clusterId" IS NULL OR "d"."clusterId" = "s"."clusterId")
+            AND ("d"."datacenter" IS NULL OR "d"."datacenter" = "s"."datacenter")
+            AND NOT EXISTS (SELECT 1 FROM "Copy" AS "e" WHERE "e"."snapshotId" = "s"."id"
+              AND "e"."destinationId" = "d"."id" AND "e"."state" = 'expired'))`,
+        JSON.stringify(ids),
+      );
+      return new Set(found.map(({ id }) => id));
+    },
+    nextWaiting: (destinationId: string, now: Date) =>
+      prisma.copy.findFirst({
+        where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...isDue(now)] },
+        orderBy: newestFirst,
+      }),
+    /** After an interruption, copies in progress start again. */
+    resumeInterrupted: () =>
+      prisma.copy.updateMany({ where: { state: "copying" }, data: { state: "waiting" } }),
+    /** The next copy to verify: a good one after its interval, or else a bad one that can't be replaced from here. */
+    async longestUnread(destinationId: string, before: Date, now: Date) {
+      const isDueSql = `("nextTryAt" <= ? OR "nextTryAt" > ?)`;
+      const due = [now, tooLate(now)];
+      /** Reads only an index, in its order, because usually no copy is due. */
+      const oldest = async (condition: string, ...params: Date[]) => {
+        const [found] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+          `SELECT "id" FROM "Copy" ${words.indexedBy("Copy_counts_idx")} WHERE "destinationId" = ? AND ${condition}
+            ORDER BY "checkedAt" NULLS FIRST LIMIT 1`,
+          ...[destinationId, ...params],
+        );
+        return found === undefined ? null : prisma.copy.findUnique({ where: { id: found.id } });
+      };
+      const isOld = `"nextTryAt" IS NULL AND ("checkedAt" < ? OR "checkedAt" > ?)`;
+      return (
+        (await oldest(`"state" = 'good' AND (${isOld} OR ${isDueSql})`, before, now, ...due)) ??
+        oldest(`"state" IN (${badSql}) AND ${isDueSql}`, ...due)
+      );
+    },
+    /** Missing and damaged copies of good snapshots wait to be written again. */
+    async replaceBad(): Promise<void> {
+      const found = await prisma.$queryRaw<{ id: string }[]>`
+        SELECT "c"."id" FROM "Copy" AS "c" CROSS JOIN "Snapshot" AS "s"
+        WHERE "c"."destinationId" IN (SELECT "id" FROM "Destination") AND "c"."state" IN ('damaged', 'gone')
+          AND "s"."id" = "c"."snapshotId"
+          AND NOT "c"."isFound" AND "s"."state" IN ('verified', 'stale') LIMIT ${atOnce}`;
+      if (found.length === 0) return;
+      const where = { id: { in: found.map(({ id }) => id) } };
+      await prisma.copy.updateMany({
+        where,
+        data: { state: "waiting", attempts: 0, nextTryAt: null, copiedAt: null },
+      });
+    },
+    /** Damaged archives that a good copy could replace. */
+    repairable: () =>
+      prisma.$queryRaw<{ id: string }[]>`
+        SELECT "id" FROM "Snapshot" WHERE "state" = 'corrupt'
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id" AND "state" = 'good') LIMIT ${atOnce}`,
+    /** Copies whose snapshot is no longer here. */
+    left: () =>
+      prisma.$queryRaw<{ id: string }[]>`
+        SELECT "id" FROM "Copy" WHERE "leftAt" IS NULL
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${atOnce}`,
+    /** Copies whose local archive may be removed, oldest first. */
+    async withRemovableArchive(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
+      const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
+        WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
+            UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
+          AND "s"."id" = "snapshotId" AND ${words.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
+          AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
+          AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
+            ELSE "s"."takenAt" < ? END
+          AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ?)
+          AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
+            AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
+            AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
+        ORDER BY "s"."takenAt" LIMIT ${atOnce}`,
+        ...[destinationId, takenBefore, destinationId, takenBefore, fetchedBefore],
+      );
+      const rows = await prisma.copy.findMany({ where: { id: { in: found.map(({ id }) => id) } } });
+      return rows.sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
+    },
+    /**
+     * Archives that exist only as copies although they are pinned, or although this destination no longer allows
+     * removing local archives. The latter only if they were removed after a time.
+     */
+    returning: (destinationId: string, removedAfter: Date) =>
+      prisma.$queryRaw<{ id: string }[]>`
+        SELECT "s"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy" AS "c"
+        WHERE "s"."id" = "snapshotId" AND "destinationId" = ${destinationId} AND "c"."state" = 'good' AND "s"."awayAt" IS NOT NULL
+          AND ("s"."pinned" OR ("s"."foundIn" IS NULL AND "s"."awayAt" > ${removedAfter} AND NOT EXISTS (
+            SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
+            WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND "d"."giveUpDays" IS NOT NULL AND "d"."enabled")))
+        ORDER BY "s"."takenAt" DESC LIMIT ${atOnce}`,
+  };
+}
