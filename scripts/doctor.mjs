@@ -16,7 +16,7 @@ const freeBytesMin = 2_000_000_000;
 const ok = (text) => ({ state: "ok", text });
 /** The commands create it on demand. */
 const later = (text) => ({ state: "later", text });
-/** Worth mending, or needed for some of the commands. */
+/** Worth fixing, or needed for some of the commands. */
 const missing = (text) => ({ state: "missing", text });
 /** Required by `npm start`. */
 const blocking = (text) => ({ state: "blocking", text });

@@ -134,7 +134,7 @@ describe("a folder", () => {
     expect(await copies()).toMatchObject([{ state: "good", text: null }]);
   });
 
-  it("whose copy rots is found out by reading it again, and mended from the archive", async () => {
+  it("whose copy rots is found out by reading it again, and repaired from the archive", async () => {
     await add({ kind: "folder", path: folder });
     const { archiveSha256 } = await snapkeep.take();
     await snapkeep.runtime.copy();
@@ -229,7 +229,7 @@ describe("encryption", () => {
     expect(JSON.stringify(await snapkeep.auditRows())).not.toContain(recoveryKey);
   });
 
-  it("with new keys, copies from before still mend an archive", async () => {
+  it("with new keys, copies from before still repair an archive", async () => {
     const id = await add({ kind: "folder", path: folder });
     const encrypt = async () => {
       const { recoveryKey } = await snapkeep.execute("copies.beginKeys", { id });

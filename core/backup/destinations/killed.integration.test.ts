@@ -72,7 +72,7 @@ describe.skipIf(!hasS3)("a process that is killed", () => {
     expect(found.map(({ state }) => state)).toEqual(Object.keys(steps).map(() => "good"));
   });
 
-  it("while it mends an archive has it afterwards, whole", async () => {
+  it("while it repairs an archive has it afterwards, whole", async () => {
     const taken = await snapkeep.take();
     await snapkeep.runtime.copy();
     const file = snapkeep.archivePath(taken.id);

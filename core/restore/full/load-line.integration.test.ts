@@ -91,8 +91,8 @@ describe("records that stop the target when it loads them", () => {
     await register({ Node: "abc-0", Address: "10.0.0.9", Check: { Node: "abc-0", ...check } });
     const whole = await snapkeep.take();
     expect(whole.loadProblem).toBeNull();
-    const mended = await lookAt(whole.id);
-    expect([line(mended, "records")?.result, line(mended, "way_back")?.result]).toEqual(["pass", "pass"]);
+    const fixed = await lookAt(whole.id);
+    expect([line(fixed, "records")?.result, line(fixed, "way_back")?.result]).toEqual(["pass", "pass"]);
     const { status } = await askConsul(agent, "PUT", "/v1/snapshot", await fetchArchive(agent));
     expect(status).toBe(200);
   });
@@ -115,10 +115,10 @@ describe("records that stop the target when it loads them", () => {
     });
 
     expect(line(await lookAt(good.id), "way_back")?.result).toBe("warning");
-    const mending = await words.restore();
-    expect(mending).toMatchObject({ state: "succeeded", safetySnapshot: { state: "verified" } });
-    expect(mending.accepted).toContain("way_back");
-    expect(mending).toMatchObject({
+    const fixing = await words.restore();
+    expect(fixing).toMatchObject({ state: "succeeded", safetySnapshot: { state: "verified" } });
+    expect(fixing.accepted).toContain("way_back");
+    expect(fixing).toMatchObject({
       canReturn: false,
       whyNoReturn: expect.stringContaining("Can't roll back"),
     });

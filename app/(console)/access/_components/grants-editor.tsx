@@ -5,7 +5,7 @@ import { useId, useRef } from "react";
 import { covers, everywhere } from "#core/kernel/permission.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { scopeKey, scopeOfKey, scopeWords } from "../_lib/grant-words.ts";
-import { type Givable, roleNames, roleWords } from "../_lib/role-names.ts";
+import { type Grantable, roleNames, roleWords } from "../_lib/role-names.ts";
 import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
@@ -30,14 +30,14 @@ type Props = {
   value: readonly GrantDraft[];
   onChange: (value: GrantDraft[]) => void;
   /** The roles that the user can assign. If unset, all. */
-  givable?: Givable;
+  grantable?: Grantable;
   error?: string | undefined;
 };
 
 /**
  * A list of roles, each for all clusters, one cluster or one datacenter. Roles that the user can't assign are disabled.
  */
-export function GrantsEditor({ value, onChange, givable, error }: Props) {
+export function GrantsEditor({ value, onChange, grantable, error }: Props) {
   const id = useId();
   const add = useRef<HTMLButtonElement>(null);
   const clusters = useScopes();
@@ -57,14 +57,14 @@ export function GrantsEditor({ value, onChange, givable, error }: Props) {
           <RoleSelect
             draft={draft}
             number={at + 1}
-            givable={givable}
-            onChange={(role) => change({ ...draft, role, scope: scopeFor(role, draft.scope, givable) })}
+            grantable={grantable}
+            onChange={(role) => change({ ...draft, role, scope: scopeFor(role, draft.scope, grantable) })}
           />
           <ScopeSelect
             draft={draft}
             number={at + 1}
             clusters={clusters}
-            givable={givable}
+            grantable={grantable}
             onChange={(scope) => change({ ...draft, scope })}
           />
           <ActionIcon
@@ -82,7 +82,7 @@ export function GrantsEditor({ value, onChange, givable, error }: Props) {
           size="xs"
           variant="ghost"
           leftSection={<IconPlus size={14} aria-hidden />}
-          onClick={() => onChange([...value, firstDraft(givable)])}
+          onClick={() => onChange([...value, firstDraft(grantable)])}
         >
           Add role
         </Button>
@@ -93,24 +93,24 @@ export function GrantsEditor({ value, onChange, givable, error }: Props) {
 }
 
 /** The weakest assignable role, with an allowed scope. */
-export function firstDraft(givable?: Givable): GrantDraft {
-  const role = roleNames.find((name) => givable === undefined || givable[name]?.length !== 0) ?? "viewer";
-  return draftOf(role, givable);
+export function firstDraft(grantable?: Grantable): GrantDraft {
+  const role = roleNames.find((name) => grantable === undefined || grantable[name]?.length !== 0) ?? "viewer";
+  return draftOf(role, grantable);
 }
 
 /** A role with an allowed scope. */
-export const draftOf = (role: Role, givable?: Givable): GrantDraft =>
-  newDraft(role, scopeFor(role, "", givable));
+export const draftOf = (role: Role, grantable?: Grantable): GrantDraft =>
+  newDraft(role, scopeFor(role, "", grantable));
 
 /** The selected scope, or the first one that is allowed for this role. */
-function scopeFor(role: Role, scope: string, givable: Givable | undefined): string {
-  if (mayGive(role, scope, givable)) return scope;
-  const first = givable?.[role]?.[0];
+function scopeFor(role: Role, scope: string, grantable: Grantable | undefined): string {
+  if (mayGrant(role, scope, grantable)) return scope;
+  const first = grantable?.[role]?.[0];
   return first === undefined ? "" : scopeKey(first);
 }
 
-function mayGive(role: Role, scope: string, givable: Givable | undefined): boolean {
-  const scopes = givable?.[role];
+function mayGrant(role: Role, scope: string, grantable: Grantable | undefined): boolean {
+  const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
   return scopes.some((within) => covers(within, scopeOfKey(scope)));
 }
@@ -118,11 +118,11 @@ function mayGive(role: Role, scope: string, givable: Givable | undefined): boole
 type RoleProps = {
   draft: GrantDraft;
   number: number;
-  givable: Givable | undefined;
+  grantable: Grantable | undefined;
   onChange: (role: Role) => void;
 };
 
-function RoleSelect({ draft, number, givable, onChange }: RoleProps) {
+function RoleSelect({ draft, number, grantable, onChange }: RoleProps) {
   return (
     <Select
       aria-label={`Role ${number}`}
@@ -130,7 +130,7 @@ function RoleSelect({ draft, number, givable, onChange }: RoleProps) {
       data={roleNames.map((role) => ({
         value: role,
         label: role,
-        disabled: givable?.[role]?.length === 0,
+        disabled: grantable?.[role]?.length === 0,
       }))}
       comboboxProps={{ width: 320, position: "bottom-start" }}
       renderOption={({ option }) => (
@@ -153,15 +153,15 @@ type ScopeProps = {
   draft: GrantDraft;
   number: number;
   clusters: readonly ClusterScopes[];
-  givable: Givable | undefined;
+  grantable: Grantable | undefined;
   onChange: (scope: string) => void;
 };
 
-function ScopeSelect({ draft, number, clusters, givable, onChange }: ScopeProps) {
+function ScopeSelect({ draft, number, clusters, grantable, onChange }: ScopeProps) {
   const option = (scope: string) => ({
     value: scope,
     label: scopeWords(scopeOfKey(scope), clusters),
-    disabled: !mayGive(draft.role, scope, givable),
+    disabled: !mayGrant(draft.role, scope, grantable),
   });
   const known = [
     scopeKey(everywhere),

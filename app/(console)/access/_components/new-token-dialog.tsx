@@ -8,7 +8,7 @@ import { CliStrip, CliTabs } from "#app/_ui/layout/cli-strip.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { backupCommands } from "../_lib/backup-script.ts";
-import type { Givable } from "../_lib/role-names.ts";
+import type { Grantable } from "../_lib/role-names.ts";
 import { curlExample, lifeDaysDefault, lives } from "../_lib/token-words.ts";
 import { useScopes } from "../_lib/use-scopes.ts";
 import { createToken } from "../actions.ts";
@@ -17,15 +17,15 @@ import { DoneFooter } from "./done-footer.tsx";
 import { draftOf, firstDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
-type Props = { givable: Givable; opened: boolean; onClose: () => void };
+type Props = { grantable: Grantable; opened: boolean; onClose: () => void };
 type Made = { token: TokenView; text: string };
 
 const fields = ["name", "grants", "lifeDays"] as const;
 
-export function NewTokenDialog({ givable, opened, onClose }: Props) {
+export function NewTokenDialog({ grantable, opened, onClose }: Props) {
   const [made, setMade] = useState<Made | null>(null);
   const [name, setName] = useState("");
-  const [grants, setGrants] = useState(() => [firstDraft(givable)]);
+  const [grants, setGrants] = useState(() => [firstDraft(grantable)]);
   const [lifeDays, setLifeDays] = useState<number | null>(lifeDaysDefault);
   const create = useAction(createToken, setMade);
   const errors = fieldErrors(create.error, fields);
@@ -54,12 +54,12 @@ export function NewTokenDialog({ givable, opened, onClose }: Props) {
         spellCheck={false}
         onChange={(event) => setName(event.currentTarget.value)}
       />
-      <GrantsEditor value={grants} onChange={setGrants} givable={givable} error={errors.grants} />
-      {!grants.some(({ role }) => role === "backup") && givable.backup?.length !== 0 && (
+      <GrantsEditor value={grants} onChange={setGrants} grantable={grantable} error={errors.grants} />
+      {!grants.some(({ role }) => role === "backup") && grantable.backup?.length !== 0 && (
         <Note
           title="For a backup script?"
           action={
-            <Button size="xs" onClick={() => setGrants([draftOf("backup", givable)])}>
+            <Button size="xs" onClick={() => setGrants([draftOf("backup", grantable)])}>
               Use role backup
             </Button>
           }

@@ -17,7 +17,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatCount } from "#app/_ui/text/format.ts";
 import { everywhere } from "#core/kernel/permission.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import type { Givable } from "../_lib/role-names.ts";
+import type { Grantable } from "../_lib/role-names.ts";
 import { isOver } from "../_lib/token-words.ts";
 import { tokensQuery } from "../queries.ts";
 import css from "./access.module.css";
@@ -34,7 +34,7 @@ const RevokeDialog = lazy(() =>
 type Open = { act: "new"; token: null } | { act: "revoke"; token: TokenView };
 
 /** API tokens: all of them for users who manage access, otherwise the user's own. */
-export function TokensView({ givable }: { givable: Givable }) {
+export function TokensView({ grantable }: { grantable: Grantable }) {
   const can = useCan("token.make");
   const tokens = useQuery({ ...tokensQuery, enabled: can.allowed });
   const dialog = useDialog<Open>();
@@ -81,7 +81,7 @@ export function TokensView({ givable }: { givable: Givable }) {
       <DialogSlot dialog={dialog}>
         {(common, { act, token }) =>
           act === "new" ? (
-            <NewTokenDialog givable={givable} {...common} />
+            <NewTokenDialog grantable={grantable} {...common} />
           ) : (
             <RevokeDialog token={token} {...common} />
           )

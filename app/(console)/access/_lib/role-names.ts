@@ -13,5 +13,5 @@ export const roleWords = {
 export const roleNames = Object.keys(roleWords) as readonly Role[];
 
 /** Where a user can assign each role. null: everywhere; an empty list: nowhere. */
-export type Givable = Record<Role, readonly GivableScope[] | null>;
-export type GivableScope = { clusterId: string | null; datacenter: string | null };
+export type Grantable = Record<Role, readonly GrantableScope[] | null>;
+export type GrantableScope = { clusterId: string | null; datacenter: string | null };

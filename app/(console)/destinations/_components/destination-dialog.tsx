@@ -60,7 +60,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
   const [typed, setTyped] = useState<Record<string, string>>(saved?.placeFields ?? {});
   const [dc, setDc] = useState<DatacenterChoice | null>(choiceOf(saved));
   const [keeping, setKeeping] = useState(keepingOf(saved));
-  const [giveUpDays, setGiveUp] = useState(saved?.giveUpDays ?? null);
+  const [giveUpDays, setGiveUpDays] = useState(saved?.giveUpDays ?? null);
   const [adopts, setAdopts] = useState(saved?.adopts ?? false);
   const [enabled, setEnabled] = useState(saved?.enabled ?? true);
   const [encrypts, setEncrypts] = useState(false);
@@ -168,7 +168,7 @@ export function DestinationDialog({ saved, opened, onClose, onAdded }: Props) {
             onChange={(addressingStyle) => setTyped({ ...typed, addressingStyle })}
           />
         )}
-        <RemoveLocalField days={giveUpDays} onChange={setGiveUp} />
+        <RemoveLocalField days={giveUpDays} onChange={setGiveUpDays} />
         <Switch
           label="Import snapshots found here"
           description="Adds existing .snap files, and those that other tools write later, to the snapshot history. The files stay where they are."

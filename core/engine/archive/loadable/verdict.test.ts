@@ -37,6 +37,6 @@ describe("the words", () => {
   });
 
   it("have nothing to do where no Consul writes such a record", () => {
-    expect(describeLoadFaults([fault("no-uuid")]).mend).toBeNull();
+    expect(describeLoadFaults([fault("no-uuid")]).fix).toBeNull();
   });
 });

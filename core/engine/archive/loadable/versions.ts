@@ -116,6 +116,6 @@ export function keepsOneAuthMethod(version: ConsulVersion | null): boolean {
   if (version === null) return true;
   const [major, minor] = version;
   const whole = authMethodsWhole.find((since) => since[0] === major && since[1] === minor);
-  // 1.5 and 1.6 were never mended.
+  // 1.5 and 1.6 were never fixed.
   return !isOlder(version, authMethods) && isOlder(version, whole ?? [1, 7, 0]);
 }

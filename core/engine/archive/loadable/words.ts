@@ -5,12 +5,12 @@ export type LoadWords = {
   /** The problem with the names of the records, in complete sentences. */
   readonly detail: string;
   /** How to fix it in the cluster with these records, or null if a cluster can't have such records. */
-  readonly mend: string | null;
+  readonly fix: string | null;
 };
 
 export function describeLoadFaults(faults: readonly LoadFault[]): LoadWords {
-  const mends = faults.flatMap((fault) => ruleOf(fault).mend ?? []);
-  return { detail: faults.map(toSentences).join(" "), mend: mends.length === 0 ? null : mends.join(" ") };
+  const fixes = faults.flatMap((fault) => ruleOf(fault).fix ?? []);
+  return { detail: faults.map(toSentences).join(" "), fix: fixes.length === 0 ? null : fixes.join(" ") };
 }
 
 /** A snapshot that its own Consul can't restore, although it was saved without an error. */
@@ -35,16 +35,16 @@ export function describeOwnLoad(
   const isCertain = stops.length > 0;
   const found = isCertain ? stops : mayStop;
   if (found.length === 0) return null;
-  const { detail, mend } = describeLoadFaults(found);
+  const { detail, fix } = describeLoadFaults(found);
   const consul = consulVersion === null ? "Consul" : `Consul ${consulVersion}`;
   return {
     isCertain,
     title: `${consul} ${isCertain ? "can't" : "may not be able to"} load this snapshot again`,
     detail,
     todo:
-      mend === null
+      fix === null
         ? "Take another snapshot, or use a partial restore."
-        : `In the source cluster: ${mend} Then take a new snapshot.`,
+        : `In the source cluster: ${fix} Then take a new snapshot.`,
   };
 }
 

@@ -15,19 +15,19 @@ const again =
 export function loadLine(faults: readonly LoadFault[], targetVersion: string | null): CheckResult {
   const { stops, mayStop } = judgeLoad(faults, targetVersion);
   if (stops.length > 0) {
-    const { detail, mend } = describeLoadFaults(stops);
+    const { detail, fix } = describeLoadFaults(stops);
     const consul = targetVersion === null ? "Consul" : `Consul ${targetVersion}`;
     return block("records", `${consul} can't load some records in this snapshot`, {
       detail: `${detail} ${again}`,
-      todo: mendedFirst(mend),
+      todo: fixFirst(fix),
     });
   }
   if (mayStop.length > 0) {
-    const { detail, mend } = describeLoadFaults(mayStop);
+    const { detail, fix } = describeLoadFaults(mayStop);
     return warning("records", "The target may not be able to load some records in this snapshot", {
       reason: reasonOf(mayStop),
       detail: `${detail} A Consul server that can't load them crashes.`,
-      todo: `Run a drill with the target's Consul version first. ${mendedFirst(mend)}`,
+      todo: `Run a drill with the target's Consul version first. ${fixFirst(fix)}`,
       accept: "The target's Consul can load these records",
     });
   }
@@ -42,23 +42,23 @@ export function wayBackLine(liveFaults: readonly LoadFault[], targetVersion: str
   const { stops, mayStop } = judgeLoad(liveFaults, targetVersion);
   const found = [...stops, ...mayStop];
   if (found.length === 0) return pass("way_back", "The target can load its own data again");
-  const { detail, mend } = describeLoadFaults(found);
+  const { detail, fix } = describeLoadFaults(found);
   const can = stops.length > 0 ? "can't" : "may not be able to";
   return warning("way_back", `The target ${can} load its own data again`, {
     reason: reasonOf(found),
     detail: `${detail} The safety snapshot will contain these records, so a rollback ${stops.length > 0 ? "isn't" : "may not be"} possible.`,
     todo:
-      mend === null
+      fix === null
         ? "Use a partial restore instead. It leaves all other data unchanged."
-        : `In the target, before the restore: ${mend}`,
+        : `In the target, before the restore: ${fix}`,
     accept: "I accept that I can't roll back",
   });
 }
 
-const mendedFirst = (mend: string | null): string =>
-  mend === null
+const fixFirst = (fix: string | null): string =>
+  fix === null
     ? "Consul never writes such records. Choose another snapshot, or use a partial restore."
-    : `In the source cluster: ${mend} Then take a new snapshot.`;
+    : `In the source cluster: ${fix} Then take a new snapshot.`;
 
 const reasonOf = (faults: readonly LoadFault[]): string =>
   faults
