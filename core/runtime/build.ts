@@ -175,12 +175,12 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       // First, so that no restore starts sending data while other jobs end.
       const restoring = restores.stop(restoreGraceMs);
       changes.stop();
+      // Before the scheduler, whose check of alerts can be waiting for a health round.
+      await health.stop();
       await scheduler.halt();
       await comparisons.stop();
       await Promise.all([
-        ...[drills, reserve, health, openActs, chainWatch, snapshots, partialRestores].map((one) =>
-          one.stop(),
-        ),
+        ...[drills, reserve, openActs, chainWatch, snapshots, partialRestores].map((one) => one.stop()),
         restoring,
       ]);
       await scheduler.stop();

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -29,6 +30,30 @@ it("a cluster without a response is listed with the reason, because its datacent
     clusterName: "typo",
     problem: expect.stringContaining("connection refused"),
   });
+});
+
+it("a stop doesn't wait for a health round, and doesn't store its datacenters as unreachable", async () => {
+  const target = consul.target().httpAddress;
+  const [first, second] = await Promise.all([startFaultProxy({ target }), startFaultProxy({ target })]);
+  let own = await startRuntime({ consulAddress: "" });
+  onTestFinished(async () => void (await Promise.all([own.remove(), first.stop(), second.stop()])));
+  const { dataFolder } = own;
+  const stored = async () => {
+    const [row] = await askRecords(dataFolder, `SELECT "value" FROM "Setting" WHERE "key" = 'clusters.seen'`);
+    return JSON.parse(String(row?.value ?? "[]"));
+  };
+  await own.execute("clusters.create", { name: "silent", addresses: [first.address, second.address] });
+  await expect.poll(stored).toMatchObject([{ state: "ok" }]);
+  await own.stop();
+
+  await second.clear();
+  const held = await first.hold("answer", { path: "/v1/catalog/datacenters" });
+  own = await startRuntime({ consulAddress: "", dataFolder });
+  await held.reached;
+  await own.stop();
+  // A round that had waited for its timeout would have tried the next address.
+  expect(second.requests.map(({ url }) => url)).toEqual([]);
+  expect(await stored()).toMatchObject([{ state: "ok" }]);
 });
 
 it("the last known state of a datacenter stays after an outage and a restart", async () => {

@@ -1,0 +1,148 @@
+import { readDatacenters } from "#core/engine/consul/index.ts";
+import type { Clock } from "#core/kernel/clock.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { ClusterView } from "./contract.ts";
+import type { KnownDatacenters } from "./known-datacenters.ts";
+import { type Needed, type Reliance, readNeeded } from "./needed.ts";
+import { readHealth } from "./read-health.ts";
+import type { SeenDatacenters } from "./seen.ts";
+import type { ClusterService } from "./service.ts";
+
+/** The intervals with and without an open page. */
+const watchedEveryMs = 5_000;
+const roundEveryMs = 15_000;
+
+export type HealthRoundDeps = {
+  clusters: ClusterService;
+  seen: SeenDatacenters;
+  reliance: Reliance;
+  /** Whether an open page waits for changes. */
+  isWatched: () => boolean;
+  /** A visible change. The raft index and the last contact don't count, because they change all the time. */
+  onNews: () => void;
+  clock: Clock;
+  log: Logger;
+};
+
+/** Checks all datacenters regularly and stores the result. Runs one round at a time. A slow cluster only delays itself. */
+export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenters) {
+  const { clusters, seen, clock, log } = deps;
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  let recalled: Promise<void> | null = null;
+  let lastRoundMs = 0;
+  let told = "";
+  let filesProblem: string | null = null;
+  let running: Promise<void> | null = null;
+  let timer: NodeJS.Timeout | null = null;
+
+  async function recall(): Promise<void> {
+    known.recall(...(await Promise.all([clusters.list(), seen.read(), readNeeded(deps.reliance, seen)])));
+  }
+
+  function tellNews(): void {
+    const shown = known.all().map(({ raftIndex: _, checkedAt: __, lastContactMs: ___, ...rest }) => rest);
+    const now = JSON.stringify([shown, known.unreached()]);
+    if (now === told) return;
+    told = now;
+    deps.onNews();
+  }
+
+  /** After a stop, a failed request says nothing about its datacenter: Snapkeep has closed the connection. */
+  async function checkCluster(cluster: ClusterView, needed: Needed): Promise<void> {
+    const client = await clusters.client(cluster.id);
+    let names: string[];
+    try {
+      names = await readDatacenters(client);
+    } catch (error) {
+      if (signal.aborted) return;
+      const problem = toAppError(error).userMessage;
+      known.noteUnreachable(cluster, problem);
+      log.debug({ clusterId: cluster.id, problem }, "cluster unreachable");
+      return;
+    }
+    known.noteReached(cluster);
+    await Promise.all(
+      names.map(async (name) => {
+        const found = await readHealth(client, name);
+        if (!signal.aborted) known.note(cluster, name, { ...found, isListed: true });
+      }),
+    );
+    known.noteUnlisted(cluster, names, needed);
+  }
+
+  /**
+   * Ends at a stop, and leaves its requests to end when the clients are closed. They can take many minutes: a request
+   * only notices its timeout once it has a connection, and a cluster's few connections each time out in turn.
+   */
+  async function checkAll(all: readonly ClusterView[], needed: Needed): Promise<void> {
+    if (signal.aborted) return;
+    const checks = all.map((cluster) =>
+      checkCluster(cluster, needed).catch((error: unknown) =>
+        log.warn({ err: error, clusterId: cluster.id }, "health check failed"),
+      ),
+    );
+    await new Promise((resolve) => {
+      signal.addEventListener("abort", resolve);
+      void Promise.all(checks)
+        .then(resolve)
+        .then(() => signal.removeEventListener("abort", resolve));
+    });
+  }
+
+  /** Logs each reason once. */
+  function tellOfFiles(problem: string | null): void {
+    if (problem !== null && problem !== filesProblem)
+      log.warn({ problem }, "renewed credential file could not be loaded");
+    filesProblem = problem;
+  }
+
+  async function round(): Promise<void> {
+    recalled ??= recall();
+    await recalled;
+    const [all, needed] = await Promise.all([clusters.list(), readNeeded(deps.reliance, seen)]);
+    tellOfFiles(all.find((cluster) => cluster.source === "environment")?.filesProblem ?? null);
+    await checkAll(all, needed);
+    if (signal.aborted) return;
+    // A removed datacenter that Consul lists again is monitored again.
+    for (const key of needed.removed) if (known.get(key)?.isListed) await seen.setRemoved(key, false);
+    known.keepOnly(all);
+    lastRoundMs = clock.nowMs();
+    tellNews();
+    await seen.write(known.toSeen());
+  }
+
+  function refresh(): Promise<void> {
+    running ??= round().finally(() => {
+      running = null;
+    });
+    return running;
+  }
+
+  const refreshInBackground = (): void =>
+    void refresh().catch((error: unknown) => log.warn({ err: error }, "health round failed"));
+
+  return {
+    /** When the last round ended. 0: none has. */
+    lastRoundMs: () => lastRoundMs,
+    refresh,
+    refreshInBackground,
+    start(): void {
+      timer ??= setInterval(() => {
+        const ageMs = Math.abs(clock.nowMs() - lastRoundMs);
+        // Half a step early is on time.
+        if (deps.isWatched() || ageMs >= roundEveryMs - watchedEveryMs / 2) refreshInBackground();
+      }, watchedEveryMs);
+      timer.unref();
+      refreshInBackground();
+    },
+    /** Aborts the running round, which then stores nothing. */
+    async stop(): Promise<void> {
+      stopping.abort();
+      if (timer !== null) clearInterval(timer);
+      timer = null;
+      await running;
+    },
+  };
+}

@@ -1,0 +1,118 @@
+import type { Clock } from "#core/kernel/clock.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { ClusterView, DatacenterHealth, UnreachedCluster } from "./contract.ts";
+import type { Needed } from "./needed.ts";
+import type { Found } from "./read-health.ts";
+import type { SeenDatacenter } from "./seen.ts";
+
+export type Known = Omit<DatacenterHealth, "removal"> & {
+  sinceMs: number;
+  stateBefore: DatacenterHealth["state"];
+  serverIds: readonly string[];
+};
+export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
+
+const unlistedText =
+  "Consul doesn't list this datacenter. If it was shut down for good, remove it on the Clusters page.";
+
+/** The last known state of every datacenter, in memory. */
+export function createKnownDatacenters(clock: Clock) {
+  const known = new Map<string, Known>();
+  /** Clusters of which no datacenter is known, since none ever answered. */
+  const unreached = new Map<string, UnreachedCluster>();
+  const all = (): Known[] => [...known.values()];
+  const inCluster = (id: string): Known[] => all().filter(({ clusterId }) => clusterId === id);
+
+  function note(cluster: ClusterView, datacenter: string, found: Found): void {
+    const key = keyOf({ clusterId: cluster.id, datacenter });
+    const nowMs = clock.nowMs();
+    const before = known.get(key);
+    const sinceMs = before?.stateBefore === found.state ? before.sinceMs : nowMs;
+    known.set(key, {
+      clusterId: cluster.id,
+      clusterName: cluster.name,
+      datacenter,
+      leader: null,
+      problem: null,
+      serversTotal: null,
+      serversHealthy: null,
+      // Earlier data stays useful during an outage.
+      consulVersion: before?.consulVersion ?? null,
+      raftIndex: before?.raftIndex ?? null,
+      serverIds: before?.serverIds ?? [],
+      isListed: before?.isListed ?? true,
+      ...found,
+      objectiveMinutes: cluster.objectiveMinutes,
+      checkedAt: new Date(nowMs).toISOString(),
+      since: new Date(sinceMs).toISOString(),
+      sinceMs,
+      stateBefore: found.state,
+    });
+  }
+
+  /** Starts with the stored state of the last process. The state of each datacenter is unknown until it responds. */
+  function recall(clusters: readonly ClusterView[], before: readonly SeenDatacenter[], needed: Needed): void {
+    const byKey = new Map<string, Datacenter & Partial<SeenDatacenter>>();
+    for (const one of [...needed.datacenters, ...before]) byKey.set(keyOf(one), one);
+    for (const [key, { clusterId, datacenter, state, since, consulVersion, raftIndex }] of byKey) {
+      const cluster = clusters.find(({ id }) => id === clusterId);
+      if (cluster === undefined) continue;
+      note(cluster, datacenter, {
+        state: "unknown",
+        consulVersion: consulVersion ?? null,
+        raftIndex: raftIndex ?? null,
+      });
+      const noted = known.get(key);
+      if (noted === undefined) continue;
+      noted.checkedAt = null;
+      noted.stateBefore = state ?? "unknown";
+      noted.sinceMs = since ? Date.parse(since) : noted.sinceMs;
+    }
+  }
+
+  /** Datacenters that Consul doesn't list stay as long as backups depend on them. */
+  function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: Needed): void {
+    const before = [...known.values(), ...needed.datacenters].filter(
+      ({ clusterId }) => clusterId === cluster.id,
+    );
+    for (const one of before) {
+      if (names.includes(one.datacenter)) continue;
+      if (needed.has(one))
+        note(cluster, one.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
+      else known.delete(keyOf(one));
+    }
+  }
+
+  function noteUnreachable(cluster: ClusterView, problem: string): void {
+    const before = inCluster(cluster.id);
+    for (const entry of before) note(cluster, entry.datacenter, { state: "unreachable", problem });
+    if (before.length > 0) return;
+    const since = unreached.get(cluster.id)?.since ?? new Date(clock.nowMs()).toISOString();
+    unreached.set(cluster.id, { clusterId: cluster.id, clusterName: cluster.name, problem, since });
+  }
+
+  return {
+    all,
+    inCluster,
+    get: (key: string) => known.get(key),
+    unreached: () => [...unreached.values()],
+    recall,
+    note,
+    noteUnlisted,
+    noteUnreachable,
+    noteReached: (cluster: ClusterView): void => void unreached.delete(cluster.id),
+
+    /** Forgets the clusters that were removed. */
+    keepOnly(clusters: readonly ClusterView[]): void {
+      const ids = new Set(clusters.map((cluster) => cluster.id));
+      for (const [key, entry] of known) if (!ids.has(entry.clusterId)) known.delete(key);
+      for (const id of unreached.keys()) if (!ids.has(id)) unreached.delete(id);
+    },
+
+    /** What the next process recalls. */
+    toSeen: (): SeenDatacenter[] =>
+      all()
+        .map(({ stateBefore, serverIds: _, lastContactMs: __, ...one }) => ({ ...one, state: stateBefore }))
+        .sort((a, b) => a.clusterId.localeCompare(b.clusterId) || a.datacenter.localeCompare(b.datacenter)),
+  };
+}
