@@ -4,17 +4,16 @@ import { start } from "./run.mjs";
  * Each test has its own timeout. This one is for a runner that hangs. On a busy host, all tests together can take
  * hours.
  */
-const silenceMsMax = 10 * 60_000;
+export const silenceMsMax = 10 * 60_000;
 
 /**
  * Runs a test runner until it ends or until no test has finished for too long.
  *
  * @param {string[]} args for Node
- * @param {{ env?: Record<string, string>, onPassed: (line: string) => void, onFailed: (line: string) => void,
- * silenceMs?: number }} options
+ * @param {{ env?: Record<string, string>, onPassed: (line: string) => void, onFailed: (line: string) => void }} options
  * @returns {Promise<{ code: number | null, output: string, hung: string | null }>} `hung`: why it was ended, or null
  */
-export async function runTestRunner(args, { env, onPassed, onFailed, silenceMs = silenceMsMax }) {
+export async function runTestRunner(args, { env, onPassed, onFailed }) {
   /** @type {string | null} */
   let hung = null;
   const runner = start(process.execPath, args, {
@@ -28,9 +27,9 @@ export async function runTestRunner(args, { env, onPassed, onFailed, silenceMs =
     },
   });
   const timer = setTimeout(() => {
-    hung = `No test finished for ${Math.round(silenceMs / 60_000)} minutes, so the runner was ended.`;
+    hung = `No test finished for ${Math.round(silenceMsMax / 60_000)} minutes, so the runner was ended.`;
     void runner.stop();
-  }, silenceMs);
+  }, silenceMsMax);
   const { code, output } = await runner.ended;
   clearTimeout(timer);
   return { code, output, hung };

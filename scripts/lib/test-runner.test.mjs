@@ -1,35 +1,36 @@
-import { expect, it } from "vitest";
-import { runTestRunner } from "./test-runner.mjs";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { runTestRunner, silenceMsMax } from "./test-runner.mjs";
 
-const silenceMs = 2_000;
-/** Finishes a number of tests, one every half second, and then runs `end`. */
-const runnerOf = (tests, end) => [
-  "--eval",
-  `let left = ${tests};
-   const timer = setInterval(() => {
-     if (left-- > 0) return console.log(" ✓ a test");
-     clearInterval(timer);
-     ${end};
-   }, 500);`,
-];
-const run = async (args) => {
-  const passed = [];
-  const ended = await runTestRunner(args, {
-    silenceMs,
-    onPassed: (line) => passed.push(line.trim()),
+beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
+afterEach(() => void vi.useRealTimers());
+
+/** Finishes a test at its start and at each SIGUSR2, and ends after the third. One write keeps both lines together. */
+const runner = `
+  let left = 3;
+  const next = () => (left-- > 0 ? console.log(" ✓ " + process.pid + "\\nstill here") : process.exit(0));
+  process.on("SIGUSR2", next);
+  setInterval(() => {}, 60_000);
+  next();`;
+
+/** Lets almost the whole time limit pass after each test. `then` gets the runner's process ID. */
+const run = (then) =>
+  runTestRunner(["--eval", runner], {
+    onPassed: (line) => {
+      vi.advanceTimersByTime(silenceMsMax - 1);
+      then(Number(line.replace("✓", "")));
+    },
     onFailed: () => {},
   });
-  return { ...ended, passed };
-};
 
 it("a test run may take any time while its tests finish", async () => {
-  const { code, hung, passed } = await run(runnerOf(6, "process.exit(0)"));
+  const { code, hung, output } = await run((pid) => process.kill(pid, "SIGUSR2"));
   expect({ code, hung }).toEqual({ code: 0, hung: null });
-  expect(passed).toHaveLength(6);
+  expect(output.match(/✓/g)).toHaveLength(3);
 });
 
-it("a runner that hangs is ended, with the reason", async () => {
-  const { hung, passed } = await run(runnerOf(1, "setInterval(() => console.log('still here'), 100)"));
-  expect(hung).toMatch(/^No test finished for .+ minutes, so the runner was ended\.$/);
-  expect(passed).toEqual(["✓ a test"]);
+it("a runner that hangs is ended with the reason, whatever else it prints", async () => {
+  // The last millisecond passes after the other line was read.
+  const { hung, output } = await run(() => queueMicrotask(() => vi.advanceTimersByTime(1)));
+  expect(hung).toBe("No test finished for 10 minutes, so the runner was ended.");
+  expect(output).toMatch(/^ ✓ \d+\nstill here\n$/);
 });
