@@ -1,3 +1,4 @@
+export { createBreaks } from "./breaks.ts";
 export { checkDatabase, damagedWords, explainDamage } from "./check.ts";
 export { copyDatabase, examineCopy, factsOfCopy, noteInCopy } from "./copy.ts";
 export { type ActContext, type Database, openDatabase, type TableName, type Tx } from "./database.ts";

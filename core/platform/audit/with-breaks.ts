@@ -1,13 +1,15 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
-
-const atOnce = 250;
+import { createBreaks } from "#core/engine/db/index.ts";
 
 /** Maps the entries of a segment, and lets other requests run in between. */
 export async function mapWithBreaks<Item, Result>(
   items: readonly Item[],
   map: (item: Item, index: number) => Result,
 ): Promise<Result[]> {
+  const letOthersRun = createBreaks();
   const results: Result[] = [];
-  for (const item of items) if (results.push(map(item, results.length)) % atOnce === 0) await nextTurn();
+  for (const item of items) {
+    results.push(map(item, results.length));
+    await letOthersRun();
+  }
   return results;
 }
