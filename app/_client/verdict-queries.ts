@@ -1,6 +1,7 @@
-import type { VerdictList } from "#core/monitoring/datacenters/contract.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
+import type { DatacenterPage, VerdictList } from "#core/monitoring/datacenters/contract.ts";
 import { troubleListed } from "#core/monitoring/datacenters/names.ts";
-import { apiQuery } from "./api-query.ts";
+import { apiPath, apiQuery } from "./api-query.ts";
 
 /** The verdict and the five facts of every datacenter, and the alerts by cause. */
 export const verdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts");
@@ -9,3 +10,9 @@ export const verdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts");
 export const worstVerdictsQuery = apiQuery<VerdictList>("verdicts", "/verdicts", {
   input: { limit: troubleListed },
 });
+
+export const datacenterPath = ({ clusterId, datacenter }: Datacenter): string =>
+  apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;
+
+export const datacenterPageQuery = (dc: Datacenter) =>
+  apiQuery<DatacenterPage>("verdicts", datacenterPath(dc));

@@ -1,14 +1,10 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
-import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/api-query.ts";
+import { apiListQuery, apiPagesQuery, apiPath } from "#app/_client/api-query.ts";
 import { pollInterval } from "#app/_client/changes.ts";
 import { type DatacenterUrl, periods } from "#app/_client/datacenter-url.ts";
+import { datacenterPath } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { DatacenterPage, PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
-
-const pathOf = ({ clusterId, datacenter }: Datacenter): string =>
-  apiPath`/clusters/${clusterId}/datacenters/${datacenter}`;
-
-export const pageQuery = (dc: Datacenter) => apiQuery<DatacenterPage>("verdicts", pathOf(dc));
+import type { PickedSnapshot, Timeline } from "#core/monitoring/datacenters/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
@@ -17,7 +13,7 @@ export const timelineQuery = (
   cursor?: string,
 ) =>
   infiniteQueryOptions({
-    ...apiPagesQuery<Timeline>("verdicts", `${pathOf(dc)}/timeline`, {
+    ...apiPagesQuery<Timeline>("verdicts", `${datacenterPath(dc)}/timeline`, {
       since: since ?? periods[0],
       key,
       cursor,
@@ -28,6 +24,6 @@ export const timelineQuery = (
   });
 
 export const pickQuery = (dc: Datacenter, snapshotId: string, key: string) =>
-  apiListQuery<PickedSnapshot>("verdicts", `${pathOf(dc)}${apiPath`/snapshots/${snapshotId}`}`, {
+  apiListQuery<PickedSnapshot>("verdicts", `${datacenterPath(dc)}${apiPath`/snapshots/${snapshotId}`}`, {
     input: { key },
   });

@@ -1,13 +1,13 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
+import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { StaleBanner } from "#app/_ui/status/stale-banner.tsx";
 import { SilenceButton, SilenceNotes } from "#app/(console)/alerts/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { useChecks } from "../_lib/use-checks.ts";
-import { pageQuery } from "../queries.ts";
 import { ActionButton } from "./action-button.tsx";
 import { Approvals } from "./approvals.tsx";
 import { FiveFacts } from "./five-facts.tsx";
@@ -19,7 +19,7 @@ import { VerdictHead } from "./verdict-head.tsx";
 
 /** One verdict, five facts about protection, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
-  const { data: page, error, dataUpdatedAt, refetch } = useQuery(pageQuery(dc));
+  const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
   useChecks(dc, page !== undefined);
   if (page === undefined)
     return <NotLoaded title={dc.datacenter} error={error} onRetry={() => void refetch()} />;

@@ -2,10 +2,10 @@
 
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect } from "react";
+import { datacenterPageQuery } from "#app/_client/verdict-queries.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { backgroundHeader } from "#core/platform/access/names.ts";
-import { pageQuery } from "../queries.ts";
 
 const everyMs = 15_000;
 
@@ -17,7 +17,7 @@ export function useChecks({ clusterId, datacenter }: Datacenter, isWanted: boole
   const client = useQueryClient();
   useEffect(() => {
     if (!isWanted) return;
-    const { queryKey } = pageQuery({ clusterId, datacenter });
+    const { queryKey } = datacenterPageQuery({ clusterId, datacenter });
     const ask = async () => {
       const response = await fetch(`/api/v1${queryKey[1]}/check`, {
         method: "POST",
