@@ -1,6 +1,8 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { ChannelList } from "#core/monitoring/alerts/contract.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
+import { send, stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a channel is added, tested, shown with its error, and removed", async ({ page }) => {
@@ -73,6 +75,16 @@ test("changing one setting of a mail channel keeps the others, and only requires
   // Turned off, so that nothing is sent to this server.
   await dialog.getByRole("switch", { name: "Enabled" }).click();
   await save.click();
+  await expect(page.getByRole("button", { name: "Actions for mail" })).toBeVisible();
+  const readSaved = async () => (await stored<ChannelList>(page, "/api/v1/alerts/channels")).channels[0];
+  // The dialog has no field for the repetition.
+  await send(page, "put", "/alerts/channels", {
+    id: (await readSaved())?.id,
+    name: "mail",
+    enabled: false,
+    repeatHours: 6,
+  });
+  await page.goto("/alerts");
 
   const choose = async (item: string) => {
     await page.getByRole("button", { name: "Actions for mail" }).click();
@@ -87,6 +99,7 @@ test("changing one setting of a mail channel keeps the others, and only requires
   await save.click();
   const channels = page.getByRole("list", { name: "Notification channels" });
   await expect(channels).toContainText("new@example.com Disabled");
+  expect((await readSaved())?.repeatHours).toBe(6);
   await choose("Edit…");
   await expect(dialog.getByLabel("Username")).toHaveValue("snapkeep");
   await dialog.getByRole("button", { name: "Cancel" }).click();

@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type { CopyPage, DestinationList } from "#core/backup/destinations/contract.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
-import { stored, take } from "./support/acts.ts";
+import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 test("a second destination is added, tried out, filled and encrypted", async ({ page }) => {
@@ -72,6 +72,14 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
       .toBe("good");
     expect(filesThere()).toEqual([expect.stringMatching(new RegExp(`${id}\\.snap\\.age$`))]);
 
+    const readSaved = async () =>
+      (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0];
+    // The dialog has no field for this setting.
+    await send(page, "put", "/destinations", {
+      id: (await readSaved())?.id,
+      name: "second disk",
+      checkDays: 7,
+    });
     await page.goto("/destinations");
     await choose("Edit…");
     await expect(dialog.getByRole("textbox", { name: "Folder" })).toHaveValue(folder);
@@ -81,8 +89,10 @@ test("a second destination is added, tried out, filled and encrypted", async ({ 
     await expect(dialog.getByText("Saving won't delete anything.")).toBeVisible();
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toBeHidden();
-    const { destinations } = await stored<DestinationList>(page, "/api/v1/destinations");
-    expect(destinations[0]?.rules).toMatchObject({ monthly: 24, timeZone: "Europe/Berlin" });
+    expect(await readSaved()).toMatchObject({
+      rules: { monthly: 24, timeZone: "Europe/Berlin" },
+      checkDays: 7,
+    });
     await page.goto("/destinations");
     await page.getByRole("link", { name: "All copies" }).click();
     await expect(page.getByRole("table", { name: "Copies" })).toContainText("Verified");
