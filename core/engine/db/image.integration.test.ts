@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, expect, it, onTestFinished } from "vitest";
 import { layFreshRecords, migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createDatabaseImages, type DatabaseImage, openDatabase, writeSetting } from "./index.ts";
@@ -64,4 +64,28 @@ it("an image contains the committed state of one moment, while this process and 
   other.close();
   await db.close();
   images.close();
+});
+
+it("an image waits for the check after a start, instead of blaming another program", async () => {
+  const file = path.join(folder, "checked.db");
+  layFreshRecords(file);
+  const db = await openDatabase({ file, migrationsFolder });
+  // Like the check, this reader keeps later writes in the log. It only ends if the image waits for it.
+  const check = new Sqlite(file, { readonly: true });
+  check.exec("BEGIN").pragma("quick_check(1)");
+  await db.transaction((tx) => writeSetting(tx, "one", "during the check"));
+  let asked = 0;
+  const images = createDatabaseImages(db, file, () => {
+    asked += 1;
+    if (asked === 3) check.exec("COMMIT");
+    return check.inTransaction;
+  });
+  onTestFinished(async () => {
+    check.close();
+    await db.close();
+    images.close();
+  });
+  const copy = path.join(folder, "checked-copy.db");
+  writeFileSync(copy, await images.read((image) => image.read(0, image.bytes)));
+  expect(countersIn(copy)).toEqual({ found: ["during the check"], check: "ok" });
 });
