@@ -1,6 +1,6 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
-import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
 import { formatOf, names, oneOf, parseArguments, wholeNumber } from "../arguments.ts";
 import { list } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -33,19 +33,29 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     rows.push(...page.rows);
     query.set("cursor", page.nextCursor ?? "");
   } while (page.nextCursor !== null && rows.length < limit);
+  if (rows.length === 0) await assertKnownDatacenter(api, query);
   if (format === "json") await io.out.write(`${JSON.stringify(rows)}\n`);
-  else if (rows.length === 0) await io.errors.write(`${visible(nothingFound(values.datacenter))}\n`);
+  else if (rows.length === 0) await io.errors.write("No snapshots found.\n");
   else await writeTable(io.out.write, headings, rows.map(toCells));
   if (page.nextCursor !== null && values.limit === undefined)
     await io.errors.write(`These are the latest ${rows.length} of ${page.total}. For more, use --limit.\n`);
   return exitCodes.fine;
 }
 
-/** An unknown datacenter is no error, because one that is gone can still have snapshots. */
-const nothingFound = (datacenter: string | undefined): string =>
-  datacenter === undefined
-    ? "No snapshots found."
-    : `No snapshots found. Check the name "${datacenter.trim()}".`;
+/** A datacenter that is gone is still known by its snapshots, in any state. @throws UsageError */
+async function assertKnownDatacenter(api: Api, query: URLSearchParams): Promise<void> {
+  const [clusterId, wanted] = [query.get("clusterId"), query.get("datacenter")];
+  if (wanted === null) return;
+  const inAnyState = new URLSearchParams({ datacenter: wanted, limit: "1", ...(clusterId && { clusterId }) });
+  if ((await api<SnapshotPage>(`/snapshots?${inAnyState}`)).rows.length > 0) return;
+  const { datacenters } = await api<DatacenterList>("/datacenters");
+  const known = datacenters
+    .filter((one) => clusterId === null || one.clusterId === clusterId)
+    .map(({ datacenter }) => datacenter);
+  if (known.includes(wanted)) return;
+  const choices = [...new Set(known)].join(", ") || "none yet";
+  throw new UsageError(visible(`No datacenter named ${wanted}. Datacenters: ${choices}.`));
+}
 
 async function findCluster(api: Api, wanted: string): Promise<string> {
   const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");

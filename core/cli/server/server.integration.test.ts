@@ -27,6 +27,18 @@ const withToken = (token: string, ...args: string[]) =>
   fixture.run([...args, "--address", server.origin], { env: { SNAPKEEP_TOKEN: token } });
 
 describe("snapkeep take and list", () => {
+  it("list refuses an unknown datacenter, but not a known one without snapshots", async () => {
+    // The server may not have found dc1 yet.
+    await expect
+      .poll(() => onHost("list", "--datacenter", "dc1"))
+      .toMatchObject({ code: 0, out: "", errors: expect.stringContaining("No snapshots found.") });
+    expect(await onHost("list", "--datacenter", "dc9", "--json")).toMatchObject({
+      code: 2,
+      out: "",
+      errors: expect.stringContaining("No datacenter named dc9. Datacenters: dc1."),
+    });
+  });
+
   it("need no token on this host, and the history names the user", async () => {
     const { code, out } = await onHost("take", "--note", "before \u001b[31mrelease", "--pin");
     expect({ code, out }).toEqual({ code: 0, out: expect.stringMatching(/^s-\w+\n$/) });
