@@ -1,4 +1,5 @@
 import { azureRights } from "#core/engine/storage/names.ts";
+import { allOf } from "#core/kernel/words.ts";
 import { NeededRights } from "./key-policy.tsx";
 
 const yearMs = 365 * 86_400_000;
@@ -17,8 +18,8 @@ export function AzureRights({ typed }: { typed: { account?: string; container?: 
   return (
     <NeededRights text={command} copy="Copy command">
       <p className="t3">
-        Use a SAS for the container with permission to {words.slice(0, -1).join(", ")} and {words.at(-1)}. An
-        account key gives full access to the whole storage account.
+        Use a SAS for the container with permission to {allOf(words)}. An account key gives full access to the
+        whole storage account.
       </p>
     </NeededRights>
   );
