@@ -1,8 +1,8 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import {
-  createCopyOperations,
-  createCopyService,
   createCopyStore,
+  createDestinationOperations,
+  createDestinationService,
   createDrivers,
 } from "#core/backup/destinations/index.ts";
 import {
@@ -65,7 +65,7 @@ export function createLocalPlans({
     fullOf: nobody,
   });
   const drivers = createDrivers({ box, targets, deletion, isRehearsal: env.isRehearsal });
-  const copies = createCopyService({
+  const copies = createDestinationService({
     ...common,
     store: createCopyStore(db),
     drivers,
@@ -78,7 +78,7 @@ export function createLocalPlans({
     retention,
   });
   return {
-    ...createCopyOperations({ copies }),
+    ...createDestinationOperations({ copies }),
     ...createClusterOperations({ clusters, health, clock }),
     ...createScheduleOperations({ schedules, clusters, retention, reschedule: () => undefined }),
     ...createRetentionOperations({ retention, clusters, snapshots }),

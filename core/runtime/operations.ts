@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { createCopyOperations } from "#core/backup/destinations/index.ts";
+import { createDestinationOperations } from "#core/backup/destinations/index.ts";
 import { createOutlookOperations, createRetentionOperations } from "#core/backup/retention/index.ts";
 import { createScheduleOperations } from "#core/backup/schedules/index.ts";
 import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
@@ -60,7 +60,7 @@ export function createOperations(deps: OperationDeps) {
     ...createDatacenterOperations(deps),
     ...createSnapshotOperations({ ...deps, proxyFault: deps.proxy.fault }),
     ...createApprovalOperations(deps),
-    ...createCopyOperations(deps),
+    ...createDestinationOperations(deps),
     ...createScheduleOperations(deps),
     ...createRetentionOperations(deps),
     ...createOutlookOperations({ ...deps, onReleased: () => deps.changes.tell(["snapshots"]) }),

@@ -1,7 +1,7 @@
 import path from "node:path";
 import {
-  createCopyService,
   createCopyStore,
+  createDestinationService,
   createDrivers,
   createFoundStore,
   createListingTimes,
@@ -234,7 +234,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
           ownership,
           backupsEveryMs: options.backupsEveryMs,
         });
-  const copies = createCopyService({
+  const copies = createDestinationService({
     ...shared,
     store: stores.copies,
     drivers,

@@ -45,12 +45,12 @@ export function createCoverage(deps: {
       all.map(async (record) => ({ record, lostWith: await lostWith(record) })),
     );
     const offHost = destinations.filter((one) => one.lostWith === null && !isOnHold(one.record));
-    const remoteOnlyIds = offHost.map(({ record }) => record.id);
-    const seen = (await store.datacenters(remoteOnlyIds, now)).filter((scope) => touches(reach, scope));
+    const offHostIds = offHost.map(({ record }) => record.id);
+    const seen = (await store.datacenters(offHostIds, now)).filter((dc) => touches(reach, dc));
     const latest = await store.latest(now);
 
-    const latestIn = (scope: Somewhere, id: string): StoredTime | null =>
-      latest.find((one) => one.destinationId === id && isAt(one, scope))?.latestAt ?? null;
+    const latestIn = (dc: Somewhere, id: string): StoredTime | null =>
+      latest.find((one) => one.destinationId === id && isAt(one, dc))?.latestAt ?? null;
     const gaps: Gap[] = seen.flatMap(({ clusterId, datacenter, latestAt }) =>
       all.flatMap((record) => {
         const its = latestIn({ clusterId, datacenter }, record.id);
@@ -60,31 +60,31 @@ export function createCoverage(deps: {
     );
     const missing = await store.gaps(gaps);
 
-    const copiesOf = (scope: DatacenterRow): Copies[] =>
+    const copiesOf = (dc: DatacenterRow): Copies[] =>
       all.flatMap((record) => {
-        const latestAt = latestIn(scope, record.id);
-        if (latestAt === null && !isFor(record, scope)) return [];
-        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, scope));
+        const latestAt = latestIn(dc, record.id);
+        if (latestAt === null && !isFor(record, dc)) return [];
+        const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, dc));
         const gap = missing.find((one) => Number(one.position) === at) ?? null;
         const state = isOnHold(record) ? "held" : coverageState(latestAt, gap);
         const behind = Number(gap?.behind ?? 0n);
         return [{ destinationId: record.id, state, latestAt: toIso(latestAt), behind }];
       });
-    const latestOffHost = (scope: DatacenterRow): StoredTime | null =>
-      remoteOnlyIds.reduce<StoredTime | null>((last, id) => {
-        const its = latestIn(scope, id);
+    const latestOffHost = (dc: DatacenterRow): StoredTime | null =>
+      offHostIds.reduce<StoredTime | null>((last, id) => {
+        const its = latestIn(dc, id);
         return its !== null && (last === null || its > last) ? its : last;
       }, null);
 
-    const datacenters = seen.map((scope) => ({
-      clusterId: scope.clusterId,
-      clusterName: scope.clusterName,
-      datacenter: scope.datacenter,
-      snapshots: Number(scope.snapshots),
-      onlyHere: Number(scope.onlyHere),
-      latestAt: toIso(scope.latestAt),
-      latestAwayAt: toIso(latestOffHost(scope)),
-      copies: copiesOf(scope),
+    const datacenters = seen.map((dc) => ({
+      clusterId: dc.clusterId,
+      clusterName: dc.clusterName,
+      datacenter: dc.datacenter,
+      snapshots: Number(dc.snapshots),
+      onlyHere: Number(dc.onlyHere),
+      latestAt: toIso(dc.latestAt),
+      latestAwayAt: toIso(latestOffHost(dc)),
+      copies: copiesOf(dc),
     }));
     const inUse = new Set(datacenters.flatMap(({ copies }) => copies.map((one) => one.destinationId)));
     /** The name of another cluster's destination can reveal that cluster. */

@@ -39,9 +39,10 @@ export const getsDatabase = (destination: Scope & { databaseChoice: DatabaseChoi
 export const databaseUses = ["automatic", "chosen", "inherited", "left", "none"] as const;
 export type DatabaseUse = (typeof databaseUses)[number];
 
-/** Why a destination is on hold. `outdated`: another instance uses it. `confirmed`: an administrator has confirmed the location. */
+/** Why a destination is on hold. `outdated`: another instance uses it. */
 export const heldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type HeldReason = (typeof heldReasons)[number];
+/** `confirmed`: an administrator has confirmed the location. */
 export type HeldFor = HeldReason | "confirmed";
 
 /**

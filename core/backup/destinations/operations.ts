@@ -19,12 +19,12 @@ import {
   recoveryKit,
   saveDestinationInput,
 } from "./contract.ts";
-import type { CopyService } from "./service.ts";
+import type { DestinationService } from "./service.ts";
 
 /** A destination receives all secrets of the copied clusters. */
 const own = { kind: "destination", id: null, label: "destinations", scopes: [everywhere] };
 
-export function createCopyOperations(deps: { copies: CopyService }) {
+export function createDestinationOperations(deps: { copies: DestinationService }) {
   const { copies } = deps;
   const targetOf = async (id: string) => ({ ...own, id, label: (await copies.find(id)).name });
   const managing = { permission: "destination.manage", output: destinationRef } as const;

@@ -28,10 +28,10 @@ import { toCopy } from "./views.ts";
 /** Short, because the user waits for the result of a test. */
 const trialMs = 60_000;
 
-export type CopyService = ReturnType<typeof createCopyService>;
+export type DestinationService = ReturnType<typeof createDestinationService>;
 
 /** Destinations and their copies, for users and programs. `copier.ts` does the work. */
-export function createCopyService(deps: {
+export function createDestinationService(deps: {
   /** The folder of the local archives. */
   archivesFolder: string;
   backsUpDatabase: boolean;

@@ -38,8 +38,9 @@ export type BackupReport = {
   file: string;
   bytes: number;
   archives: number;
-  /** Archives of the history that aren't included: those that should be in the folder, and those in destinations. */
+  /** Archives of the history that aren't included, although they should be in the folder. */
   missing: number;
+  /** Archives that aren't included because only destinations have them. */
   remoteOnly: number;
   hasKey: boolean;
 };

@@ -25,7 +25,7 @@ import { forLibrary, toCookieHeader } from "./request-headers.ts";
 import type { AccessStore, UserRow } from "./store.ts";
 import { shownName, toRecord, type UserRecord } from "./users.ts";
 
-/** The roles of the user's groups, until the account is known. */
+/** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
 type ProviderAttempt = Attempt & {
   granted: { grants: Grant[]; from: string } | null;
   problem: ProviderProblem | null;
@@ -85,7 +85,7 @@ export function createProviderSignIn(deps: {
     attempt.who = nameFrom(claims, settings.issuer);
     if (!isAllowedDomain(claims, settings)) {
       attempt.problem = "domain";
-      await letGo(claims);
+      await revokeAccess(claims);
       return false;
     }
     attempt.granted = await grantsOfGroups(
@@ -103,7 +103,7 @@ export function createProviderSignIn(deps: {
       return true;
     }
     attempt.problem = isCut ? "many-groups" : "groups";
-    await letGo(claims);
+    await revokeAccess(claims);
     return false;
   }
 
@@ -122,7 +122,7 @@ export function createProviderSignIn(deps: {
    * If the provider no longer confirms a user, removes the roles of earlier sign-ins, which API tokens depend on, and
    * ends all sessions. The next accepted sign-in restores the roles.
    */
-  async function letGo(claims: Claims): Promise<void> {
+  async function revokeAccess(claims: Claims): Promise<void> {
     const user = await store.findUserByAccount(providerId, accountOf(settings, claims));
     if (user === null || isLocal(user)) return;
     await deps.db.transaction(async (tx) => {

@@ -69,7 +69,7 @@ export async function diagnose(
       words: "This entry is older than the start of the log.",
     };
   const canonical = canonicalOf(fields);
-  const sealed = hash !== null && seal === seals.row(entry, hash);
+  const isSigned = hash !== null && seal === seals.row(entry, hash);
   if (hash === chainHash(previousHash, canonical))
     return {
       entry,
@@ -77,14 +77,14 @@ export async function diagnose(
       words:
         "The hash is correct but not signed with this log's key. The entry was changed and its hash recalculated.",
     };
-  if (sealed && hash === chainHash(firstPreviousHash, canonical))
+  if (isSigned && hash === chainHash(firstPreviousHash, canonical))
     return {
       entry,
       kind: "head",
       words:
         "The head of the chain was missing or forged when this entry was written. Earlier entries may have been deleted.",
     };
-  return sealed ? ofContent(row, expected, rowsOf) : explainPosition(row, expected, rowsOf, seals);
+  return isSigned ? ofContent(row, expected, rowsOf) : explainPosition(row, expected, rowsOf, seals);
 }
 
 const missing = (first: number, last: number): BrokenEntry => ({

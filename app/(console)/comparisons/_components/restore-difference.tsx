@@ -45,7 +45,7 @@ export function RestoreDifference({
   );
 }
 
-/** `Recover the 3 removed` */
+/** The button "Restore the 3 removed". */
 export function RestoreRemoved({ comparison, kind }: { comparison: Comparison; kind: KindDifference }) {
   const client = useQueryClient();
   const from = comparison.a.snapshotId;

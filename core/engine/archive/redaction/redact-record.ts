@@ -40,17 +40,17 @@ export function redactRecord(
   let identity =
     record.kind === "acl-legacy" ? legacyIdentity(record.fields, fingerprintOf) : record.identity;
   const redactSecret = (value: FieldValue): RedactedValue => {
-    const encrypted = redactValue(value, fingerprintOf);
-    if (isPartOf(value, identity)) identity = `sealed ${encrypted.fingerprint}`;
-    return encrypted;
+    const redacted = redactValue(value, fingerprintOf);
+    if (isPartOf(value, identity)) identity = `sealed ${redacted.fingerprint}`;
+    return redacted;
   };
   const fields = replaceSecrets(record.kind, record.fields, redactSecret);
   return { identity, fields };
 }
 
 function legacyIdentity(fields: RecordFields, fingerprintOf: Fingerprinter): string {
-  const encrypted = `sealed ${redactValue(fields.ID ?? "", fingerprintOf).fingerprint}`;
-  return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${encrypted}` : encrypted;
+  const redacted = `sealed ${redactValue(fields.ID ?? "", fingerprintOf).fingerprint}`;
+  return typeof fields.Name === "string" && fields.Name !== "" ? `${fields.Name}/${redacted}` : redacted;
 }
 
 function isPartOf(value: FieldValue, identity: string): boolean {
