@@ -45,7 +45,7 @@ export function identify(
   trustedHops: number,
   signForwarded: Sign | null = null,
 ): Identified {
-  const first = encryptedIn(req);
+  const first = signedValuesOf(req);
   const seenElsewhere = signForwarded === null ? null : readForwarded(signForwarded, req);
   const { requestId, address } = first ?? {
     requestId: newRequestId(),
@@ -67,7 +67,7 @@ function sealOf(requestId: string, address: string): string {
 }
 
 /** The values that this server wrote into an earlier request, or null if the seal is invalid. */
-function encryptedIn({ headers }: IncomingMessage): { requestId: string; address: string } | null {
+function signedValuesOf({ headers }: IncomingMessage): { requestId: string; address: string } | null {
   const [requestId, address, seal] = [requestIdHeader, addressHeader, sealHeader].map(
     (name) => headers[name],
   );

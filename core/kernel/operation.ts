@@ -18,7 +18,7 @@ export type Rights = { grants: readonly Grant[]; within?: readonly Grant[] };
 export type SessionLack = "enrollment" | "two-factor" | "recent";
 
 /**
- * Who calls an operation. `system` is Snapkeep itself (the start, its cleanup, schedules) and the command line on
+ * Who calls an operation. `system` is Snapkeep itself (start-up, crash cleanup, schedules) and the command line on
  * its host.
  */
 export type Caller =

@@ -11,8 +11,8 @@ const hasCopyOffHost = ({ latestAwayAt }: Datacenter): boolean => latestAwayAt !
 
 function namesIn(all: readonly Datacenter[]) {
   const nameOf = namesAmong(all);
-  const datacenterName = ({ datacenter, ...dc }: Datacenter): string =>
-    datacenter === null ? "Uploaded archives" : nameOf({ ...dc, datacenter });
+  const datacenterName = ({ datacenter, ...cluster }: Datacenter): string =>
+    datacenter === null ? "Uploaded archives" : nameOf({ ...cluster, datacenter });
   const namesOf = (some: readonly Datacenter[]): string =>
     some.length > namedMost ? countOf(some.length, "datacenter") : allOf(some.map(datacenterName));
   return { datacenterName, namesOf };

@@ -63,7 +63,7 @@ export function createOwnership(deps: {
     }).then(
       () => store.setMarker(destination, { marker: number, nextMarker: null }),
       (error: unknown) => {
-        // A full disk only gets free space by deleting. It is still ours, and no other instance can claim it either.
+        // Only deleting frees space on a full disk. It is still ours, and no other instance can claim it either.
         const isFull = isAppError(error) && error.code === "storage_full";
         if (!isFull || found === null || found.number !== there) throw error;
       },

@@ -178,11 +178,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async runs(input: z.output<typeof runListInput>, reach: Reach): Promise<ScheduleRunPage> {
       const { clusterId, datacenter, cursor, limit } = input;
-      const dc = {
+      const filter = {
         ...(clusterId === undefined ? {} : { clusterId }),
         ...(datacenter === undefined ? {} : { datacenter }),
       };
-      const found = await store.runs(dc, readTimeCursor(cursor), limit, reach);
+      const found = await store.runs(filter, readTimeCursor(cursor), limit, reach);
       const { rows, nextCursor } = toTimePage(found, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },

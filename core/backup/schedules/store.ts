@@ -71,9 +71,9 @@ export function createScheduleStore({ prisma, transaction }: Database) {
         orderBy: newestFirst,
         take,
       }),
-    runs: (scope: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
+    runs: (filter: Partial<Datacenter>, before: TimeCursor | null, limit: number, reach: Reach) =>
       prisma.scheduleRun.findMany({
-        where: { AND: [scope, behind("dueAt", before), withinReach(reach)] },
+        where: { AND: [filter, behind("dueAt", before), withinReach(reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),

@@ -87,10 +87,10 @@ export type Series = {
 export function seriesIn(listed: readonly Listed[]): Series[] {
   const found = new Map<string, Series>();
   for (const one of listed) {
-    const [, id, number, encrypted] = partPattern.exec(one.name) ?? [];
+    const [, id, number, suffix] = partPattern.exec(one.name) ?? [];
     if (id === undefined) continue;
-    const key = `${id}${encrypted ?? ""}`;
-    const series = found.get(key) ?? emptySeries(id, encrypted !== undefined);
+    const key = `${id}${suffix ?? ""}`;
+    const series = found.get(key) ?? emptySeries(id, suffix !== undefined);
     series.parts.push({ ...one, part: Number(number) });
     found.set(key, series);
   }

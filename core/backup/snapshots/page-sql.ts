@@ -48,18 +48,12 @@ export function matchingSql(words: SqlWords, filter: Filter, reach: Reach): Sql 
     ...(pinned === undefined ? [] : [sql(`"pinned" = ${pinned ? "TRUE" : "FALSE"}`)]),
     ...(filter.from === undefined ? [] : [sql(`"takenAt" >= ?`, new Date(filter.from))]),
     ...(filter.to === undefined ? [] : [sql(`"takenAt" < ?`, new Date(filter.to))]),
-    ...(reach === null ? [] : [any(reach.map(inDatacenterSql))]),
+    ...(reach === null ? [] : [any(reach.map(inScopeSql))]),
     ...(q === undefined || q === "" ? [] : [textSql(words, q)]),
   ]);
 }
 
-const inDatacenterSql = ({
-  clusterId,
-  datacenter,
-}: {
-  clusterId: string | null;
-  datacenter: string | null;
-}) =>
+const inScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; datacenter: string | null }) =>
   all([
     clusterId === null ? sql(`"clusterId" IS NULL`) : sql(`"clusterId" = ?`, clusterId),
     ...(datacenter === null ? [] : [sql(`"datacenter" = ?`, datacenter)]),
@@ -106,7 +100,7 @@ export const isKeptSql = `"state" IN (${keptStates.map((state) => `'${state}'`).
 
 /** The number of visible archives, and the size of the local ones. */
 export function storedSql(reach: Reach): Sql {
-  const { text, params } = all(reach === null ? [] : [any(reach.map(inDatacenterSql))]);
+  const { text, params } = all(reach === null ? [] : [any(reach.map(inScopeSql))]);
   return sql(
     `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,

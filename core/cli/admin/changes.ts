@@ -26,11 +26,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       waiting = page.waiting;
       cursor = page.nextCursor ?? undefined;
     } while (cursor !== undefined);
-    const keyPaths = new Map(
+    const changedDatacenters = new Map(
       rows.map(({ clusterId, datacenter }) => [keyOf({ clusterId, datacenter }), { clusterId, datacenter }]),
     );
     const missing: Missing[] = [];
-    for (const dc of keyPaths.values()) {
+    for (const dc of changedDatacenters.values()) {
       const found = (await local.execute("changes.list", { ...dc, since, limit: 1 })).missing;
       missing.push(...(found?.places ?? []).map((one) => ({ datacenter: dc.datacenter, ...one })));
     }

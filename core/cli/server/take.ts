@@ -20,12 +20,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   names(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = formatOf(values, take.flags);
   const api = connect(values);
-  const cluster = choose(await api<DatacenterList>("/datacenters"), values);
-  if (!("datacenter" in cluster)) {
-    await complain(io, visible(`Snapkeep can't reach ${cluster.clusterName}. ${sentence(cluster.problem)}`));
+  const chosen = choose(await api<DatacenterList>("/datacenters"), values);
+  if (!("datacenter" in chosen)) {
+    await complain(io, visible(`Snapkeep can't reach ${chosen.clusterName}. ${sentence(chosen.problem)}`));
     return exitCodes.found;
   }
-  const { clusterId, datacenter } = cluster;
+  const { clusterId, datacenter } = chosen;
   const { note, pin } = values;
   const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, note, pin });
   const snapshot = await waitForEnd(api, id, io);

@@ -75,8 +75,8 @@ export function createRemovals(deps: RemovalDeps) {
     },
 
     async page(input: z.output<typeof removalsInput>, reach: Reach): Promise<RemovalsPage> {
-      const { cursor, limit, ...scope } = input;
-      const found = await store.page({ ...scope, reach }, readTimeCursor(cursor), limit);
+      const { cursor, limit, ...filter } = input;
+      const found = await store.page({ ...filter, reach }, readTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(found, limit, ({ startedAt }) => startedAt);
       return { rows: await Promise.all(rows.map((row) => viewOf(row, store))), nextCursor };
     },

@@ -52,9 +52,13 @@ export function createChangeService(deps: {
       const nothing = { missing: null, bars: [] };
       if (clusterId === undefined || datacenter === undefined || cursor !== undefined)
         return { ...page, ...nothing };
-      const dc = { ...filter, clusterId, datacenter };
-      if (!touches(reach, dc)) return { ...page, ...nothing };
-      return { ...page, missing: await findMissing(dc), bars: toBars(await store.counts(dc)) };
+      const inDatacenter = { ...filter, clusterId, datacenter };
+      if (!touches(reach, inDatacenter)) return { ...page, ...nothing };
+      return {
+        ...page,
+        missing: await findMissing(inDatacenter),
+        bars: toBars(await store.counts(inDatacenter)),
+      };
     },
   };
 }

@@ -43,7 +43,7 @@ const uncountedSql = (words: SqlWords): string => `
   LIMIT 500`;
 
 export function createChangeStore({ prisma, words }: Database) {
-  const scopeOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
+  const whereOf = ({ clusterId, datacenter, since }: ChangeFilter) => ({
     ...(clusterId === undefined ? {} : { clusterId }),
     ...(datacenter === undefined ? {} : { datacenter }),
     takenAt: { gte: since },
@@ -124,7 +124,7 @@ export function createChangeStore({ prisma, words }: Database) {
 
     page: (filter: ChangeFilter, after: TimeCursor | null, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { AND: [scopeOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
+        where: { AND: [whereOf(filter), compared, behind("takenAt", after), withinReach(filter.reach)] },
         orderBy: newestFirst,
         take: limit + 1,
       }),
@@ -162,7 +162,7 @@ export function createChangeStore({ prisma, words }: Database) {
     /** Removed keys of a datacenter with their times and folders, newest first. */
     removals: (filter: ChangeFilter & Datacenter, limit: number) =>
       prisma.snapshotChange.findMany({
-        where: { ...scopeOf(filter), removedFromJson: { not: "[]" } },
+        where: { ...whereOf(filter), removedFromJson: { not: "[]" } },
         orderBy: newestFirst,
         take: limit,
         select: { beforeAt: true, removedFromJson: true },
@@ -170,7 +170,7 @@ export function createChangeStore({ prisma, words }: Database) {
     /** The counts of a datacenter, oldest first. */
     counts: (filter: ChangeFilter & Datacenter) =>
       prisma.snapshotChange.findMany({
-        where: { ...scopeOf(filter), beforeAt: { not: null } },
+        where: { ...whereOf(filter), beforeAt: { not: null } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
         select: { beforeAt: true, takenAt: true, kindsJson: true },
       }),
@@ -187,7 +187,7 @@ export function createChangeStore({ prisma, words }: Database) {
       return found && { atMs: found.takenAt.getTime(), bytes: Number(found.archiveBytes) };
     },
     waiting: (filter: ChangeFilter) =>
-      prisma.snapshot.count({ where: { AND: [scopeOf(filter), withinReach(filter.reach), uncompared] } }),
+      prisma.snapshot.count({ where: { AND: [whereOf(filter), withinReach(filter.reach), uncompared] } }),
 
     /** Deletes the changes of snapshots that no longer exist. */
     removeBefore: (at: Date) =>

@@ -37,7 +37,7 @@ function verdictWords({ verdict, exceptions, datacenters }: Evidence): [headline
   ];
 }
 
-function figuresOf({ datacenters, people: users, secrets, chain }: Evidence): [string, string][] {
+function figuresOf({ datacenters, people: holders, secrets, chain }: Evidence): [string, string][] {
   const sum = (count: (one: Datacenter) => number) =>
     formatCount(datacenters.reduce((total, one) => total + count(one), 0));
   const restores = (isRollback: boolean) =>
@@ -50,7 +50,7 @@ function figuresOf({ datacenters, people: users, secrets, chain }: Evidence): [s
     (one) => one.partialRestores.filter((it) => it.action === "apply" && it.outcome === "ok").length,
   );
   const passed = sum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
-  const holders = (all: Evidence["people"]) => {
+  const countsOf = (all: Evidence["people"]) => {
     const tokens = all.filter(({ kind }) => kind === "token").length;
     return `${countOf(all.length - tokens, "user")}, ${countOf(tokens, "API token")}`;
   };
@@ -67,8 +67,8 @@ function figuresOf({ datacenters, people: users, secrets, chain }: Evidence): [s
     ["Passed restore drills", `${passed} of ${sum(({ drills }) => drills.length)}`],
     ["Successful restores", `${restores(false)} full, ${partial} partial`],
     ["Successful rollbacks", restores(true)],
-    ["Can restore or delete snapshots now", holders(users)],
-    ["Can download secrets now", holders(secrets.people)],
+    ["Can restore or delete snapshots now", countsOf(holders)],
+    ["Can download secrets now", countsOf(secrets.people)],
     ["Hash chain of the audit log", chainWords(chain)],
   ];
 }

@@ -134,7 +134,7 @@ ${table(
 
 function holdersPart(
   { from, to, madeAt }: Evidence,
-  { rolesHeld, people: users }: Evidence["secrets"],
+  { rolesHeld, people: holders }: Evidence["secrets"],
   action: string,
   note: string,
 ): Markup {
@@ -156,6 +156,6 @@ ${table(
 <p class="n">As of ${time(madeAt)}.</p>
 ${table(
   ["Name", "Kind", "Roles"],
-  users.map(({ name, kind, roles }) => [name, kindWords[kind], roles.join(", ")]),
+  holders.map(({ name, kind, roles }) => [name, kindWords[kind], roles.join(", ")]),
 )}`;
 }

@@ -56,13 +56,13 @@ const azureClouds: Record<string, string> = {
 
 /** Whether the agent uses this location. The documented example lists all of them, with empty values. */
 export function isInUse(kind: string, found: Record<string, string>): boolean {
-  const location = {
+  const requiredKey = {
     local_storage: "path",
     aws_storage: "s3_bucket",
     azure_blob_storage: "container_name",
     google_storage: "bucket",
   }[kind];
-  return location === undefined || Boolean(found[location]);
+  return requiredKey === undefined || Boolean(found[requiredKey]);
 }
 
 /** Ignores keys that need a session token, because they expire within hours. */

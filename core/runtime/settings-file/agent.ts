@@ -120,10 +120,10 @@ class Translation {
   }
 
   read(key: string, value: unknown): void {
-    const location = key.replace(/^backup_destinations\./, "");
-    if (isUnset(value)) this.#say(location, "not needed", empty);
-    else if (agentDestinations.includes(location))
-      for (const one of Array.isArray(value) ? value : [value]) this.#takeDestination(location, one);
+    const shortKey = key.replace(/^backup_destinations\./, "");
+    if (isUnset(value)) this.#say(shortKey, "not needed", empty);
+    else if (agentDestinations.includes(shortKey))
+      for (const one of Array.isArray(value) ? value : [value]) this.#takeDestination(shortKey, one);
     else {
       const taken = this.#take(key, value);
       if (taken !== null) this.#say(key, "taken over", taken);
@@ -239,7 +239,7 @@ class Translation {
 
   settings(): Settings {
     const cluster = this.#cluster.name;
-    const location = { cluster, datacenter: this.#datacenter };
+    const scope = { cluster, datacenter: this.#datacenter };
     return {
       clusters: [this.#cluster],
       schedules:
@@ -247,7 +247,7 @@ class Translation {
           ? []
           : [
               {
-                ...location,
+                ...scope,
                 cron: this.#cron,
                 timeZone: "UTC",
                 spreadSeconds: 0,
@@ -261,7 +261,7 @@ class Translation {
         this.#last > 0
           ? [
               {
-                ...location,
+                ...scope,
                 ...noRules,
                 last: this.#last,
                 enabled: true,

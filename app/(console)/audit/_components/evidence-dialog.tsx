@@ -19,12 +19,12 @@ type Props = { period: { from: string; to: string }; opened: boolean; onClose: (
 /** The period and datacenter of the evidence report. */
 export function EvidenceDialog({ period: atStart, ...common }: Props) {
   const [period, setPeriod] = useState(atStart);
-  const [scopeKey, setScopeKey] = useState<string | null>(null);
+  const [dcKey, setDcKey] = useState<string | null>(null);
   const [reviewer, setReviewer] = useState("");
   const [note, setNote] = useState("");
   const [format, setFormat] = useState<"html" | "json">("html");
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const dc = datacenters.find((one) => keyOf(one) === scopeKey);
+  const dc = datacenters.find((one) => keyOf(one) === dcKey);
   const report = useAction(makeEvidence, ({ content, fileName }) => {
     saveFile(content, fileName);
     common.onClose();
@@ -68,8 +68,8 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
         placeholder="All datacenters"
         clearable
         data={datacenters.map((one) => ({ value: keyOf(one), label: datacenterLabel(one) }))}
-        value={scopeKey}
-        onChange={setScopeKey}
+        value={dcKey}
+        onChange={setDcKey}
       />
       <TextInput
         label="Reviewer (optional)"

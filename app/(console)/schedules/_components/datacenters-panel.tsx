@@ -21,7 +21,7 @@ import { outlookQuery, recentQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 
 type RowProps = { dc: ScheduledDatacenter; schedule: Schedule | null };
-/** A schedule without a datacenter applies to none: none is known yet, or each has its own. */
+/** `dc` is null if the schedule applies to no datacenter: none is known yet, or each has its own. */
 type Row = RowProps | { dc: null; schedule: Schedule };
 
 const nameOf = ({ dc, schedule }: Row): string =>

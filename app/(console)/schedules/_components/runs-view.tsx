@@ -12,15 +12,15 @@ import { LastRetentionPanel } from "./last-retention-panel.tsx";
 import { RunsPanel } from "./runs-panel.tsx";
 
 export function RunsView() {
-  const [scope, setParams] = useUrlState(runsParams);
-  const runs = useQuery(runsQuery(toRunsInput(scope)));
+  const [params, setParams] = useUrlState(runsParams);
+  const runs = useQuery(runsQuery(toRunsInput(params)));
   return (
     <>
       <Crumbs items={[{ label: "Schedules", href: "/schedules" }, { label: "Runs" }]} />
       <PageHead
         title="Scheduled runs"
-        sub={scope.datacenter === null ? "newest first" : `of ${scope.datacenter}, newest first`}
-        {...(scope.datacenter === null
+        sub={params.datacenter === null ? "newest first" : `of ${params.datacenter}, newest first`}
+        {...(params.datacenter === null
           ? {}
           : {
               actions: (
@@ -36,14 +36,14 @@ export function RunsView() {
         goesOn="This doesn't affect scheduled snapshots."
       >
         {(page) =>
-          page.rows.length === 0 && scope.cursor === null ? (
+          page.rows.length === 0 && params.cursor === null ? (
             <NothingYet title="No scheduled runs yet">
               Add a schedule to take snapshots automatically.
             </NothingYet>
           ) : (
             <RunsPanel
               page={page}
-              cursor={scope.cursor}
+              cursor={params.cursor}
               onCursor={(cursor) => setParams({ cursor }, "push")}
             />
           )

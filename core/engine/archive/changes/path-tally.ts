@@ -21,7 +21,7 @@ const keysNamed = 4;
 const slash = 47;
 
 const sum = (node: Counts): number => node.added + node.changed + node.removed;
-const busiest = (keyPaths: readonly PathNode[]): PathNode[] => [...keyPaths].sort((a, b) => sum(b) - sum(a));
+const busiest = (nodes: readonly PathNode[]): PathNode[] => [...nodes].sort((a, b) => sum(b) - sum(a));
 const newNode = (name: Buffer, isFolder: boolean): PathNode => ({
   name,
   isFolder,

@@ -5,8 +5,8 @@ export class ByteWriter {
   private bytes: Buffer;
   length = 0;
 
-  constructor(bytesLeft = 1024) {
-    this.bytes = Buffer.allocUnsafe(bytesLeft);
+  constructor(initialBytes = 1024) {
+    this.bytes = Buffer.allocUnsafe(initialBytes);
   }
 
   clear(): void {

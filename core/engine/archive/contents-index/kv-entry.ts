@@ -41,7 +41,7 @@ export async function lastEntryIn(keys: KvSequence, from: KvCursor, to: KvCursor
 }
 
 /** A key, once for each partition and namespace that has it. */
-export async function namespacesIn(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
+export async function entryPerNamespace(keys: KvSequence, from: KvCursor, to: KvCursor): Promise<KvEntry[]> {
   const entries = byNamespace(await entriesIn(keys, from, to));
   return entries.length > 1 ? entries : [await lastEntryIn(keys, from, to)];
 }

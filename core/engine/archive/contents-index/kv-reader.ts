@@ -4,7 +4,7 @@ import type { KvChildrenPage, KvEntry, KvScanEntry, KvSearchPage, KvTotals } fro
 import { afterKey, afterPrefix, type KeyInput, toKeyBytes } from "./key-bytes.ts";
 import type { KvBlock } from "./kv-block.ts";
 import { type ChildrenQuery, listChildren } from "./kv-children.ts";
-import { lastEntryIn, namespacesIn } from "./kv-entry.ts";
+import { entryPerNamespace, lastEntryIn } from "./kv-entry.ts";
 import { createKvRunReader } from "./kv-run-reader.ts";
 import { type SearchQuery, searchKeys } from "./kv-search.ts";
 import { createKvSequence, type KvSlice } from "./kv-sequence.ts";
@@ -55,7 +55,7 @@ export function createKvReader(
   };
   return {
     children: (prefix, query) =>
-      listChildren(keys, (from, to) => namespacesIn(keys, from, to), prefix, query),
+      listChildren(keys, (from, to) => entryPerNamespace(keys, from, to), prefix, query),
     stats: async (prefixInput) => {
       const prefix = toKeyBytes(prefixInput);
       const { start, end, count } = await between(prefix, afterPrefix(prefix));
@@ -69,7 +69,7 @@ export function createKvReader(
     findAll: async (keyInput) => {
       const key = toKeyBytes(keyInput);
       const { start, end, count } = await between(key, afterKey(key));
-      return count > 0 ? namespacesIn(keys, start, end) : [];
+      return count > 0 ? entryPerNamespace(keys, start, end) : [];
     },
     search: (query) => searchKeys(keys, query),
     scan: async function* (from = "") {

@@ -5,7 +5,7 @@ import { type Glob, parseGlob } from "./glob.ts";
 import { afterKey, afterPrefix, type KeyInput, startsWith, toKeyBytes } from "./key-bytes.ts";
 import { byNamespace } from "./key-namespaces.ts";
 import type { KvBlock } from "./kv-block.ts";
-import { namespacesIn, toKvEntry } from "./kv-entry.ts";
+import { entryPerNamespace, toKvEntry } from "./kv-entry.ts";
 import type { KvSequence } from "./kv-sequence.ts";
 import { pageKeyBytesFull } from "./limits.ts";
 
@@ -127,7 +127,7 @@ class Page {
   async settleLast(keys: KvSequence): Promise<void> {
     if (!this.lastMatched) return;
     const [from, to] = [await keys.locate(this.lastKey), await keys.locate(afterKey(this.lastKey))];
-    if (to.keysBefore - from.keysBefore > 1) this.putLast(await namespacesIn(keys, from, to));
+    if (to.keysBefore - from.keysBefore > 1) this.putLast(await entryPerNamespace(keys, from, to));
     this.lastFrom = this.items.length;
   }
 

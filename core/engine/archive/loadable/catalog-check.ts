@@ -25,7 +25,7 @@ export class CatalogCheck {
 
   add({ fields }: OtherRecord): void {
     const name = textOf(fields, "Node");
-    const key = namespaceOf(fields, name);
+    const key = nodeKey(fields, name);
     if (key !== this.#inHand.key) {
       this.#inHand = { key, services: new Set(), isWhole: !this.#nodes.has(key) };
     }
@@ -93,7 +93,7 @@ export class CatalogCheck {
 }
 
 /** Names are kept in lower case, per partition and peer. */
-function namespaceOf(fields: RecordFields, name: string): string {
+function nodeKey(fields: RecordFields, name: string): string {
   const partition = textOf(fields, "Partition") || "default";
   return [textOf(fields, "PeerName"), partition, name].join("\0").toLowerCase();
 }

@@ -21,13 +21,10 @@ export function listIn(fields: RecordFields | null, name: string): readonly Fiel
 }
 
 /**
- * The name of a record: its parts, after its partition, namespace and peer. `namespaces` are searched in turn for them.
+ * The name of a record: its parts, after its partition, namespace and peer. `sources` are searched in turn for them.
  * Default values are left out.
  */
-export function toIdentity(
-  parts: readonly string[],
-  ...namespaces: readonly (RecordFields | null)[]
-): string {
+export function toIdentity(parts: readonly string[], ...sources: readonly (RecordFields | null)[]): string {
   let name = "";
   for (let at = 0; at < parts.length; at++) {
     const part = parts[at] ?? "";
@@ -35,7 +32,7 @@ export function toIdentity(
   }
   let qualifiers = "";
   for (const { key, field, common } of qualifierFields) {
-    const text = firstText(namespaces, field);
+    const text = firstText(sources, field);
     if (text !== "" && text !== common) {
       qualifiers += `${qualifiers === "" ? "" : " "}${key}=${percentEncode(text, /[% \]]/g)}`;
     }

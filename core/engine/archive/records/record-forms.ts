@@ -118,8 +118,8 @@ function describeFederationState(fields: RecordFields): ReturnType<RecordForm["d
 }
 
 function describeTrustBundle(fields: RecordFields): ReturnType<RecordForm["describe"]> {
-  const ns = newFields({ Partition: textOf(fields, "Partition") });
-  return { kind: "peering-trust-bundle", identity: toIdentity([textOf(fields, "PeerName")], ns) };
+  const qualifiers = newFields({ Partition: textOf(fields, "Partition") });
+  return { kind: "peering-trust-bundle", identity: toIdentity([textOf(fields, "PeerName")], qualifiers) };
 }
 
 function describeVirtualIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
@@ -127,8 +127,8 @@ function describeVirtualIp(fields: RecordFields): ReturnType<RecordForm["describ
   const name = fieldsOf(service, "ServiceName");
   const peer = textOf(service, "Peer");
   const parts = [name === null ? textOf(service, "Name") : textOf(name, "Name")];
-  const ns = newFields({ PeerName: peer });
-  return { kind: "service-virtual-ip", identity: toIdentity(parts, name, service, ns) };
+  const qualifiers = newFields({ PeerName: peer });
+  return { kind: "service-virtual-ip", identity: toIdentity(parts, name, service, qualifiers) };
 }
 
 function describeFreeIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
@@ -141,11 +141,11 @@ function describeResource(fields: RecordFields): ReturnType<RecordForm["describe
   const id = fieldsOf(fields, "id");
   const type = fieldsOf(id, "type");
   const tenancy = fieldsOf(id, "tenancy");
-  const ns = newFields({
+  const qualifiers = newFields({
     Partition: textOf(tenancy, "partition"),
     Namespace: textOf(tenancy, "namespace"),
     PeerName: textOf(tenancy, "peer_name"),
   });
   const typeName = ["group", "group_version", "kind"].map((name) => textOf(type, name)).join(".");
-  return { kind: "resource", identity: toIdentity([typeName, textOf(id, "name")], ns) };
+  return { kind: "resource", identity: toIdentity([typeName, textOf(id, "name")], qualifiers) };
 }
