@@ -57,9 +57,12 @@ afterAll(async () => {
 
 it("passes the connection test", async () => {
   const addresses = [consul.server.httpAddress];
-  const { checks } = await snapkeep.execute("clusters.test", { id: clusterId, name: "default", addresses });
-  const notPassed = checks.filter(({ result }) => result !== "pass");
-  expect(notPassed.map(({ title }) => title)).toEqual(["This is a management token"]);
+  const notPassed = async () => {
+    const { checks } = await snapkeep.execute("clusters.test", { id: clusterId, name: "default", addresses });
+    return checks.filter(({ result }) => result !== "pass").map(({ title }) => title);
+  };
+  // Newer versions of Consul call a server healthy only some time after its start.
+  await expect.poll(notPassed, { interval: 500 }).toEqual(["This is a management token"]);
 });
 
 it("takes a snapshot and opens it", async () => {

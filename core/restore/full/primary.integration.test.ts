@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
+import { findConsul } from "#testing/consul-binary.mjs";
 import { askConsul, type ConsulTarget, callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { startConsulFederation } from "#testing/consul-wan.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
@@ -13,6 +15,8 @@ import type { Preflight, PreflightName } from "./contract.ts";
 
 // dc2 gets its ACLs and config entries from dc1, replicated between two real servers.
 
+/** From 1.11, a restore starts the replication of ACLs again, so the old ones can be gone before a test reads them. */
+const keepsOldAcls = !isAtLeast((await findConsul({ fetch: true })).version, 1, 11);
 const put = { method: "PUT", path: "/v1/snapshot" } as const;
 type Token = { AccessorID: string; SecretID: string };
 const line = (found: Preflight, name: PreflightName) => found.lines.find((each) => each.name === name);
@@ -160,7 +164,7 @@ describe("a datacenter that gets its ACLs from another one", () => {
     const held = await fixture.proxy.hold("answer", put);
     const id = await fixture.begin({ snapshotId, datacenter: "dc2" });
     await held.reached;
-    expect(await tokenIn2(deleted)).toBe(true);
+    if (keepsOldAcls) expect(await tokenIn2(deleted)).toBe(true);
     // A change in dc1 ends the wait of Consul's replication.
     await replicated(await createGlobal("wakes the replication"), true);
     await replicated(deleted, false);
@@ -195,7 +199,7 @@ it("has everything of the primary again once its leader was restarted, as the pa
     await callConsul(first, "PUT", `/v1/acl/policy/${id}`, write('operator = "read"'));
     await rulesBecome('operator = "read"');
     await callConsul(second, "PUT", "/v1/snapshot", archive);
-    await rulesBecome("");
+    if (keepsOldAcls) await rulesBecome("");
     await (await secondary.leader()).restart();
     await rulesBecome('operator = "read"');
   } finally {

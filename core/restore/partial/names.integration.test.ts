@@ -51,7 +51,7 @@ async function cleanUpAfterCrash(names: readonly string[], selections: Selection
 }
 
 const leftOutIn = (notes: readonly string[]): number =>
-  notes.reduce((sum, note) => sum + Number(/^(\d+) keys? (?:is|are) left out/.exec(note)?.[1] ?? 0), 0);
+  notes.reduce((sum, note) => sum + Number(/^(\d+) keys? (?:is|are) not included/.exec(note)?.[1] ?? 0), 0);
 
 const pieces = [
   "a",
