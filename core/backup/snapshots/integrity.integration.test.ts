@@ -1,5 +1,4 @@
 import { readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
@@ -128,18 +127,17 @@ it("an archive that is found while it is copied back is good again once it is co
 });
 
 it("a damaged index is created again", async () => {
-  const { id } = await snapkeep.take();
+  const { id } = await takeUnchecked();
   const index = snapkeep.archivePath(id).replace(/\.snap$/, ".contents");
   const size = statSync(index).size;
-  let damaged = Buffer.alloc(0);
-  await startAgain(() => {
-    changeByte(index);
-    damaged = readFileSync(index);
-  });
-  // A background job can create the new index right after the deletion.
+  await startAgain(() => changeByte(index));
   await waitFor("the damaged one to go", async () => {
-    const now = await readFile(index).catch(() => null);
-    return now === null || !now.equals(damaged) || null;
+    try {
+      statSync(index);
+      return null;
+    } catch {
+      return true;
+    }
   });
   expect((await snapkeep.execute("contents.summary", { id })).keys).toBeGreaterThan(0);
   expect(statSync(index).size).toBe(size);
