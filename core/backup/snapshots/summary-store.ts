@@ -3,6 +3,7 @@ import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { type Reach, touches, withinReach } from "#core/platform/access/contract.ts";
 import { createAsk } from "./ask.ts";
 import { createLatestStore } from "./latest-store.ts";
+import { newestFirst } from "./row-filters.ts";
 import {
   type Counts,
   countsSql,
@@ -16,8 +17,6 @@ import {
   sizesSql,
   takenDatacentersSql,
 } from "./summary-sql.ts";
-
-const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
 
 /** Enough to contain a snapshot that has just ended, because only a few are taken at once. */
 const latestAttempts = 10;
