@@ -28,7 +28,7 @@ export function createClients(deps: {
   }
 
   return {
-    /** The client of a cluster, made anew when its settings changed. */
+    /** The client of a cluster, created again when its settings changed. */
     async client(id: string): Promise<ConsulClient> {
       const found = await row(id);
       const known = clients.get(id);

@@ -29,7 +29,7 @@ export function createPreparations(deps: Deps) {
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
 
-  /** Accepts the datacenter's name, alone or as `staging/dc1`, because two clusters can have a dc1. */
+  /** Accepts the datacenter's name, also as `staging/dc1`, because two clusters can have a dc1. */
   async function assertConfirmed(
     typed: string,
     target: { clusterId: string | null; clusterName?: string; datacenter: string },
