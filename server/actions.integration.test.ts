@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { roles } from "#core/platform/access/contract.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { mayRole, operationNames } from "#testing/data/operation-table.ts";
 import { noteSecret } from "#testing/evidence.ts";
-import { runRecordsCommand } from "#testing/records-command.ts";
 import type { OperationName } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
@@ -55,7 +55,7 @@ afterAll(() => server?.stop());
 
 async function signInAs(role: string): Promise<string> {
   const name = `a-${role}`;
-  const { out } = await runRecordsCommand(server.dataFolder, ["user", "create", name, "--role", role]);
+  const { out } = await runInProcess(server.dataFolder, ["user", "create", name, "--role", role]);
   const answer = await fetch(`${server.origin}/api/v1/sign-in`, {
     method: "POST",
     headers: { Origin: server.origin },

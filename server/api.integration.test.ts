@@ -1,11 +1,12 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { roles } from "#core/platform/access/contract.ts";
+import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { mayRole } from "#testing/data/operation-table.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
-import { makeToken } from "#testing/records-command.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -22,7 +23,7 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   await writeKey(consul.target(), "api/key", "from a program");
   server = await startServerProcess({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
-  for (const role of roles) tokens.set(role, await makeToken(server.dataFolder, role));
+  for (const role of roles) tokens.set(role, await createTokenInProcess(server.dataFolder, role));
 });
 afterAll(async () => {
   await server?.stop();
@@ -220,7 +221,7 @@ describe("a token", () => {
   const list = (token: string) => call("GET", "/snapshots", { token });
 
   it("that was revoked is refused at once", async () => {
-    const token = await makeToken(server.dataFolder, "viewer", ["--name", "short-lived"]);
+    const token = await createTokenInProcess(server.dataFolder, "viewer", ["--name", "short-lived"]);
     expect((await list(token)).status).toBe(200);
     const { json } = await call("GET", "/tokens", as("administrator"));
     const found = (json.tokens as { id: string; prefix: string; lastUsedBy: string }[]).find(({ prefix }) =>
@@ -232,12 +233,13 @@ describe("a token", () => {
   });
 
   it("sees only the cluster of its datacenter, for any request", async () => {
+    const [unused] = (await reservePorts(1)).ports;
     const made = await call("POST", "/clusters", {
       ...as("administrator"),
-      body: { name: "elsewhere", addresses: ["http://127.0.0.1:1"] },
+      body: { name: "elsewhere", addresses: [`http://127.0.0.1:${unused}`] },
     });
     expect(made.status).toBe(200);
-    const token = await makeToken(server.dataFolder, "operator", [
+    const token = await createTokenInProcess(server.dataFolder, "operator", [
       "--name",
       "elsewhere",
       "--cluster",

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Role, roles } from "#core/platform/access/contract.ts";
 import type { Endpoint } from "#core/runtime/endpoints.ts";
+import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationTable } from "#testing/data/operation-table.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { makeToken } from "#testing/records-command.ts";
 import { startRuntime } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
@@ -30,8 +30,9 @@ beforeAll(async () => {
   worlds = await buildAccessWorld(before, `http://127.0.0.1:${block.ports[0]}`);
   await before.stop();
   server = await startServerProcess({ SNAPKEEP_DATA: dataFolder });
-  for (const role of roles) tokens.set(role, await makeToken(dataFolder, role, ["--cluster", "own"]));
-  const everything = await makeToken(dataFolder, "administrator");
+  for (const role of roles)
+    tokens.set(role, await createTokenInProcess(dataFolder, role, ["--cluster", "own"]));
+  const everything = await createTokenInProcess(dataFolder, "administrator");
   // Comparisons are stored in the process that created them.
   for (const side of ["own", "foreign"] as const) {
     const { snapshotId } = worlds[side];

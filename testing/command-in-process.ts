@@ -1,6 +1,7 @@
 import { vi } from "vitest";
 import { adminCommands } from "#core/cli/admin/commands.ts";
 import { runCommandLine } from "#core/cli/run.ts";
+import { keepLog, noteSecret } from "./evidence.ts";
 import type { CommandResult } from "./records-command.ts";
 
 /** Runs `snapkeep import …` and the other commands for the database without the cost of a process. */
@@ -24,8 +25,21 @@ export async function runInProcess(
       { out: output("out"), errors: output("errors"), progress },
       adminCommands,
     );
+    keepLog(said.errors);
     return { code, ...said };
   } finally {
     vi.unstubAllEnvs();
   }
+}
+
+/** A new API token from `snapkeep token create`. @returns its text. */
+export async function createTokenInProcess(
+  dataFolder: string,
+  role: string,
+  more: string[] = [],
+): Promise<string> {
+  const args = ["token", "create", "--role", role, "--name", `test-${role}`, ...more];
+  const { code, out, errors } = await runInProcess(dataFolder, args);
+  if (code !== 0) throw new Error(`token create ended with ${code}: ${errors}`);
+  return noteSecret(out.trim());
 }

@@ -2,20 +2,24 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createTokenInProcess, runInProcess } from "#testing/command-in-process.ts";
 import { noteSecret } from "#testing/evidence.ts";
+import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { makeToken, runRecordsCommand } from "#testing/records-command.ts";
+import { startRuntime } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
-// The built command, beside the built server with the same database.
+// The commands beside the built server with the same database. The built command runs for each exit code.
 
 let server: ServerProcess;
 beforeAll(async () => {
-  server = await startServerProcess({ CONSUL_HTTP_ADDR: "http://127.0.0.1:1" });
+  const [unused] = (await reservePorts(1)).ports;
+  server = await startServerProcess({ CONSUL_HTTP_ADDR: `http://127.0.0.1:${unused}` });
 });
 afterAll(() => server?.stop());
 
-const run = (...args: string[]) => runRecordsCommand(server.dataFolder, args);
+const run = (...args: string[]) => runInProcess(server.dataFolder, args);
 const get = (url: string, headers: Record<string, string>) => fetch(`${server.origin}${url}`, { headers });
 
 async function signIn(username: string, password: string, newPassword?: string) {
@@ -116,7 +120,7 @@ describe("snapkeep audit", () => {
     const { code, out } = await run("audit", "verify");
     expect(code).toBe(0);
     expect(out).toMatch(/^The hash chain is intact: \d+ entries up to \d+/);
-    const auditor = await makeToken(server.dataFolder, "auditor");
+    const auditor = await createTokenInProcess(server.dataFolder, "auditor");
     const answer = await get("/api/v1/audit?limit=200", { Authorization: `Bearer ${auditor}` });
     const { rows } = (await answer.json()) as { rows: { action: string; actorName: string; door: string }[] };
     const made = rows.find((row) => row.action === "token.create");
@@ -185,29 +189,22 @@ it("without a Snapkeep, it reports that and creates nothing", async () => {
   removeTempFolder(empty);
 });
 
-it("refuses to write with another key than the server's, and makes none", async () => {
-  const secret = noteSecret("a master key of the server, long enough");
-  const other = await startServerProcess({ CONSUL_HTTP_ADDR: "http://127.0.0.1:1", SNAPKEEP_SECRET: secret });
+it("works while no server runs, but refuses to write with another key than the server's, and makes none", async () => {
+  const withKey = { SNAPKEEP_SECRET: noteSecret("a master key of the server, long enough") };
+  const other = await startRuntime({ consulAddress: "", env: withKey });
+  await other.stop();
   const make = ["token", "create", "--role", "viewer", "--name", "ci"];
   const wrong: Record<string, string>[] = [{}, { SNAPKEEP_SECRET: "a master key of somebody else, as long" }];
   for (const env of wrong) {
-    const { code, out, errors } = await runRecordsCommand(other.dataFolder, make, env);
+    const { code, out, errors } = await runInProcess(other.dataFolder, make, env);
     expect([code, out]).toEqual([2, ""]);
     expect(errors).toContain("was encrypted with another key");
   }
   expect(existsSync(path.join(other.dataFolder, "secret.key"))).toBe(false);
-  const withKey = { SNAPKEEP_SECRET: secret };
-  expect((await runRecordsCommand(other.dataFolder, make, withKey)).code).toBe(0);
-  expect((await runRecordsCommand(other.dataFolder, ["audit", "verify"], withKey)).code).toBe(0);
-  await other.stop();
-});
-
-it("works on the records while no server runs, too", async () => {
-  const other = await startServerProcess({ CONSUL_HTTP_ADDR: "http://127.0.0.1:1" });
-  await other.stopKeepingData();
-  const { code, out } = await runRecordsCommand(other.dataFolder, ["audit", "verify"]);
+  expect((await runInProcess(other.dataFolder, make, withKey)).code).toBe(0);
+  const { code, out } = await runInProcess(other.dataFolder, ["audit", "verify"], withKey);
   expect([code, out.startsWith("The hash chain is intact")]).toEqual([0, true]);
-  removeTempFolder(other.dataFolder);
+  await other.remove();
 });
 
 describe("snapkeep doctor", () => {
@@ -225,7 +222,8 @@ describe("snapkeep doctor", () => {
 
   it("knows a key that isn't the records'", async () => {
     const secret = noteSecret("another-key-of-at-least-thirty-two-letters");
-    const { code, out } = await runRecordsCommand(server.dataFolder, ["doctor", "--json"], {
+    const { code, out } = await runInProcess(server.dataFolder, ["doctor", "--json"], {
+      SNAPKEEP_PORT: new URL(server.origin).port,
       SNAPKEEP_SECRET: secret,
     });
     const findings = out

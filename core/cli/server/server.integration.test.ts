@@ -2,12 +2,11 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readCommandAccess } from "#core/kernel/command-access.ts";
-import { runInProcess } from "#testing/command-in-process.ts";
+import { createTokenInProcess, runInProcess } from "#testing/command-in-process.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
-import { makeToken } from "#testing/records-command.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 import { adminCommands } from "../admin/commands.ts";
 import { allActions } from "../commands/index.ts";
@@ -57,7 +56,7 @@ describe("snapkeep take and list", () => {
   });
 
   it("use an address and a token, and do only what its role allows", async () => {
-    const token = await makeToken(server.dataFolder, "viewer");
+    const token = await createTokenInProcess(server.dataFolder, "viewer");
     expect((await withToken(token, "list")).out).toContain("verified");
     expect(await withToken(token, "take")).toMatchObject({
       code: 2,
@@ -97,6 +96,7 @@ it("every command that has --json prints only JSON with it", async () => {
   };
   const env = {
     SNAPKEEP_DATA: server.dataFolder,
+    SNAPKEEP_PORT: new URL(server.origin).port,
     CONSUL_HTTP_ADDR: consul.target().httpAddress,
     CONSUL_BIN: (await findConsul({ fetch: true })).path,
   };
