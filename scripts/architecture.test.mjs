@@ -1,5 +1,5 @@
-import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -45,6 +45,14 @@ const files = {
   "app/_client/upward.ts": 'import { u } from "#app/_ui/nosy.ts"; export const k = u;',
   "app/list.tsx": '"use client";\nimport { n } from "#core/platform/clusters/names.ts"; export const t = n;',
   "app/helper.ts": 'import { d } from "#core/engine/db/index.ts"; export const helper = d;',
+  "app/lazy.tsx": '"use client";\nexport const l = () => import("./again.ts");',
+  "app/again.ts": 'export * from "./helper.ts";',
+  "app/both.tsx":
+    '"use client";\nimport type { T } from "./helper.ts"; import "./helper.ts"; export type B = T;',
+  "app/typed.tsx":
+    '"use client";\nimport type { T } from "./helper.ts"; export type U = T | import("./again.ts").T;',
+  "app/form.tsx": '"use client";\nimport { act } from "./actions.ts"; export const f = act;',
+  "app/actions.ts": '"use server";\nimport { helper } from "./helper.ts"; export const act = helper;',
 };
 
 const expected = [
@@ -55,7 +63,7 @@ const expected = [
   "core-is-framework-free: core/backup/snapshots/framework.ts → node_modules/react/index.js",
   "fakes-only-in-tests: core/backup/snapshots/fake.ts → testing/fake.ts",
   "no-unlisted-core-folder: core/runtime/strange.ts → core/strange/index.ts",
-  "no-cycles: core/platform/clusters/one.ts → core/platform/clusters/two.ts",
+  "no-cycles: core/platform/clusters/one.ts → core/platform/clusters/two.ts → core/platform/clusters/one.ts",
   "no-unresolved: core/platform/clusters/lost.ts → #core/engine/archive/gone.ts",
   "only-app-server-enters-core: app/page.tsx → core/engine/db/index.ts",
   "app-server-enters-through-runtime: app/_server/runtime.ts → core/engine/db/index.ts",
@@ -66,52 +74,44 @@ const expected = [
 ];
 
 let folder;
+let status;
+/** The violations as `rule: from → to`. */
+let violations;
 
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), "snapkeep-architecture-"));
-  for (const name of [".dependency-cruiser.cjs", "tsconfig.json", "package.json"]) {
-    cpSync(inRepo(name), path.join(folder, name));
-  }
+  cpSync(inRepo("package.json"), path.join(folder, "package.json"));
   symlinkSync(inRepo("node_modules"), path.join(folder, "node_modules"));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     writeFileSync(path.join(folder, name), text);
   }
-});
+  const ended = spawnSync(process.execPath, [inRepo("scripts/architecture.mjs"), "app", "core"], {
+    cwd: folder,
+  });
+  status = ended.status;
+  // The packages are linked, so the checker reports their real paths.
+  violations = String(ended.stdout)
+    .replace(/\S*\/(?=node_modules\/)/g, "")
+    .split("\n");
+}, 120_000);
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The packages are linked, so the checker reports their real paths. */
-function withoutRoot(file) {
-  return file.replace(/^.*\/(?=node_modules\/)/, "");
-}
-
-/** The violations as `rule: from → to`. */
-function check(roots, env = {}) {
-  const report = path.join(folder, "report.json");
-  const tool = inRepo("node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
-  const args = [tool, "--config", ".dependency-cruiser.cjs", "--output-type", "json", "--output-to", report];
-  return new Promise((resolve) => {
-    execFile(process.execPath, [...args, ...roots], { cwd: folder, env: { ...process.env, ...env } }, () => {
-      const { summary } = JSON.parse(readFileSync(report, "utf8"));
-      resolve(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${withoutRoot(to)}`));
-    });
-  });
-}
-
 describe("the architecture checker", () => {
-  it("reports each planted violation, package imports with .ts endings included", async () => {
-    const violations = await check(["app", "core"]);
+  it("reports each planted violation, package imports with .ts endings included", () => {
+    expect(status).toBe(1);
     for (const one of expected) expect(violations).toContain(one);
     expect(violations.filter((one) => one.includes("guest.ts"))).toEqual([]);
-  }, 30_000);
+  });
 
-  it("reports a client file that reaches the database, or zod, through another file", async () => {
-    const violations = await check(["app"], { ARCH_PASS: "client" });
-    expect(violations).toContain("client-never-reaches-server: app/button.tsx → core/engine/db/index.ts");
-    expect(violations.some((one) => /^client-never-reaches-server: app\/list.tsx → .*zod/.test(one))).toBe(
-      true,
-    );
-    expect(violations.every((one) => one.startsWith("client-never-reaches-server"))).toBe(true);
-  }, 30_000);
+  it("reports a client file that loads the database or zod through other files, but not through types or actions", () => {
+    const chains = violations.flatMap((one) => one.split("client-never-reaches-server: ").slice(1));
+    expect(chains.sort()).toEqual([
+      "app/both.tsx → app/helper.ts → core/engine/db/index.ts",
+      "app/button.tsx → app/helper.ts → core/engine/db/index.ts",
+      "app/lazy.tsx → app/again.ts → app/helper.ts → core/engine/db/index.ts",
+      expect.stringMatching(/^app\/list.tsx → .*names.ts → .*zoned.ts → node_modules\/zod\//),
+    ]);
+  });
 });

@@ -150,11 +150,6 @@ const biome = [tool("@biomejs/biome/bin/biome"), "ci", "--colors=off", "--diagno
  * The native compiler reports the same errors with a sixth of the work, especially with a single thread on two cores.
  */
 const tsc = [tool("typescript-native/bin/tsc"), "--noEmit", "--singleThreaded"];
-const depcruise = [
-  tool("dependency-cruiser/bin/dependency-cruise.mjs"),
-  "--config",
-  ".dependency-cruiser.cjs",
-];
 
 /**
  * All checks of `npm test` in their order: first those that others wait for, and last those that can run at the same
@@ -203,8 +198,7 @@ export const checks = [
   ]),
   sourceCheck("lint", "format and lint", [{ args: biome }]),
   sourceCheck("architecture", "architecture", [
-    { args: [...depcruise, ...codeFolders] },
-    { args: [...depcruise, "app"], env: { ARCH_PASS: "client" } },
+    { args: [inRepo("scripts/architecture.mjs"), ...codeFolders] },
   ]),
   {
     id: "wording",

@@ -1,0 +1,65 @@
+// Checks the imports in the given folders, and prints a line for each violation.
+//
+// The rules for single imports are in .dependency-cruiser.cjs. The two rules for chains of imports are here:
+// dependency-cruiser searches for cycles once per import, and can only ignore types by reading all files again.
+import { readFileSync } from "node:fs";
+import { cruise } from "dependency-cruiser";
+import config from "../.dependency-cruiser.cjs";
+
+const { forbidden, options } = config;
+const { output } = await cruise(
+  process.argv.slice(2),
+  { ...options, validate: true, ruleSet: { forbidden } },
+  // No file changes during the check, so each import is resolved once per folder.
+  { unsafeCache: true },
+);
+
+const graphOf = (importsOf) =>
+  new Map(output.modules.map((one) => [one.source, importsOf(one).map(({ resolved }) => resolved)]));
+
+/** The shortest chain of imports from `start` to a file that `isEnd` accepts, or null. */
+function findChain(graph, start, isEnd) {
+  const importers = new Map([[start, null]]);
+  const chainTo = (file) => (file === null ? [] : [...chainTo(importers.get(file)), file]);
+  for (const file of importers.keys()) {
+    for (const next of graph.get(file) ?? []) {
+      if (isEnd(next)) return [...chainTo(file), next];
+      if (!importers.has(next)) importers.set(next, file);
+    }
+  }
+  return null;
+}
+
+/** Imports of types count, too: a type belongs in the lower of two files. Prisma's client has its own cycles. */
+function cycles() {
+  const graph = graphOf(({ dependencies }) => dependencies);
+  return [...graph.keys()]
+    .filter((file) => !file.startsWith("core/engine/db/generated/"))
+    .map((file) => findChain(graph, file, (next) => next === file));
+}
+
+const hasDirective = (file, directive) =>
+  /^app\/.*\.tsx?$/.test(file) && new RegExp(`^\\s*['"]${directive}['"]`).test(readFileSync(file, "utf8"));
+/** `import { type A }` would still load its file, but Biome only allows `import type { A }`. */
+const isLoaded = ({ dependencyTypes }) =>
+  !dependencyTypes.includes("type-only") && !dependencyTypes.includes("type-import");
+/** zod alone is as large as all of a page's own code. */
+const onlyForServer = /^core\/(engine\/db|runtime)\/|node_modules\/(server-only|@prisma|zod)\//;
+
+/** A "use server" file is a remote call for whoever imports it, so a chain ends there. */
+function chainsFromClientToServer() {
+  const graph = graphOf(({ source, dependencies }) =>
+    hasDirective(source, "use server") ? [] : dependencies.filter(isLoaded),
+  );
+  return [...graph.keys()]
+    .filter((file) => hasDirective(file, "use client"))
+    .map((file) => findChain(graph, file, (next) => onlyForServer.test(next)));
+}
+
+const violations = [
+  ...output.summary.violations.map(({ rule, from, to }) => [rule.name, [from, to]]),
+  ...cycles().map((chain) => ["no-cycles", chain]),
+  ...chainsFromClientToServer().map((chain) => ["client-never-reaches-server", chain]),
+].filter(([, chain]) => chain !== null);
+for (const [rule, chain] of violations) console.log(`${rule}: ${chain.join(" → ")}`);
+process.exitCode = violations.length === 0 ? 0 : 1;
