@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
+import { mkdirSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { kvsEntry, type TestRecord, writeArchive, writeState } from "#testing/data/archive-writer.ts";
+import { kvsEntry, writeArchive, writeState } from "#testing/data/archive-writer.ts";
 import { archiveCases } from "#testing/data/broken-archives.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 
@@ -10,13 +11,9 @@ const slow = { timeout: 60_000 };
 let fixture: CommandFixture;
 const good = writeArchive();
 const cut = writeArchive({ cutTo: 300 });
-const manyKeys = Array.from(
-  { length: 30_000 },
-  (_, at): TestRecord => ({
-    type: 2,
-    value: kvsEntry(`app/${String(at).padStart(6, "0")}`, Buffer.from("v"), 9),
-  }),
-);
+/** Three pages of keys, whose names fill a pipe several times. */
+const manyNames = Array.from({ length: 3_000 }, (_, at) => `app/${String(at).padStart(300, "0")}`);
+const manyKeys = manyNames.map((name) => ({ type: 2, value: kvsEntry(name, Buffer.from("v"), 9) }));
 
 beforeAll(async () => {
   fixture = await openCommandFixture();
@@ -33,13 +30,15 @@ describe("snapkeep", slow, () => {
     expect(version).toMatchObject({ code: 0, errors: "" });
     expect(version.out).toMatch(/^\d+\.\d+\.\d+(?:\+[0-9a-f]{12}(?:\.dirty)?)?\n$/);
     for (const command of ["verify", "inspect", "diff", "browse"]) {
-      const help = await fixture.run([command, "--help"]);
+      const help = await fixture.runHere([command, "--help"]);
       expect(help).toMatchObject({ code: 0, errors: "" });
       expect(help.out).toContain(`snapkeep ${command} `);
       expect(help.out).toContain("Exit codes: 0");
     }
     expect((await fixture.run(["--help"])).out).toContain("snapkeep browse FILE");
-    expect((await fixture.run(["serve", "--help"])).out).toContain("Runs the server until it is stopped.");
+    expect((await fixture.runHere(["serve", "--help"])).out).toContain(
+      "Runs the server until it is stopped.",
+    );
   });
 
   it("answers wrong use with 2, a sentence and no stack", async () => {
@@ -64,7 +63,7 @@ describe("snapkeep", slow, () => {
       [["browse", "good.snap", "--get", "a", "--format", "json"], "can't be combined with --format"],
     ];
     for (const [args, sentence] of wrong) {
-      const { code, out, errors } = await fixture.run(args);
+      const { code, out, errors } = await fixture.runHere(args);
       expect({ args, code, out }).toEqual({ args, code: 2, out: "" });
       expect(errors).toContain(sentence);
       expect(errors).not.toMatch(/^\s+at /m);
@@ -100,9 +99,9 @@ describe("snapkeep", slow, () => {
     const { code, out } = await fixture.run(["browse", "many.snap", "--search", "*", "--format", "json"]);
     expect(code).toBe(0);
     const { keys } = JSON.parse(out) as { keys: { key: string }[] };
-    expect(keys.map(({ key }) => key)).toEqual(manyKeys.map((_, at) => `app/${String(at).padStart(6, "0")}`));
+    expect(keys.map(({ key }) => key)).toEqual(manyNames);
     const shell = `"${process.execPath}" snapkeep.mjs browse many.snap --search '*' > list.txt && tail -1 list.txt`;
-    expect(spawnSync("sh", ["-c", shell], { cwd: fixture.folder }).stdout.toString()).toBe("30,000 keys\n");
+    expect(spawnSync("sh", ["-c", shell], { cwd: fixture.folder }).stdout.toString()).toBe("3,000 keys\n");
   });
 
   it("shows no progress bar where stderr is no terminal", async () => {
@@ -112,8 +111,8 @@ describe("snapkeep", slow, () => {
 
 describe("snapkeep verify", slow, () => {
   it("describes a problem with code, position and explanation", async () => {
-    expect(await fixture.run(["verify", "good.snap"])).toMatchObject({ code: 0, errors: "" });
-    const { code, out } = await fixture.run(["verify", "cut.snap", "good.snap"]);
+    expect(await fixture.runHere(["verify", "good.snap"])).toMatchObject({ code: 0, errors: "" });
+    const { code, out } = await fixture.runHere(["verify", "cut.snap", "good.snap"]);
     expect(code).toBe(1);
     expect(out).toMatch(
       /^cut\.snap: invalid\n {2}CODE +WHERE +WHAT\n {2}GZIP_TRUNCATED +byte 300 of the file +.*unexpected EOF/,
@@ -124,7 +123,7 @@ describe("snapkeep verify", slow, () => {
   it("gives the whole report of every file as JSON, in the engine's own codes", async () => {
     const names = archiveCases.map((_, at) => `case-${at}.snap`);
     for (const [at, { archive }] of archiveCases.entries()) await fixture.write(`case-${at}.snap`, archive);
-    const { code, out } = await fixture.run(["verify", "--format", "json", ...names]);
+    const { code, out } = await fixture.runHere(["verify", "--format", "json", ...names]);
     expect(code).toBe(1);
     const reports = out
       .trimEnd()
@@ -157,7 +156,6 @@ describe("snapkeep verify", slow, () => {
   });
 
   it("finds a snapshot of the store by its id, where the environment says", async () => {
-    const { mkdirSync } = await import("node:fs");
     mkdirSync(`${fixture.folder}/data/archives`, { recursive: true });
     mkdirSync(`${fixture.folder}/.snapkeep/archives`, { recursive: true });
     await fixture.write("data/archives/s-7f3k2m9qa0b1.snap", good);
@@ -182,7 +180,7 @@ describe("snapkeep verify", slow, () => {
 
 describe("snapkeep inspect", slow, () => {
   it("prints only Consul's JSON, with the keys only on request", async () => {
-    const plain = await fixture.run(["inspect", "good.snap", "--format", "json"]);
+    const plain = await fixture.runHere(["inspect", "good.snap", "--format", "json"]);
     expect(plain).toMatchObject({ code: 0, errors: "" });
     expect(plain.out).toMatch(/^\{\n {3}"Meta": \{\n {6}"ID": "2-13-1602222343947",/);
     expect(JSON.parse(plain.out)).toMatchObject({ Meta: { Index: 13 }, StatsKV: null, TotalSizeKV: 0 });
@@ -197,17 +195,17 @@ describe("snapkeep inspect", slow, () => {
       "--kv-filter",
       "app/",
     ];
-    const { StatsKV } = JSON.parse((await fixture.run(args)).out);
+    const { StatsKV } = JSON.parse((await fixture.runHere(args)).out);
     expect(StatsKV).toMatchObject([{ Name: "app", Count: 2 }]);
   });
 
   it("adds our facts to Consul's table, and gives all of them as JSON", async () => {
-    const { out } = await fixture.run(["inspect", "good.snap", "--kv-details"]);
+    const { out } = await fixture.runHere(["inspect", "good.snap", "--kv-details"]);
     expect(out).toContain(" Key Name");
     expect(out).toMatch(/ Edition +community\n/);
     expect(out).toMatch(/ Keys +2 keys, 10 B of values, the largest 8 B\n/);
     expect(out).toMatch(/127\.0\.0\.1:8300 +voter/);
-    const full = JSON.parse((await fixture.run(["inspect", "good.snap", "--format", "full"])).out);
+    const full = JSON.parse((await fixture.runHere(["inspect", "good.snap", "--format", "full"])).out);
     expect(full).toMatchObject({
       file: "good.snap",
       ok: true,
@@ -216,20 +214,19 @@ describe("snapkeep inspect", slow, () => {
   });
 
   it("gives no half JSON of a broken archive", async () => {
-    const { code, out, errors } = await fixture.run(["inspect", "cut.snap", "--format", "json"]);
+    const { code, out, errors } = await fixture.runHere(["inspect", "cut.snap", "--format", "json"]);
     expect({ code, out }).toEqual({ code: 1, out: "" });
     expect(errors).toContain("GZIP_TRUNCATED");
-    const full = await fixture.run(["inspect", "cut.snap", "--format", "full"]);
+    const full = await fixture.runHere(["inspect", "cut.snap", "--format", "full"]);
     expect(full.code).toBe(1);
     expect(JSON.parse(full.out)).toMatchObject({ ok: false, findings: [{ code: "GZIP_TRUNCATED" }] });
   });
 
   it("reads a bare state.bin with the meta.json beside it", async () => {
-    const { mkdirSync } = await import("node:fs");
     const state = writeState();
     mkdirSync(`${fixture.folder}/raft`, { recursive: true });
     await fixture.write("raft/state.bin", state);
-    const without = await fixture.run(["inspect", "raft/state.bin"]);
+    const without = await fixture.runHere(["inspect", "raft/state.bin"]);
     expect(without.code).toBe(2);
     expect(without.errors).toContain("file not found");
     const meta = {
@@ -242,9 +239,9 @@ describe("snapkeep inspect", slow, () => {
     };
     const configuration = { Configuration: { Servers: [] }, ConfigurationIndex: 1 };
     await fixture.write("raft/meta.json", JSON.stringify({ ...meta, ...configuration }));
-    const raw = await fixture.run(["inspect", "raft/state.bin", "--format", "json"]);
+    const raw = await fixture.runHere(["inspect", "raft/state.bin", "--format", "json"]);
     expect({ code: raw.code, errors: raw.errors }).toEqual({ code: 0, errors: "" });
-    const archived = await fixture.run(["inspect", "good.snap", "--format", "json"]);
+    const archived = await fixture.runHere(["inspect", "good.snap", "--format", "json"]);
     expect(JSON.parse(raw.out)).toEqual(JSON.parse(archived.out));
   });
 });

@@ -52,13 +52,13 @@ const obeyed = /[^\P{Cc}\n\t]/u;
 
 describe("snapkeep diff", slow, () => {
   it("ends with 0 where nothing differs", async () => {
-    const { code, out, errors } = await fixture.run(["diff", "a.snap", "a.snap"]);
+    const { code, out, errors } = await fixture.runHere(["diff", "a.snap", "a.snap"]);
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     expect(out).toContain("no differences\n");
   });
 
   it("lists and counts differences, and exits with 1", async () => {
-    const { code, out, errors } = await fixture.run(["diff", "a.snap", "b.snap"]);
+    const { code, out, errors } = await fixture.runHere(["diff", "a.snap", "b.snap"]);
     expect({ code, errors }).toEqual({ code: 1, errors: "" });
     expect(out.split("\n").slice(0, 6)).toEqual([
       "~ kv               app/binary  value 256 B → 512 B",
@@ -73,7 +73,7 @@ describe("snapkeep diff", slow, () => {
   });
 
   it("shows values line by line, and secrets only where they are to be revealed", async () => {
-    const { out } = await fixture.run(["diff", "a.snap", "b.snap", "--values"]);
+    const { out } = await fixture.runHere(["diff", "a.snap", "b.snap", "--values"]);
     expect(out).toContain('    -  "port": 80\n    +  "port": 81\n');
     expect(out).toMatch(/ {4}value: binary, 256 B, SHA-256 40aff2e9d2d8922e… → binary, 512 B/);
     expect(out).toMatch(
@@ -83,14 +83,14 @@ describe("snapkeep diff", slow, () => {
     expect(out).toContain("    +first\n    +\\u{9b}31m\\u{202e}b\n");
     expect(out).not.toMatch(obeyed);
     expect(out).not.toMatch(/hunter|secret-one/);
-    const open = await fixture.run(["diff", "a.snap", "b.snap", "--values", "--reveal"]);
+    const open = await fixture.runHere(["diff", "a.snap", "b.snap", "--values", "--reveal"]);
     expect(open.out).toContain("    -hunter2\n    +hunter3\n");
     expect(open.out).toContain('SecretID: "secret-one-of-a-token" → "secret-two-of-a-token"');
   });
 
   it("gives one JSON document, or a line for each difference and one for the end", async () => {
     const args = ["diff", "a.snap", "b.snap", "--values", "--format"];
-    const document = JSON.parse((await fixture.run([...args, "json"])).out);
+    const document = JSON.parse((await fixture.runHere([...args, "json"])).out);
     expect(document).toMatchObject({ a: "a.snap", outcome: "compared", summary: { identical: false } });
     const told = Object.fromEntries(
       document.differences.map((one: { key?: string; identity?: string }) => [one.key ?? one.identity, one]),
@@ -109,7 +109,7 @@ describe("snapkeep diff", slow, () => {
       bytes: 7,
     });
     expect(told["t-1"].fields).toMatchObject([{ path: ["SecretID"], before: { redacted: true } }]);
-    const lines = (await fixture.run([...args, "jsonl"])).out
+    const lines = (await fixture.runHere([...args, "jsonl"])).out
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line));
@@ -119,18 +119,26 @@ describe("snapkeep diff", slow, () => {
   });
 
   it("keeps to a kind or a prefix, and its exit code with it", async () => {
-    const tokens = await fixture.run(["diff", "a.snap", "b.snap", "--type", "tokens", "--format", "json"]);
+    const tokens = await fixture.runHere([
+      "diff",
+      "a.snap",
+      "b.snap",
+      "--type",
+      "tokens",
+      "--format",
+      "json",
+    ]);
     expect(JSON.parse(tokens.out).differences).toHaveLength(1);
-    const text = await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/text"]);
+    const text = await fixture.runHere(["diff", "a.snap", "b.snap", "--prefix", "app/text"]);
     expect(text.out).toMatch(/^- kv +app\/text {2}8 B\n\n.*1 listed\n$/);
-    expect(await fixture.run(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({
+    expect(await fixture.runHere(["diff", "a.snap", "b.snap", "--prefix", "app/same"])).toMatchObject({
       code: 0,
     });
   });
 
   it("lists nothing of an archive that is not good, from a file or a pipe", async () => {
     for (const format of ["pretty", "json"]) {
-      const { code, out, errors } = await fixture.run(["diff", "a.snap", "cut.snap", "--format", format]);
+      const { code, out, errors } = await fixture.runHere(["diff", "a.snap", "cut.snap", "--format", format]);
       expect(code).toBe(1);
       expect(errors).toContain("cut.snap is invalid:");
       if (format === "pretty") expect(out).toBe("");
@@ -147,12 +155,12 @@ describe("snapkeep diff", slow, () => {
 
   it("compares unsorted keys from files", async () => {
     await fixture.write("unsorted.snap", writeArchive({ records: [...recordsA].reverse() }));
-    const { code, out } = await fixture.run(["diff", "a.snap", "unsorted.snap"]);
+    const { code, out } = await fixture.runHere(["diff", "a.snap", "unsorted.snap"]);
     expect(code).toBe(0);
     expect(out).toContain("no differences");
     for (const format of ["json", "jsonl"]) {
       const args = ["diff", "unsorted.snap", "b.snap", "--prefix", "app/text", "--format", format];
-      const told = (await fixture.run(args)).out.trimEnd().split("\n");
+      const told = (await fixture.runHere(args)).out.trimEnd().split("\n");
       if (format === "json") expect(JSON.parse(told.join("")).differences).toHaveLength(1);
       else expect(JSON.parse(told.at(-1) ?? "")).toMatchObject({ outcome: "compared" });
     }
@@ -165,12 +173,14 @@ describe("snapkeep diff", slow, () => {
 
 describe("snapkeep browse", slow, () => {
   it("lists the children of a prefix like ls", async () => {
-    const { code, out } = await fixture.run(["browse", "a.snap", "app/"]);
+    const { code, out } = await fixture.runHere(["browse", "a.snap", "app/"]);
     expect(code).toBe(0);
     expect(out).toBe(
       "KEYS   SIZE  NAME\n   1  256 B  binary\n   1   25 B  config\n   1    7 B  db/\n   1    1 B  same\n   1    8 B  text\n\n5 keys, 297 B of values\n",
     );
-    const { children, keys } = JSON.parse((await fixture.run(["browse", "a.snap", "--format", "json"])).out);
+    const { children, keys } = JSON.parse(
+      (await fixture.runHere(["browse", "a.snap", "--format", "json"])).out,
+    );
     expect({ keys, children }).toMatchObject({
       keys: 5,
       children: [{ name: "app/", isFolder: true, keys: 5 }],
@@ -179,20 +189,20 @@ describe("snapkeep browse", slow, () => {
 
   it("never lets a name control the terminal", async () => {
     for (const args of [["app/"], ["--search", "*new*"], ["--format", "json"]]) {
-      const { code, out } = await fixture.run(["browse", "b.snap", ...args]);
+      const { code, out } = await fixture.runHere(["browse", "b.snap", ...args]);
       expect(code).toBe(0);
       expect(out).not.toMatch(obeyed);
     }
-    const missing = await fixture.run(["browse", "b.snap", "--get", "\u001b[2J"]);
+    const missing = await fixture.runHere(["browse", "b.snap", "--get", "\u001b[2J"]);
     expect(missing.code).toBe(2);
     expect(missing.errors).toContain("Key \\e[2J isn't in");
   });
 
   it("finds keys by a pattern", async () => {
-    const { out } = await fixture.run(["browse", "a.snap", "--search", "app/*/pass*"]);
+    const { out } = await fixture.runHere(["browse", "a.snap", "--search", "app/*/pass*"]);
     expect(out).toBe("SIZE  INDEX  KEY\n 7 B      9  app/db/password\n\n1 key\n");
     const { keys } = JSON.parse(
-      (await fixture.run(["browse", "a.snap", "--search", "app/db", "--format", "json"])).out,
+      (await fixture.runHere(["browse", "a.snap", "--search", "app/db", "--format", "json"])).out,
     );
     expect(keys).toMatchObject([{ key: "app/db/password", valueBytes: 7, flags: "0", closed: "*password*" }]);
   });
@@ -203,12 +213,12 @@ describe("snapkeep browse", slow, () => {
       value: { ...(kvsEntry("db", Buffer.from(`of ${Namespace}`), 9) as object), Namespace },
     });
     await fixture.write("spaces.snap", writeArchive({ records: [inTeam("a"), inTeam("b"), kv("z", "1")] }));
-    const { code, out, errors } = await fixture.run(["browse", "spaces.snap", "--get", "db"]);
+    const { code, out, errors } = await fixture.runHere(["browse", "spaces.snap", "--get", "db"]);
     expect({ code, out }).toEqual({ code: 2, out: "" });
     expect(errors).toContain("Key db exists 2 times. Choose one:");
     const [, id = ""] = /--get-id (\S+) +partition default, namespace b/.exec(errors) ?? [];
-    expect((await fixture.run(["browse", "spaces.snap", "--get-id", id])).out).toBe("of b");
-    expect((await fixture.run(["browse", "spaces.snap"])).out).toMatch(
+    expect((await fixture.runHere(["browse", "spaces.snap", "--get-id", id])).out).toBe("of b");
+    expect((await fixture.runHere(["browse", "spaces.snap"])).out).toMatch(
       /db {2}\(partition default, namespace a\)\n.*db {2}\(partition default, namespace b\)\n.*z\n/,
     );
   });
@@ -218,9 +228,12 @@ describe("snapkeep browse", slow, () => {
     expect({ code, errors }).toEqual({ code: 0, errors: "" });
     expect(value.equals(bytes)).toBe(true);
     const keyId = Buffer.from("app/text").toString("base64url");
-    expect((await fixture.run(["browse", "a.snap", "--get-id", keyId])).out).toBe("one\ntwo\n");
-    expect(await fixture.run(["browse", "a.snap", "--get-id", "no id"])).toMatchObject({ code: 2, out: "" });
-    expect(await fixture.run(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({
+    expect((await fixture.runHere(["browse", "a.snap", "--get-id", keyId])).out).toBe("one\ntwo\n");
+    expect(await fixture.runHere(["browse", "a.snap", "--get-id", "no id"])).toMatchObject({
+      code: 2,
+      out: "",
+    });
+    expect(await fixture.runHere(["browse", "cut.snap", "--get", "app/binary"])).toMatchObject({
       code: 1,
       out: "",
     });
@@ -230,9 +243,9 @@ describe("snapkeep browse", slow, () => {
   });
 
   it("lists records of every kind without a secret, until one is to be revealed", async () => {
-    const table = await fixture.run(["browse", "a.snap", "--records", "tokens"]);
+    const table = await fixture.runHere(["browse", "a.snap", "--records", "tokens"]);
     expect(table.out).toMatch(/^IDENTITY +SECRETID .*\nt-1 +redacted \w{12} .*robot\n\n1 record\n$/);
-    const open = await fixture.run([
+    const open = await fixture.runHere([
       "browse",
       "a.snap",
       "--records",
@@ -252,16 +265,23 @@ describe("snapkeep browse", slow, () => {
       "chunking-state",
       "peerings",
     ]) {
-      const { code, out } = await fixture.run(["browse", "all.snap", "--records", kind, "--format", "json"]);
+      const { code, out } = await fixture.runHere([
+        "browse",
+        "all.snap",
+        "--records",
+        kind,
+        "--format",
+        "json",
+      ]);
       expect(code).toBe(0);
       expect(JSON.parse(out).records.length).toBeGreaterThan(0);
       expect(out).not.toContain("secret-of-old");
-      expect(await fixture.run(["browse", "all.snap", "--records", kind])).toMatchObject({
+      expect(await fixture.runHere(["browse", "all.snap", "--records", kind])).toMatchObject({
         code: 0,
         errors: "",
       });
     }
-    expect(await fixture.run(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({
+    expect(await fixture.runHere(["browse", "cut.snap", "--records", "tokens"])).toMatchObject({
       code: 1,
       out: "",
     });
@@ -272,17 +292,21 @@ describe("snapkeep browse", slow, () => {
     const index = await makeIndex(archive);
     await fixture.write("kept.snap", archive);
     await fixture.write("kept.contents", index);
-    const { out } = await fixture.run(["browse", "kept.snap", "app/"]);
-    expect(out).toBe((await fixture.run(["browse", "a.snap", "app/"])).out);
-    const records = await fixture.run(["browse", "kept.snap", "--records", "tokens"]);
+    const { out } = await fixture.runHere(["browse", "kept.snap", "app/"]);
+    expect(out).toBe((await fixture.runHere(["browse", "a.snap", "app/"])).out);
+    const records = await fixture.runHere(["browse", "kept.snap", "--records", "tokens"]);
     // The fingerprints use the key of the index's creator.
     expect(records.out).toContain(`redacted ${fingerprintOf(Buffer.from("secret-one-of-a-token"))}`);
     await fixture.write("other.snap", writeArchive({ records: recordsB }));
     await fixture.write("other.contents", index);
-    expect((await fixture.run(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
+    expect((await fixture.runHere(["browse", "other.snap", "app/"])).out).toContain("new \\e]0;owned");
     await fixture.write("damaged.snap", archive);
     await fixture.write("damaged.contents", index.subarray(0, -5));
-    expect(await fixture.run(["browse", "damaged.snap", "app/"])).toMatchObject({ code: 0, out, errors: "" });
+    expect(await fixture.runHere(["browse", "damaged.snap", "app/"])).toMatchObject({
+      code: 0,
+      out,
+      errors: "",
+    });
   });
 });
 

@@ -22,7 +22,7 @@ describe("a file that its own Consul can't load again", { timeout: 60_000 }, () 
   it.each(["verify", "inspect"])(
     "is reported by %s, with the records and a solution, and stays valid",
     async (command) => {
-      const { code, out } = await fixture.run([command, "old.snap"]);
+      const { code, out } = await fixture.runHere([command, "old.snap"]);
       expect(code).toBe(0);
       expect(out).toContain("Warning: Consul 1.8.7 can't load this snapshot again.");
       expect(out).toContain("node Abc-0 / abc-0");
@@ -31,8 +31,8 @@ describe("a file that its own Consul can't load again", { timeout: 60_000 }, () 
   );
 
   it("is none for a version that can", async () => {
-    expect((await fixture.run(["verify", "new.snap"])).out).not.toContain("Warning");
-    const { out } = await fixture.run(["verify", "--format", "json", "old.snap", "new.snap"]);
+    expect((await fixture.runHere(["verify", "new.snap"])).out).not.toContain("Warning");
+    const { out } = await fixture.runHere(["verify", "--format", "json", "old.snap", "new.snap"]);
     const told = out
       .trim()
       .split("\n")
