@@ -124,7 +124,7 @@ export function writeTar(recipe: TarRecipe = {}): Buffer {
 export function writeState({ lastIndex = 13, records = sampleRecords }: StateRecipe = {}): Buffer {
   const parts = [encodeMsgpack({ LastIndex: lastIndex })];
   for (const { type, value } of records) {
-    parts.push(Buffer.from([type]), encodeMsgpack(value));
+    parts.push(Buffer.from(String.fromCharCode(type) + pack(value), "latin1"));
   }
   return Buffer.concat(parts);
 }
@@ -182,65 +182,69 @@ export function signTarHeader(block: Buffer): void {
 
 /** Encodes in the old form of msgpack that Consul writes: no str8, no bin, no ext. */
 export function encodeMsgpack(value: MsgpackValue): Buffer {
+  return Buffer.from(pack(value), "latin1");
+}
+
+/** Returns one character per byte, because strings are joined much faster than buffers. */
+function pack(value: MsgpackValue): string {
   if (value === null) {
-    return Buffer.from([0xc0]);
+    return "\xc0";
   }
   switch (typeof value) {
     case "boolean":
-      return Buffer.from([value ? 0xc3 : 0xc2]);
+      return value ? "\xc3" : "\xc2";
     case "bigint":
-      return encodeInteger(value);
+      return packInteger(value);
     case "number":
-      return Number.isSafeInteger(value) ? encodeInteger(BigInt(value)) : encodeFloat(value);
+      return Number.isSafeInteger(value) ? packInteger(BigInt(value)) : packFloat(value);
     case "string":
-      return encodeRaw(Buffer.from(value));
+      return packRaw(/[^ -~]/.test(value) ? Buffer.from(value).toString("latin1") : value);
     default:
       if (value instanceof Encoded) {
-        return value.bytes;
+        return value.bytes.toString("latin1");
       }
-      return Buffer.isBuffer(value) ? encodeRaw(value) : encodeContainer(value);
+      return Buffer.isBuffer(value) ? packRaw(value.toString("latin1")) : packContainer(value);
   }
 }
 
-function encodeContainer(value: readonly MsgpackValue[] | { readonly [key: string]: MsgpackValue }): Buffer {
+function packContainer(value: readonly MsgpackValue[] | { readonly [key: string]: MsgpackValue }): string {
   if (isList(value)) {
-    return Buffer.concat([lead(value.length, 15, 0x90, 0xdc), ...value.map(encodeMsgpack)]);
+    return lead(value.length, 15, 0x90, 0xdc) + value.map(pack).join("");
   }
-  const entries = Object.entries(value);
-  const parts = entries.flatMap(([key, item]) => [encodeMsgpack(key), encodeMsgpack(item)]);
-  return Buffer.concat([lead(entries.length, 15, 0x80, 0xde), ...parts]);
+  const entries = Object.entries(value).map(([key, item]) => pack(key) + pack(item));
+  return lead(entries.length, 15, 0x80, 0xde) + entries.join("");
 }
 
 function isList(value: object): value is readonly MsgpackValue[] {
   return Array.isArray(value);
 }
 
-function encodeRaw(bytes: Buffer): Buffer {
-  return Buffer.concat([lead(bytes.length, 31, 0xa0, 0xda), bytes]);
+function packRaw(bytes: string): string {
+  return lead(bytes.length, 31, 0xa0, 0xda) + bytes;
 }
 
 /**
  * The first byte and the length: in one byte up to `smallMax`, otherwise 16 bits after `wide`, or 32 bits after the
  * next one.
  */
-function lead(length: number, smallMax: number, small: number, wide: number): Buffer {
+function lead(length: number, smallMax: number, small: number, wide: number): string {
   if (length <= smallMax) {
-    return Buffer.from([small + length]);
+    return String.fromCharCode(small + length);
   }
   const bytes = Buffer.alloc(length < 0x10000 ? 3 : 5, length < 0x10000 ? wide : wide + 1);
   bytes.writeUIntBE(length, 1, bytes.length - 1);
-  return bytes;
+  return bytes.toString("latin1");
 }
 
-function encodeFloat(value: number): Buffer {
+function packFloat(value: number): string {
   const bytes = Buffer.alloc(9, 0xcb);
   bytes.writeDoubleBE(value, 1);
-  return bytes;
+  return bytes.toString("latin1");
 }
 
-function encodeInteger(value: bigint): Buffer {
+function packInteger(value: bigint): string {
   if (value >= -32n && value < 128n) {
-    return Buffer.from([Number(value & 0xffn)]);
+    return String.fromCharCode(Number(value & 0xffn));
   }
   const power = [0, 1, 2, 3].find((size) =>
     value >= 0n ? value < 1n << BigInt(8 << size) : value >= -(1n << BigInt((8 << size) - 1)),
@@ -251,5 +255,5 @@ function encodeInteger(value: bigint): Buffer {
   const hex = BigInt.asUintN(8 << power, value)
     .toString(16)
     .padStart(2 << power, "0");
-  return Buffer.concat([Buffer.from([(value < 0n ? 0xd0 : 0xcc) + power]), Buffer.from(hex, "hex")]);
+  return String.fromCharCode((value < 0n ? 0xd0 : 0xcc) + power) + Buffer.from(hex, "hex").toString("latin1");
 }
