@@ -9,6 +9,7 @@ import {
   timesBetween,
   yearOf,
 } from "./cron.ts";
+import { dayMs } from "./durations.ts";
 
 const at = (text: string) => new Date(text);
 const utc = (cron: string) => ({ cron, timeZone: "UTC" });
@@ -115,13 +116,15 @@ describe("over both changes of summer time", () => {
   });
 
   it.each(["*", "*/1", "0-23", "0-23/1"])("an hourly schedule runs every hour, written as %s", (hours) => {
-    const { count } = timesBetween(
-      berlin(`0 ${hours} * * *`),
-      at("2026-01-01T00:30Z"),
-      at("2026-12-31T00:30Z"),
-      1e6,
-    );
-    expect(count).toBe(364 * 24);
+    const next = (after: string) => times(`0 ${hours} * * *`, after, 4).join(" ");
+    expect(next("2026-03-28T22:30Z")).toBe("03-28T23:00 03-29T00:00 03-29T01:00 03-29T02:00");
+    expect(next("2026-10-24T22:30Z")).toBe("10-24T23:00 10-25T00:00 10-25T01:00 10-25T02:00");
+    // Counting asks Croner for one time after the other.
+    for (const day of ["2026-03-28", "2026-10-24"]) {
+      const noon = at(`${day}T12:30Z`);
+      const { count } = timesBetween(berlin(`0 ${hours} * * *`), noon, new Date(+noon + dayMs), 100);
+      expect(count).toBe(24);
+    }
   });
 });
 

@@ -99,12 +99,14 @@ it("the latest and recent snapshots stay regardless of clock changes and downtim
         const now = (taken.at(-1) ?? begin) + hours * hourMs;
         taken.push(now);
         const kept = new Set(left[index]);
-        for (const one of taken.slice(-Math.max(1, some.last))) expect(kept).toContain(one);
-        for (const one of taken) if (now - one < some.leastDays * dayMs) expect(kept).toContain(one);
+        const recent = taken.filter((one) => now - one < some.leastDays * dayMs);
+        expect([...taken.slice(-Math.max(1, some.last)), ...recent].filter((one) => !kept.has(one))).toEqual(
+          [],
+        );
         // The clock decides when a day starts, so one day may be split.
-        for (const one of hasFewLeaps(steps.slice(0, index + 1)) ? taken : [])
-          if (now - one < (some.daily - 1) * dayMs)
-            expect([...kept].some((other) => other >= one && other - one < dayMs)).toBe(true);
+        const hasItsDay = (one: number) => [...kept].some((other) => other >= one && other - one < dayMs);
+        if (hasFewLeaps(steps.slice(0, index + 1)))
+          expect(taken.filter((one) => now - one < (some.daily - 1) * dayMs && !hasItsDay(one))).toEqual([]);
       }
     }),
     { seed: 26, numRuns: 100 },

@@ -40,8 +40,9 @@ it("runs every minute are combined, with the same result", () => {
   expect([runs, keptRuns]).toEqual([365 * 1_440, 2 * 1_440 + 2]);
   // The latest 90, and one for each other hour of two days.
   expect(kept.length).toBeLessThan(150);
-  const week = nextTimes(table, new Date(now - 7 * 86_400_000), 7 * 1_440);
-  const all = week.map((time) => ({ time: time.getTime(), id: time.toISOString() })).reverse();
+  // The hourly rule reaches back 30 hours.
+  const times = nextTimes(table, new Date(now - 32 * 3_600_000), 32 * 60);
+  const all = times.map((time) => ({ time: time.getTime(), id: time.toISOString() })).reverse();
   const candidates = all.map(({ id, time: takenAt }) => ({
     id,
     takenAt,

@@ -13,8 +13,8 @@ const fullShare = 0.9;
 export function lowestOf(all: readonly RecordCounts[]): RecordCounts {
   const lowest: Record<string, number> = {};
   for (const counts of all)
-    for (const [name, count] of Object.entries(counts))
-      lowest[name] = Math.min(count, lowest[name] ?? Number.POSITIVE_INFINITY);
+    for (const name in counts)
+      lowest[name] = Math.min(counts[name] ?? 0, lowest[name] ?? Number.POSITIVE_INFINITY);
   return lowest;
 }
 

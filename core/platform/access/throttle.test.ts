@@ -105,7 +105,10 @@ describe("failed sign-ins", () => {
 
   it("use memory for at most twenty thousand names", () => {
     const { verdict, fail } = setUp();
-    for (let i = 0; i < 30_000; i += 1) fail(`name${i}`, `address${i}`, 1);
+    fail("bob", "b", 5);
+    // Each failure is counted for its name, its address and the pair.
+    for (let i = 0; i < 20_000 / 3; i += 1) fail(`name${i}`, `address${i}`, 1);
+    expect(verdict("bob", "b")).toBe("allowed");
     fail("ada", "a", 5);
     expect(verdict("ada", "a")).toMatch(/^rate_limited/);
   });

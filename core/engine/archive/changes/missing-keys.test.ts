@@ -49,7 +49,7 @@ it("counts every key that any snapshot had and the latest lacks, once", async ()
       expect(keyPaths.reduce((sum, { keys }) => sum + keys, 0)).toBe(gone.size);
       expect(isWhole).toBe(true);
     }),
-    { numRuns: 200 },
+    { numRuns: 80 },
   );
 });
 

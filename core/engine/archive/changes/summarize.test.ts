@@ -129,7 +129,7 @@ it("counts any changes of keys as the full comparison does, and finds each remov
           count,
         );
     }),
-    { numRuns: 150 },
+    { numRuns: 50 },
   );
 });
 

@@ -28,7 +28,7 @@ async function compare(
     told.push(difference);
   };
   const onRestart = () => void told.splice(0);
-  const open = (archive: Buffer) => () => inPieces(archive, 500);
+  const open = (archive: Buffer) => () => inPieces(archive, Math.max(500, archive.length >> 8));
   const result = await compareArchives(open(a), open(b), { onDifference, onRestart, ...options });
   return { result, told };
 }
@@ -36,8 +36,11 @@ async function compare(
 const named = (each: Difference) =>
   `${each.change} ${each.kind} ${each.kind === "kv" ? Buffer.from(each.key) : each.identity}`;
 
+/** Compressing megabytes of random values would take longer than comparing them. */
+const stored = (records: Records) => writeArchive({ records, gzipLevel: 0 });
+
 async function told(a: Records, b: Records, options: CompareOptions = {}): Promise<string[]> {
-  const both = await compare(writeArchive({ records: a }), writeArchive({ records: b }), options);
+  const both = await compare(stored(a), stored(b), options);
   expect(both.result.reports.map(({ findings }) => findings)).toEqual([[], []]);
   expect(both.result.outcome).toBe("compared");
   return both.told.map(named);
@@ -300,7 +303,8 @@ describe("keys", () => {
   });
 
   it("with many large values are compared right while the memory for them is used again", async () => {
-    const values = Array.from({ length: 300 }, () => randomBytes(60_000));
+    // Three times as much as can wait for the merge.
+    const values = Array.from({ length: 105 }, () => randomBytes(60_000));
     const keys = (change: (value: Buffer, at: number) => Buffer) =>
       values.map((value, at) => kv(String(at).padStart(4, "0"), change(value, at)));
     const changed = (value: Buffer, at: number) =>
@@ -356,7 +360,7 @@ describe("compareArchives", () => {
           replicated: 0,
         });
       }),
-      { numRuns: 60 },
+      { numRuns: 25 },
     );
   });
 

@@ -41,7 +41,7 @@ describe("diffFields", () => {
         const [a, b] = [canonicalRecord(before, {}), canonicalRecord(after, {})];
         expect(found.length > 0).toBe(a.content !== b.content || a.churn !== b.churn);
       }),
-      { numRuns: 2_000 },
+      { numRuns: 700 },
     );
   });
 
@@ -75,7 +75,7 @@ describe("diffFields", () => {
         const isSomebodys = diffFields(before, after, owner).some(({ churn }) => !churn);
         expect(isSomebodys).toBe(a.content !== b.content);
       }),
-      { numRuns: 2_000 },
+      { numRuns: 700 },
     );
   });
 

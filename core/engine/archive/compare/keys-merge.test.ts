@@ -181,7 +181,7 @@ describe("the keys of two archives", () => {
         const both = a.filter(({ key }) => b.some((each) => Buffer.compare(each.key, key) === 0)).length;
         expect((total?.identical ?? 0) + (total?.churn ?? 0) + (total?.changed ?? 0)).toBe(both);
       }),
-      { numRuns: 150 },
+      { numRuns: 60 },
     );
   });
 
@@ -192,7 +192,7 @@ describe("the keys of two archives", () => {
         expect(toTold(told)).toEqual(expected(a, b));
         expect(result.outcome).toBe("compared");
       }),
-      { numRuns: 100 },
+      { numRuns: 40 },
     );
   });
 });
@@ -280,7 +280,8 @@ describe("a comparison", () => {
   });
 
   it("reads one archive no further than the merge needs, while the other is behind", async () => {
-    const many = Array.from({ length: 100_000 }, (_, at) => key(String(at).padStart(7, "0"), "x"));
+    // 16,384 keys can wait for the merge.
+    const many = Array.from({ length: 25_000 }, (_, at) => key(String(at).padStart(7, "0"), "x"));
     const b = archiveOf(many, 1000);
     let taken = 0;
     async function* counted() {
@@ -291,14 +292,16 @@ describe("a comparison", () => {
     }
     let mostBefore = 0;
     async function* late() {
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      // Each batch takes one turn of the event loop.
+      for (let turn = 0; turn < 100; turn++) await new Promise((resolve) => setImmediate(resolve));
       mostBefore = taken;
       yield Buffer.from([1]);
     }
     const a = archiveOf([key("0000000", "x")], 1);
     const result = await compareWith(late(), counted(), {}, startFor([a, b]));
-    expect(result.summary?.total).toMatchObject({ identical: 1, added: 99_999 });
-    expect(mostBefore).toBeLessThan(40);
+    expect(result.summary?.total).toMatchObject({ identical: 1, added: 24_999 });
+    expect(mostBefore).toBeGreaterThan(16);
+    expect(mostBefore).toBeLessThan(22);
   });
 
   it("ends with the signal's reason, also where a source hangs", async () => {

@@ -33,6 +33,7 @@ describe("bytes of state.bin, read out of an archive", () => {
     // Random data, which gzip can't compress, larger than the decompression buffer.
     const noise = writeArchive({
       records: [{ type: 2, value: kvsEntry("noise", randomBytes(12 * 1024 * 1024), 1) }],
+      gzipLevel: 0,
     });
     let given = 0;
     const source = (async function* () {

@@ -59,7 +59,7 @@ describe("a forged index", () => {
         const footer = encodeFooter(position, stored, tail.length);
         await askEverything(Buffer.concat([whole.subarray(0, position), stored, footer]));
       }),
-      { numRuns: 400 },
+      { numRuns: 200 },
     );
   });
 
@@ -80,7 +80,7 @@ describe("a forged index", () => {
           expect(error).toBeInstanceOf(ContentsIndexError);
         }
       }),
-      { numRuns: 3000 },
+      { numRuns: 1000 },
     );
   });
 

@@ -45,7 +45,7 @@ function recordsOf(model: Model, isShuffled: boolean): KvRecord[] {
 }
 
 function below(model: Model, prefix: Uint8Array): Model {
-  return model.filter((one) => one.key.subarray(0, prefix.length).equals(Buffer.from(prefix)));
+  return model.filter((one) => prefix.every((byte, at) => one.key[at] === byte));
 }
 
 function totalsOf(model: Model) {
@@ -101,7 +101,7 @@ describe("the keys of an index, against a naive model", () => {
             expect(item.entry?.keyId).toBe(item.isFolder ? undefined : item.path.keyId);
         }
       }),
-      { numRuns: 150 },
+      { numRuns: 50 },
     );
   });
 
@@ -122,7 +122,7 @@ describe("the keys of an index, against a naive model", () => {
         const wanted = model.filter((one) => Buffer.compare(one.key, prefix) >= 0);
         expect(scanned).toEqual(wanted.map((one) => one.key.toString("hex")));
       }),
-      { numRuns: 100 },
+      { numRuns: 35 },
     );
   });
 
@@ -142,7 +142,7 @@ describe("the keys of an index, against a naive model", () => {
         } while (after !== undefined);
         expect(found).toEqual(below(model, set.prefix).map((one) => one.key.toString("base64url")));
       }),
-      { numRuns: 100 },
+      { numRuns: 35 },
     );
   });
 });

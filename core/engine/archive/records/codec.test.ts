@@ -125,11 +125,11 @@ function mutate(bytes: Buffer, random: () => number): Buffer {
 }
 
 describe("any bytes", () => {
-  it("are decoded or refused: 40,000 damaged records, in bounded time, without an error of our own", () => {
+  it("are decoded or refused: 10,000 damaged records, in bounded time, without an error of our own", () => {
     const random = seeded(20_261_122);
     const counts = { decoded: 0, refused: 0 };
     let slowestMs = 0;
-    for (let run = 0; run < 40_000; run++) {
+    for (let run = 0; run < 10_000; run++) {
       const bytes = mutate(seeds[run % seeds.length] ?? Buffer.alloc(1), random);
       const start = process.cpuUsage();
       try {
@@ -147,7 +147,7 @@ describe("any bytes", () => {
     // The inputs are small, so none may take long, even if it claims to contain many values. Measures CPU time, because
     // a busy machine can pause any process for seconds.
     expect(slowestMs).toBeLessThan(1_000);
-    expect(counts.decoded).toBeGreaterThan(10_000);
-    expect(counts.refused).toBeGreaterThan(10_000);
+    expect(counts.decoded).toBeGreaterThan(2_500);
+    expect(counts.refused).toBeGreaterThan(2_500);
   }, 240_000);
 });

@@ -45,13 +45,13 @@ describe("an archive thread", () => {
   });
 
   it("gives the same report and index of a file that it reads while it is written, however large", async () => {
-    // Values of all lengths, so that records cross the boundaries of every buffer.
-    const records = Array.from({ length: 400 }, (_, at) => ({
+    // Values of all lengths, so that records cross the boundaries of every buffer. They fill the largest three times.
+    const records = Array.from({ length: 150 }, (_, at) => ({
       type: 2,
       value: kvsEntry(`noise/${at}`, seedBytes(`noise/${at}`, (at * 7_919) % 90_001), at + 1),
     }));
     const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-thread-"));
-    for (const written of [archive, writeArchive({ records })]) {
+    for (const written of [archive, writeArchive({ records, gzipLevel: 0 })]) {
       const sent = await verified({ kind: "verify", index }, async ({ sources: [source] }) => {
         for await (const piece of pieces(written, 100_000)) await source.write(piece);
         source.end();
@@ -205,6 +205,7 @@ describe("a thread that has finished its job", () => {
 
   const large = writeArchive({
     records: [{ type: 2, value: kvsEntry("large", seedBytes("large", 5 * 1024 * 1024), 1) }],
+    gzipLevel: 0,
   });
   it.each([
     { when: "after a large archive", bytes: large, waitedMs: 0 },

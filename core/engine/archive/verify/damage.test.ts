@@ -12,12 +12,14 @@ async function verify(bytes: Buffer): Promise<VerifyReport> {
 }
 
 describe("no damage passes", () => {
-  it("flipping any bit is detected, or doesn't change the contents", async () => {
+  it("a flipped bit in any byte is detected, or doesn't change the contents", async () => {
     const { ok: _ok, findings: _findings, digests: right, ...rightRest } = await verify(archive);
     const passedOffsets: number[] = [];
     for (let bit = 0; bit < archive.length * 8; bit++) {
-      const copy = Buffer.from(archive);
       const offset = bit >> 3;
+      // Each bit of gzip's header and trailer has its own meaning. In the data, one CRC covers all bits.
+      if (offset >= 10 && offset < archive.length - 8 && bit % 8 !== offset % 8) continue;
+      const copy = Buffer.from(archive);
       copy.writeUInt8(copy.readUInt8(offset) ^ (1 << (bit & 7)), offset);
       const { ok, findings, digests, ...rest } = await verify(copy);
       expect(ok).toBe(findings.length === 0);
@@ -31,7 +33,7 @@ describe("no damage passes", () => {
     // In the header, the text flag, the time and two hints don't affect the contents: 1 + 32 + 8 + 8 bits.
     expect(passedOffsets.filter((offset) => offset < 10)).toHaveLength(49);
     // In the data, a few bit flips result in another encoding of the same bytes, such as a match at another distance.
-    expect(passedOffsets.filter((offset) => offset >= 10).length).toBeLessThan(archive.length / 20);
+    expect(passedOffsets.filter((offset) => offset >= 10).length).toBeLessThan(archive.length / 50);
     expect(passedOffsets.filter((offset) => offset >= archive.length - 8)).toEqual([]);
   });
 

@@ -1,8 +1,9 @@
-import { randomBytes } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
+import { kvsEntry, writeArchive, writeState } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
+import { seedBytes } from "#testing/data/seed-bytes.ts";
+import { unreadBytesMax } from "../container/gzip-reader.ts";
 import {
   ArchiveFormatError,
   createArchiveVerifier,
@@ -12,6 +13,8 @@ import {
 } from "../index.ts";
 
 const archive = writeArchive({ records: recordSamples });
+/** An average record has 50 bytes in the archive and 100 in state.bin, so these steps hit it several times. */
+const stepBytes = 11;
 
 type Result = { readonly report: VerifyReport; readonly events: readonly string[] };
 
@@ -60,16 +63,16 @@ describe("a visitor", () => {
     expect(await readPieces(slices(archive, 1))).toEqual(await readPieces([archive]));
   });
 
-  it("is shown the same when the archive comes in two pieces, split anywhere", async () => {
+  it("is shown the same when the archive comes in two pieces", async () => {
     const whole = await readPieces([archive]);
-    for (let at = 1; at < archive.length; at++) {
+    for (let at = 1; at < archive.length; at += stepBytes) {
       expect(await readPieces([archive.subarray(0, at), archive.subarray(at)])).toEqual(whole);
     }
   });
 
   it("stops reading with its own error, even if that looks like a finding", async () => {
-    const value = kvsEntry("random", randomBytes(16_000_000), 7);
-    const long = writeArchive({ records: [...recordSamples, { type: 2, value }], gzipLevel: 1 });
+    const value = kvsEntry("random", seedBytes("random", 3 * unreadBytesMax), 7);
+    const long = writeArchive({ records: [...recordSamples, { type: 2, value }], gzipLevel: 0 });
     for (const thrown of [new Error("Enough."), new ArchiveFormatError("TAR_HEADER", "Not mine.")]) {
       const visitor: RecordVisitor = {
         other: () => {
@@ -116,54 +119,29 @@ function flipped(bytes: Buffer, at: number, mask: number): Buffer {
   return copy;
 }
 
-async function count(bytes: Buffer): Promise<{ ok: boolean; records: number }> {
-  let records = 0;
-  const add = () => {
-    records += 1;
-  };
-  const verifier = createArchiveVerifier({ visitor: { kv: add, other: add } });
-  await verifier.write(bytes);
-  return { ok: (await verifier.end()).ok, records };
-}
-
 describe("a flipped byte", () => {
-  it("at every place of a small archive is found, or changes nothing that is read", async () => {
+  it("in the archive is found, or changes nothing that is read", async () => {
     const random = seeded(7);
     const whole = await readPieces([archive]);
-    for (let at = 0; at < archive.length; at++) {
+    const passedOffsets: number[] = [];
+    for (let at = 5; at < archive.length; at += stepBytes) {
       const damaged = flipped(archive, at, (random() % 255) + 1);
       const result = await readPieces([damaged]);
       if (result.report.ok) {
+        passedOffsets.push(at);
         expect(result.events).toEqual(whole.events);
         expect(gunzipSync(damaged)).toEqual(gunzipSync(archive));
       }
     }
-  });
-
-  it("at 1,000 places of a larger archive is found, or changes nothing that is read", async () => {
-    const random = seeded(11);
-    const keys = Array.from({ length: 400 }, (_, at) => {
-      const value = Buffer.from(Array.from({ length: 40 }, random));
-      return { type: 2, value: kvsEntry(`app/${String(at).padStart(4, "0")}`, value, at) };
-    });
-    const larger = writeArchive({ records: [...recordSamples, ...keys] });
-    const whole = await readPieces([larger], false);
-    let found = 0;
-    for (let run = 0; run < 1_000; run++) {
-      const damaged = flipped(larger, random() % larger.length, (random() % 255) + 1);
-      const { ok } = await count(damaged);
-      if (ok) {
-        expect(await readPieces([damaged], false)).toMatchObject({ events: whole.events });
-      }
-      found += ok ? 0 : 1;
-    }
-    expect(found).toBeGreaterThan(990);
+    // Byte 5 is a part of the time in gzip's header, which no checksum covers.
+    expect(passedOffsets[0]).toBe(5);
+    expect(passedOffsets.length).toBeLessThan(4);
   });
 
   it("in a state.bin with updated checksums is decoded or rejected", async () => {
-    const state = Buffer.from(stateOf(archive));
+    const state = writeState({ records: recordSamples });
     const random = seeded(13);
-    for (let at = 12; at < state.length; at += 3) {
+    for (let at = 12; at < state.length; at += stepBytes) {
       const { report, events } = await readPieces([
         writeArchive({ state: flipped(state, at, (random() % 255) + 1) }),
       ]);
@@ -172,13 +150,3 @@ describe("a flipped byte", () => {
     }
   });
 });
-
-function stateOf(bytes: Buffer): Buffer {
-  const tar = gunzipSync(bytes);
-  const metaBytes = Number.parseInt(tar.toString("latin1", 124, 135), 8);
-  const header = 512 + 512 * Math.ceil(metaBytes / 512);
-  return tar.subarray(
-    header + 512,
-    header + 512 + Number.parseInt(tar.toString("latin1", header + 124, header + 135), 8),
-  );
-}

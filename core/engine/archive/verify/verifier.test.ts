@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { kvsEntry, writeArchive, writeState } from "#testing/data/archive-writer.ts";
 import { archiveCases } from "#testing/data/broken-archives.ts";
+import { defaultArchiveLimits } from "../contract.ts";
 import { archiveFindingCodes, createArchiveVerifier, type VerifyReport } from "../index.ts";
 
 async function verifyPieces(
@@ -146,20 +147,11 @@ describe("limits", () => {
     expect(report.digests.archiveSha256).toBe(sha256(zeros));
   });
 
-  it("accept a state of zeros, which is compressed nearly a thousand times", async () => {
-    const value = Buffer.alloc(500_000);
-    const records = Array.from({ length: 200 }, (_, at) => ({
-      type: 2,
-      value: kvsEntry(`zeros/${at}`, value, at + 1),
-    }));
-    const archive = writeArchive({ records });
-    expect(archive.length).toBeLessThan((records.length * value.length) / 500);
-    const report = await verifyPieces([archive]);
+  it("accepts a state of zeros, which is compressed nearly a thousand times, up to gigabytes", async () => {
+    const report = await verifyPieces([zeros]);
     expect(report).toMatchObject({ ok: true, findings: [] });
-  });
-
-  it("leaves a small archive of much the same bytes alone", async () => {
-    expect((await verifyPieces([zeros])).ok).toBe(true);
+    expect(report.stateBytes / zeros.length).toBeGreaterThan(defaultArchiveLimits.expansionRatioMax);
+    expect(defaultArchiveLimits.expansionFreeBytes).toBeGreaterThan(2 ** 30);
   });
 
   it.each([
