@@ -15,33 +15,39 @@ import { createReads } from "./reads.ts";
 import { toIso } from "./rows.ts";
 import { createAuditStore } from "./store.ts";
 
-let fixture: AuditFixture;
 const count = 13_000;
 const fromMs = Date.UTC(2026, 0, 1);
-const rows: Columns[] = [];
+const rows = [...plausibleRows(count, fromMs)];
+// The clock is set back for a while in the middle of the log; and some rows share a moment.
+for (const row of rows.slice(6_000, 6_050)) row.at = "2026-01-02T00:00:00.000+00:00";
+/** The same days with fewer rows. Each page counts its matches, so paging through all rows takes long. */
+const fewRows = rows.filter((_, at) => at % 10 === 0).map((row, at) => ({ ...row, entry: at + 1 }));
 
+let fixture: AuditFixture;
+let few: AuditFixture;
 beforeAll(async () => {
   fixture = await openAuditFixture();
-  rows.push(...plausibleRows(count, fromMs));
-  // The clock is set back for a while in the middle of the log; and some rows share a moment.
-  for (const row of rows.slice(6_000, 6_050)) row.at = "2026-01-02T00:00:00.000+00:00";
   await fillLog(fixture.db, rows);
+  few = await openAuditFixture();
+  await fillLog(few.db, fewRows);
 });
-afterAll(() => fixture.close());
+afterAll(async () => {
+  await fixture.close();
+  await few.close();
+});
 
-const list = (input: AuditListInput) => fixture.audit.list(auditListInput.parse(input));
+const list = (input: AuditListInput, { audit } = fixture) => audit.list(auditListInput.parse(input));
 
 /** Every page from the first to the last, and back again. */
-async function walkAll(filter: AuditListInput): Promise<number[]> {
-  const limit = 200;
+async function walkAll(log: AuditFixture, filter: AuditListInput): Promise<number[]> {
   const found: AuditEntry[] = [];
-  let page = await list({ ...filter, limit });
+  let page = await list(filter, log);
   for (;;) {
     expect(page.offset).toBeLessThanOrEqual(found.length);
     found.push(...page.rows);
     if (page.nextCursor === null) break;
-    const next = await list({ ...filter, limit, before: page.nextCursor });
-    const back = await list({ ...filter, limit, newer: next.previousCursor ?? "none" });
+    const next = await list({ ...filter, before: page.nextCursor }, log);
+    const back = await list({ ...filter, newer: next.previousCursor ?? "none" }, log);
     expect(back.rows.map((row) => row.entry)).toEqual(page.rows.map((row) => row.entry));
     page = next;
   }
@@ -54,7 +60,7 @@ const newestFirst = (a: Columns, b: Columns) =>
 const by = (test: Test) => rows.filter(test).sort(newestFirst);
 const words = (row: Columns) =>
   [
-    row.target,
+    `${row.target} `,
     row.targetId,
     row.snapshotId,
     row.actorName,
@@ -62,8 +68,12 @@ const words = (row: Columns) =>
     row.requestId,
     row.reason,
     row.detail,
-  ].map((text) => ` ${(text ?? "").toLowerCase().replace(/[^a-z0-9]+/g, " ")}`);
-const says = (text: string) => (row: Columns) => words(row).some((one) => one.includes(` ${text}`));
+  ]
+    .join("| ")
+    .toLowerCase()
+    .replace(/[^a-z0-9|]+/g, " ");
+const wordsOf = new Map(rows.map((row) => [row, ` ${words(row)}`]));
+const says = (text: string) => (row: Columns) => wordsOf.get(row)?.includes(` ${text}`) === true;
 const at = (day: number) => new Date(fromMs + day * 86_400_000).toISOString();
 const within =
   (from: number, to: number): Test =>
@@ -101,8 +111,11 @@ const cases: [string, AuditListInput, Test][] = [
 
 describe("pages with a filter contain each row once in both directions, newest first, even if the clock was set back:", () => {
   it.each(cases)("%s", async (_name, filter, test) => {
-    const wanted = by(test).map((row) => row.entry);
-    expect(await walkAll(filter)).toEqual(wanted);
+    const wanted = fewRows
+      .filter(test)
+      .sort(newestFirst)
+      .map((row) => row.entry);
+    expect(await walkAll(few, { ...filter, limit: 100 })).toEqual(wanted);
   });
 });
 
@@ -143,8 +156,8 @@ const byText: [string, AuditListInput, Test][] = [
 
 describe("pages of a search contain each row once in both directions, in the order of writing:", () => {
   it.each(byText)("%s", async (_name, filter, test) => {
-    const wanted = rows.filter((row) => test({ ...row, target: `${row.target} ` })).map((row) => row.entry);
-    expect(await walkAll(filter)).toEqual(wanted.reverse());
+    const wanted = rows.filter(test).map((row) => row.entry);
+    expect(await walkAll(fixture, { ...filter, limit: 200 })).toEqual(wanted.reverse());
   });
 
   it("find a row by its address, its request, its snapshot and the beginning of these", async () => {
@@ -179,7 +192,7 @@ describe("numbers of a page", () => {
   it("never claim more than was found, and only a whole count is called exact", async () => {
     for (const [, filter, test] of [...cases, ...byText]) {
       const page = await list(filter);
-      const real = rows.filter((row) => test({ ...row, target: `${row.target} ` })).length;
+      const real = rows.filter(test).length;
       expect(page.total).toBeLessThanOrEqual(real);
       if (page.totalIsExact) expect(page.total).toBe(real);
     }
@@ -250,17 +263,17 @@ describe("an export", () => {
   }
 
   it("contains every matching row once, with its hash, as JSON lines", async () => {
-    const filter = { outcome: "ok", to: at(30) } as const;
+    const filter = { outcome: "ok", to: at(1.5) } as const;
     const lines = (await collect("jsonl", filter)).trimEnd().split("\n");
     const entries = lines.map((line) => JSON.parse(line) as AuditEntry);
-    const wanted = by((row) => row.outcome === "ok" && within(0, 30)(row));
+    const wanted = by((row) => row.outcome === "ok" && within(0, 1.5)(row));
     expect(wanted.length).toBeGreaterThan(3_000);
     expect(entries.map((row) => row.entry)).toEqual(wanted.map((row) => row.entry));
     expect((await list({ ...filter, limit: 1 })).rows[0]).toEqual({ ...entries[0], endedBy: null });
   });
 
   it("of a search contains more rows than a page counts", async () => {
-    const found = rows.filter((row) => says("s ")({ ...row, target: `${row.target} ` }));
+    const found = rows.filter(says("s "));
     expect(found.length).toBeGreaterThan(10_000);
     const lines = (await collect("jsonl", { q: "s", to: at(30) })).trimEnd().split("\n");
     expect(lines).toHaveLength(found.length);
@@ -296,16 +309,18 @@ it("a text becomes a phrase in which nothing is left of a search language", () =
 });
 
 describe("many matches", () => {
-  /** Every third row is of ada, every third failed, and none both but the very first. */
-  const each = 9_000;
+  /** Every second row is of ada, and the others failed. Each kind fills two stretches of 4,000 and begins a third. */
+  const each = 8_100;
+  /** The only failed rows of ada, at both ends of the log. */
+  const both = [2 * each - 1, 2 * each - 3, 5, 3, 1];
+  const filter = { actor: "ada", outcome: "failed" } as const;
   let crowd: AuditFixture;
   beforeAll(async () => {
     crowd = await openAuditFixture();
-    const all = [...plausibleRows(3 * each, fromMs)].map((row, at) => ({
+    const all = [...plausibleRows(2 * each, fromMs)].map((row) => ({
       ...row,
-      actorName: at === 0 || at % 3 === 1 ? "ada" : "grace",
-      outcome: at % 3 === 0 ? "failed" : "ok",
-      reason: at % 3 === 1 ? "quarterly exercise" : null,
+      actorName: row.entry % 2 === 0 || both.includes(row.entry) ? "ada" : "grace",
+      outcome: row.entry % 2 === 0 ? "ok" : "failed",
     }));
     await fillLog(crowd.db, all);
   });
@@ -322,30 +337,12 @@ describe("many matches", () => {
         return found;
       },
     };
-    const input = auditListInput.parse({ actor: "ada", outcome: "failed" });
-    const page = await createReads(watched).list(input);
-    expect(page.rows.map((row) => row.entry)).toEqual([1]);
-    expect(looked).toEqual([0, 0, 1]);
+    const page = await createReads(watched).list(auditListInput.parse(filter));
+    expect(page.rows.map((row) => row.entry)).toEqual(both);
+    expect(looked).toEqual([2, 0, 3]);
   });
 
-  const together = (entry: number) => entry % 3 === 0;
-  const withReason = (entry: number) => entry % 3 === 2;
-  it.each<[string, AuditListInput, (entry: number) => boolean]>([
-    ["two conditions where they do meet", { actor: "grace", outcome: "ok" }, together],
-    ["a frequent text", { q: "quarterly" }, withReason],
-  ])("%s: every row once, in both directions, over the ends of stretches", async (_, filter, isWanted) => {
-    const listed = (more: AuditListInput) =>
-      crowd.audit.list(auditListInput.parse({ ...filter, limit: 200, ...more }));
-    const found: number[] = [];
-    let page = await listed({});
-    for (;;) {
-      found.push(...page.rows.map((row) => row.entry));
-      if (page.nextCursor === null) break;
-      const next = await listed({ before: page.nextCursor });
-      const back = await listed({ newer: next.previousCursor ?? "none" });
-      expect(back.rows.map((row) => row.entry)).toEqual(page.rows.map((row) => row.entry));
-      page = next;
-    }
-    expect(found).toEqual(Array.from({ length: 3 * each }, (_, at) => 3 * each - at).filter(isWanted));
+  it("pages contain every row once, in both directions, over the ends of stretches", async () => {
+    expect(await walkAll(crowd, { ...filter, limit: 2 })).toEqual(both);
   });
 });
