@@ -1,20 +1,37 @@
 import { request } from "node:http";
-import { afterEach, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { administrator, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 
+type Opened = { snapkeep: TestRuntime; server: TestServer };
+const opened: Opened[] = [];
+const shared = new Map<string, Opened>();
+/** Those of the current test. */
 let snapkeep: TestRuntime | undefined;
 let server: TestServer | undefined;
 
-afterEach(async () => {
-  await server?.close();
-  await snapkeep?.remove();
+afterAll(async () => {
+  for (const one of opened) {
+    await one.server.close();
+    await one.snapkeep.remove();
+  }
 });
 
-async function open(env: Record<string, string> = {}) {
+/** For tests that depend on what a server has seen before. */
+async function openNew(env: Record<string, string> = {}): Promise<Opened> {
   snapkeep = await startRuntime({ consulAddress: "", env });
   server = await openTestServer(snapkeep.runtime);
+  opened.push({ snapkeep, server });
   return { snapkeep, server };
+}
+
+/** Tests with the same settings share a server. */
+async function open(env: Record<string, string> = {}): Promise<Opened> {
+  const key = JSON.stringify(env);
+  const one = shared.get(key) ?? (await openNew(env));
+  shared.set(key, one);
+  ({ snapkeep, server } = one);
+  return one;
 }
 
 type Answer = { status: number; headers: Record<string, unknown>; text: string };
@@ -111,7 +128,7 @@ describe("the client's address", () => {
   });
 
   it("is the proxy's for all users if it isn't trusted, which administrators see with the setting to change", async () => {
-    const { snapkeep } = await open();
+    const { snapkeep } = await openNew();
     const told = (caller = administrator) => snapkeep.execute("snapshots.summary", {}, caller);
     expect((await told()).proxyFault).toBeNull();
     await ask("GET", "/", { "X-Forwarded-For": "10.44.2.9" });
@@ -144,7 +161,7 @@ describe("the client's address", () => {
 
 describe("too many requests", () => {
   it("are refused with when to come back, by address; the health question is always answered", async () => {
-    await open({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
+    await openNew({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
     const from = (address: string) => ask("GET", "/stream/x", { "X-Forwarded-For": address });
     const statuses: number[] = [];
     for (let count = 0; count < 12; count += 1) statuses.push((await from("10.0.0.1")).status);
@@ -173,7 +190,7 @@ describe("too many requests", () => {
 
 describe("no way around the count of requests", () => {
   const statuses = async (from: (at: number) => [path: string, address: string]) => {
-    await open({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
+    await openNew({ SNAPKEEP_REQUESTS_PER_MINUTE: "10", SNAPKEEP_TRUSTED_PROXIES: "1" });
     const all: number[] = [];
     for (let at = 0; at < 12; at += 1) {
       const [path, address] = from(at);

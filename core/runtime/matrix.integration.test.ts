@@ -45,6 +45,15 @@ afterAll(async () => {
 
 const reached = () => new AppError({ code: "cancelled", userMessage: "It would run now." });
 
+const log = createLogger("silent");
+const execute = createExecute({
+  db: { prisma: null } as never,
+  audit: { write: async () => 0 } as never,
+  log,
+  logFailure: createFailureLog(log),
+  limits: createLimits(),
+});
+
 /** The result of a call: "runs", or the error code. */
 async function verdict(
   name: OperationName,
@@ -54,13 +63,6 @@ async function verdict(
 ) {
   const real: AnyOperation = snapkeep.runtime.operations[name];
   const operation: AnyOperation = { ...real, run: () => Promise.reject(reached()) };
-  const execute = createExecute({
-    db: { prisma: null } as never,
-    audit: { write: async () => 0 } as never,
-    log: createLogger("silent"),
-    logFailure: createFailureLog(createLogger("silent")),
-    limits: createLimits(),
-  });
   try {
     await execute(transactionless(operation), caller, input, testRequest(door));
     return "ran";

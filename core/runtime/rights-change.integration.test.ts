@@ -1,5 +1,5 @@
 import { Readable } from "node:stream";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { SignedIn } from "#core/platform/access/index.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -124,23 +124,25 @@ it("a token can't have more permissions than its creator, can't be created with 
   expect(await revoke(administrator)).toBe("ok");
 });
 
-it("a token that is no good is refused even beside a good session", async () => {
-  const { headers } = await addUser("margaret", "viewer");
-  const both = new Headers(headers);
-  both.set("authorization", "Bearer skt_wrong");
-  expect(await tryIt(both)).toBe("unauthenticated");
-});
+describe("beside a session", () => {
+  let headers: Headers;
+  beforeAll(async () => {
+    ({ headers } = await addUser("margaret", "viewer"));
+  });
+  const withSession = (authorization: string) => new Headers([...headers, ["authorization", authorization]]);
 
-it.each(["Basic b3BzOndvcmQ=", "Negotiate YII=", "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x"])(
-  "a proxy's own Authorization header (%s) doesn't affect a session, and gives no access without one",
-  async (authorization) => {
-    const { headers } = await addUser(`behind${authorization.length}`, "viewer");
-    const both = new Headers(headers);
-    both.set("authorization", authorization);
-    expect(await tryIt(both)).toBe("ok");
-    expect(await tryIt(new Headers({ authorization }))).toBe("unauthenticated");
-  },
-);
+  it("a token that is no good is refused", async () => {
+    expect(await tryIt(withSession("Bearer skt_wrong"))).toBe("unauthenticated");
+  });
+
+  it.each(["Basic b3BzOndvcmQ=", "Negotiate YII=", "Bearer eyJhbGciOiJSUzI1NiJ9.e30.x"])(
+    "a proxy's own Authorization header (%s) has no effect, and it gives no access without one",
+    async (authorization) => {
+      expect(await tryIt(withSession(authorization))).toBe("ok");
+      expect(await tryIt(new Headers({ authorization }))).toBe("unauthenticated");
+    },
+  );
+});
 
 it("a ticket stops working if its user loses the role", async () => {
   const { id, headers } = await addUser("edsger", "administrator");
