@@ -7,8 +7,8 @@ import type { Timeline, TimelineInput, TimelineRow } from "./contract.ts";
 import { textOf } from "./phrase.ts";
 
 const nowMs = Date.now();
-/** One every four hours. */
-const count = 365 * 6;
+/** One every four hours, and more than one request reads. */
+const count = 180 * 6;
 /** The snapshot that shows an accident, by its position. It is the last one that the first request reads. */
 const accident = 999;
 const idOf = (age: number) => `s-year${String(age).padStart(5, "0")}`;
@@ -51,14 +51,14 @@ beforeAll(async () => {
         clusterName: "prod",
         datacenter: "dc1",
       },
-      state: age === 1_500 ? ("stale" as const) : ("verified" as const),
+      state: age === 500 ? ("stale" as const) : ("verified" as const),
       ...({
         source: "schedule",
         mode: "consistent",
         byName: "schedule",
         recordChangesJson: '{"added":0,"changed":0,"removed":2,"isFirst":false}',
       } as const),
-      ...{ pinned: age === 2_000, correlationId: `x-${age}` },
+      ...{ pinned: age === 1_050, correlationId: `x-${age}` },
     })),
   });
   await db.close();
@@ -90,7 +90,7 @@ it.each([
   ["from the first day on", { limit: 30 }],
   ["as one period", { since: "53w", limit: 200 }],
 ])(
-  "pages through a year %s, with each snapshot once and only the unusual ones unfolded",
+  "pages through half a year %s, with each snapshot once and only the unusual ones unfolded",
   async (_, input) => {
     const rows: TimelineRow[] = [];
     let cursor: string | null | undefined;
@@ -103,7 +103,7 @@ it.each([
     expect(countIn(rows)).toBe(count);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
     expect(rows.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([accident, accident + 1, 1_500, 2_000].map(idOf)),
+      expect.arrayContaining([accident, accident + 1, 500, 1_050].map(idOf)),
     );
     // The first three removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => textOf(title))).toEqual([

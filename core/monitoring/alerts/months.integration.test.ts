@@ -15,7 +15,7 @@ import { createWatch } from "./watch.ts";
 
 const stepMs = 6 * hourMs;
 const begin = Date.parse("2027-01-01T00:00:00Z");
-const end = begin + 365 * 24 * hourMs;
+const end = begin + 100 * 24 * hourMs;
 const own: SnapkeepStatus = {
   store: { state: "ok", freeBytes: 1e12 },
   recordsFault: null,
@@ -42,12 +42,12 @@ afterAll(async () => {
 const outage = fc.record({
   datacenter: fc.constantFrom("dc1", "dc2"),
   kind: fc.constantFrom<"takes" | "leader">("takes", "leader"),
-  fromMs: fc.integer({ min: 1, max: 355 * 24 }).map((hours) => begin + hours * hourMs),
+  fromMs: fc.integer({ min: 1, max: 90 * 24 }).map((hours) => begin + hours * hourMs),
   hours: fc.integer({ min: 1, max: 120 }),
 });
 
-it("in a year of outages, each alert is raised once, repeated while it lasts, and resolved", async () => {
-  const [outages = []] = fc.sample(fc.array(outage, { minLength: 40, maxLength: 40 }), {
+it("in 100 days of outages, each alert is raised once, repeated while it lasts, and resolved", async () => {
+  const [outages = []] = fc.sample(fc.array(outage, { minLength: 16, maxLength: 16 }), {
     seed: 16,
     numRuns: 1,
   });

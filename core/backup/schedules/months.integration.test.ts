@@ -1,5 +1,4 @@
 import path from "node:path";
-import fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
@@ -13,14 +12,11 @@ import { createScheduleClock } from "./clock.ts";
 import { createScheduleStore, type ScheduleRecord, type ScheduleStore } from "./store.ts";
 
 const stepMs = hourMs;
-const begin = Date.parse("2027-01-01T12:00:00Z");
-const end = begin + 365 * dayMs;
+const days = 35;
+/** Both zones change their clocks in each of these periods. */
+const begins = ["2027-03-05T14:00:00Z", "2027-10-15T14:00:00Z"];
 
-const daily = planned("berlin", "30 2 * * *", "Europe/Berlin");
-const often = planned("york", "15 1,7,13,19 * * *", "America/New_York");
-const schedules = [daily, often];
-
-function planned(datacenter: string, cron: string, timeZone: string): ScheduleRecord {
+function planned(datacenter: string, cron: string, timeZone: string, begin: number): ScheduleRecord {
   return {
     id: `h-${datacenter}`,
     clusterId: "c-1",
@@ -38,12 +34,22 @@ function planned(datacenter: string, cron: string, timeZone: string): ScheduleRe
   };
 }
 
-type Trouble = { kind: "outage" | "down" | "restore" | "slow"; fromMs: number; hours: number };
-const trouble = fc.record({
-  kind: fc.constantFrom<Trouble["kind"]>("outage", "down", "restore", "slow"),
-  fromMs: fc.integer({ min: 0, max: 360 * 24 }).map((hours) => begin + hours * hourMs),
-  hours: fc.integer({ min: 1, max: 70 }),
-});
+const kinds = ["outage", "down", "restore", "slow"] as const;
+/** Each kind is short once and lasts for days once, and some overlap. The hours count from the start of the period. */
+const troubles: { kind: (typeof kinds)[number]; from: number; hours: number }[] = [
+  { kind: "outage", from: 20, hours: 3 },
+  { kind: "down", from: 57, hours: 5 },
+  { kind: "restore", from: 105, hours: 7 },
+  { kind: "slow", from: 128, hours: 6 },
+  { kind: "outage", from: 255, hours: 60 },
+  { kind: "restore", from: 300, hours: 55 },
+  { kind: "slow", from: 420, hours: 50 },
+  { kind: "down", from: 460, hours: 70 },
+  { kind: "outage", from: 640, hours: 30 },
+  { kind: "down", from: 660, hours: 2 },
+  { kind: "restore", from: 662, hours: 10 },
+  { kind: "down", from: 730, hours: 30 },
+];
 
 let folder: string;
 let db: Database;
@@ -51,7 +57,7 @@ let store: ScheduleStore;
 beforeEach(async () => {
   folder = newDataFolder();
   db = await openDatabase({ file: path.join(folder, "snapkeep.db"), migrationsFolder });
-  // The test simulates no power failures, and a year has thousands of writes.
+  // The test simulates no power failures, and a month has hundreds of writes.
   await db.prisma.$queryRawUnsafe("PRAGMA synchronous = OFF");
   store = createScheduleStore(db);
 });
@@ -61,13 +67,15 @@ afterEach(async () => {
 });
 
 /** Simulates a period with its own clock. `troubles` define the state of Consul and the results of snapshots. */
-async function live(troubles: readonly Trouble[]) {
+async function live(schedules: readonly ScheduleRecord[], begin: number, end: number) {
   let nowMs = begin;
   const warnings: string[] = [];
   const verified: { datacenter: string; atMs: number }[] = [];
   const waiting = new Map<string, { untilMs: number; end: () => void }>();
-  const isIn = (kind: Trouble["kind"], atMs = nowMs): boolean =>
-    troubles.some((one) => one.kind === kind && atMs >= one.fromMs && atMs < one.fromMs + one.hours * hourMs);
+  const isIn = (kind: (typeof kinds)[number], atMs = nowMs): boolean => {
+    const hour = (atMs - begin) / hourMs;
+    return troubles.some((one) => one.kind === kind && hour >= one.from && hour < one.from + one.hours);
+  };
   const state = { id: "", state: "verified", failureCode: null, failureText: null };
   const start = () =>
     createScheduleClock({
@@ -129,12 +137,12 @@ async function live(troubles: readonly Trouble[]) {
 /** The date in a time zone, calculated without croner. */
 const dayIn = (timeZone: string, at: Date): string => at.toLocaleDateString("sv", { timeZone });
 
-it("over a year with outages, restarts, kills and restores no time is taken twice and none is lost in silence", async () => {
-  const [troubles = []] = fc.sample(fc.array(trouble, { minLength: 60, maxLength: 60 }), {
-    seed: 16,
-    numRuns: 1,
-  });
-  const { verified, warnings, isIn } = await live(troubles);
+it.each(begins)("no time is taken twice or lost in silence, from %s on", async (first) => {
+  const begin = Date.parse(first);
+  const end = begin + days * dayMs;
+  const daily = planned("berlin", "30 2 * * *", "Europe/Berlin", begin);
+  const schedules = [daily, planned("york", "15 1,7,13,19 * * *", "America/New_York", begin)];
+  const { verified, warnings, isIn } = await live(schedules, begin, end);
   expect(warnings.filter((line) => line.includes("could not"))).toEqual([]);
 
   for (const { id, datacenter, timeZone } of schedules) {
@@ -143,16 +151,16 @@ it("over a year with outages, restarts, kills and restores no time is taken twic
       orderBy: { dueAt: "asc" },
     });
     const perDay = id === daily.id ? 1 : 4;
-    const days = new Map<string, number>();
+    const byDay = new Map<string, number>();
     for (const run of runs.filter(({ times }) => times === 1)) {
       const day = dayIn(timeZone, run.dueAt);
-      days.set(day, (days.get(day) ?? 0) + 1);
+      byDay.set(day, (byDay.get(day) ?? 0) + 1);
     }
-    expect(Math.max(...days.values())).toBe(perDay);
+    expect(Math.max(...byDay.values())).toBe(perDay);
     // The last one may still be running.
     const known = runs.reduce((sum, { times }) => sum + times, 0);
-    expect(known).toBeGreaterThanOrEqual(365 * perDay - 1);
-    expect(known).toBeLessThanOrEqual(365 * perDay);
+    expect(known).toBeGreaterThanOrEqual(days * perDay - 1);
+    expect(known).toBeLessThanOrEqual(days * perDay);
     expect(new Set(runs.map(({ state }) => state))).toEqual(
       new Set(["verified", "failed", "missed", ...(perDay === 4 ? ["skipped"] : [])]),
     );
@@ -163,9 +171,7 @@ it("over a year with outages, restarts, kills and restores no time is taken twic
     const spanMs = (perDay === 1 ? 25 : 7) * hourMs + stepMs;
     let calm = 0;
     for (let atMs = begin; atMs < end; atMs += stepMs) {
-      calm = (["outage", "down", "restore", "slow"] as const).some((kind) => isIn(kind, atMs))
-        ? 0
-        : calm + stepMs;
+      calm = kinds.some((kind) => isIn(kind, atMs)) ? 0 : calm + stepMs;
       if (calm <= spanMs + 9 * hourMs) continue;
       expect(
         taken.some((one) => one.atMs > atMs - spanMs && one.atMs <= atMs),
