@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { savesPerHourMax } from "#core/backup/snapshots/contract.ts";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
@@ -13,6 +12,7 @@ import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 
 let consul: SingleServer;
@@ -194,14 +194,12 @@ describe("a request that is refused", () => {
   });
 
   it("asks the client to wait if its token has saved too many within an hour", async () => {
-    const records = new Sqlite(path.join(snapkeep.dataFolder, "snapkeep.db"), { timeout: 10_000 });
     const { id } = await newest();
-    const columns = records.pragma("table_info(Snapshot)") as { name: string }[];
+    const columns = await askRecords<{ name: string }>(snapkeep.dataFolder, "PRAGMA table_info(Snapshot)");
     const others = columns.map(({ name }) => `"${name}"`).filter((name) => name !== '"id"');
     const copy = `INSERT INTO "Snapshot" ("id", ${others.join(", ")}) SELECT ?, ${others.join(", ")} FROM "Snapshot" WHERE "id" = ?`;
     for (let number = 0; number < savesPerHourMax; number += 1)
-      records.prepare(copy).run(`s-copy-${number}`, id);
-    records.close();
+      await askRecords(snapkeep.dataFolder, copy, `s-copy-${number}`, id);
     const saved = await saveWithConsul({ address: server.origin, token });
     expect(saved.said).toMatch(
       /Unexpected response code: 429 \(api:cron took 100 snapshots of dc1 within an hour/,

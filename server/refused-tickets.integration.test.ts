@@ -1,12 +1,12 @@
 import { get } from "node:http";
-import path from "node:path";
-import Sqlite from "better-sqlite3";
+import type Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/clock.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { startRuntime, type TestRuntime, testRequest } from "#testing/runtime.ts";
+import { withRecordsFile } from "#testing/test-records.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -177,7 +177,7 @@ describe("an export", () => {
   });
 
   it("of the log that breaks off is failed in it", async () => {
-    fillLog(path.join(snapkeep.dataFolder, "snapkeep.db"));
+    await withRecordsFile(snapkeep.dataFolder, fillLog);
     const address = fresh();
     const { url } = await snapkeep.execute("audit.export", { format: "jsonl" }, server.user);
     await readAndLeave(url, address);
@@ -188,8 +188,7 @@ describe("an export", () => {
 });
 
 /** More than the sockets between both sides can hold. */
-function fillLog(file: string): void {
-  const db = new Sqlite(file, { timeout: 10_000 });
+function fillLog(db: Sqlite.Database): void {
   const { last } = db.prepare(`SELECT max("entry") AS "last" FROM "AuditEntry"`).get() as { last: number };
   const insert = db.prepare(
     `INSERT INTO "AuditEntry" ("entry", "at", "actorKind", "actorName", "role", "address", "door", "action", "target",
@@ -198,8 +197,7 @@ function fillLog(file: string): void {
   );
   db.transaction(() => {
     for (let entry = last + 1; entry <= last + 2_000; entry += 1) insert.run(entry, "x".repeat(20_000));
-  })();
-  db.close();
+  }).immediate();
 }
 
 function readAndLeave(url: string, address: string): Promise<void> {

@@ -8,6 +8,7 @@ import { numbered } from "#core/engine/db/postgresql/numbered.ts";
 import { openPostgresql } from "#core/engine/db/postgresql/open.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { askPostgres } from "./servers/postgres.ts";
+import { StopWaiting, waitFor } from "./wait-for.ts";
 
 /** The empty, migrated database that new ones are copied from. */
 export const templateName = "snapkeep_template";
@@ -100,12 +101,31 @@ export async function askRecords<Row extends Record<string, unknown>>(
   ...values: unknown[]
 ): Promise<Row[]> {
   if (isOnPostgresql) return askPostgres<Row>(databaseUrlOf(dataFolder), numbered(text), values);
-  const db = new Sqlite(path.join(dataFolder, "snapkeep.db"), { timeout: 10_000 });
-  try {
+  return withRecordsFile(dataFolder, (db) => {
     const statement = db.prepare(text);
     if (statement.reader) return statement.all(...values) as Row[];
     statement.run(...values);
     return [];
+  });
+}
+
+/**
+ * Runs `work` on the SQLite file of a data folder, and repeats it while the file is locked. The driver's own waiting
+ * blocks the event loop, so a transaction of a Snapkeep in this process could never end.
+ * @param work one statement or one transaction
+ */
+export async function withRecordsFile<T>(dataFolder: string, work: (db: Sqlite.Database) => T): Promise<T> {
+  const db = new Sqlite(path.join(dataFolder, "snapkeep.db"), { timeout: 0 });
+  const attempt = async () => {
+    try {
+      return { result: work(db) };
+    } catch (error) {
+      const isLocked = error instanceof Sqlite.SqliteError && error.code.startsWith("SQLITE_BUSY");
+      throw isLocked ? error : new StopWaiting(error as Error);
+    }
+  };
+  try {
+    return (await waitFor("the database to be unlocked", attempt, { intervalMs: 5 })).result;
   } finally {
     db.close();
   }

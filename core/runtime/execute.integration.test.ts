@@ -17,6 +17,7 @@ import {
   testRequest,
   userWith,
 } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { AnyOperation } from "./execute.ts";
 
@@ -31,18 +32,20 @@ beforeAll(async () => {
   deadAddress = `http://127.0.0.1:${block.ports[0]}`;
   releasePort = block.release;
   snapkeep = await startRuntime({ consulAddress: "" });
-  records = new Sqlite(path.join(snapkeep.dataFolder, "snapkeep.db"), { timeout: 10_000 });
+  records = new Sqlite(path.join(snapkeep.dataFolder, "snapkeep.db"), { readonly: true });
 });
 afterAll(async () => {
   records?.close();
   await snapkeep?.remove();
   releasePort?.();
 });
-afterEach(() => records.exec("DROP TRIGGER IF EXISTS broken"));
+const repair = () => askRecords(snapkeep.dataFolder, "DROP TRIGGER IF EXISTS broken");
+afterEach(repair);
 
 /** The database rejects such a row from now on, as with a full disk. */
 const breakOn = (tableName: string, when = "1") =>
-  records.exec(
+  askRecords(
+    snapkeep.dataFolder,
     `CREATE TRIGGER broken BEFORE INSERT ON "${tableName}" WHEN ${when} BEGIN SELECT RAISE(ABORT, 'on purpose'); END`,
   );
 const count = (tableName: string) =>
@@ -136,7 +139,7 @@ describe("a change of our own records", () => {
   });
 
   it("is not made when its row can't be written", async () => {
-    breakOn("AuditEntry", "NEW.outcome = 'ok'");
+    await breakOn("AuditEntry", "NEW.outcome = 'ok'");
     const before = count("Cluster");
     const { verdict, rows } = await run("clusters.create", administrator, cluster("without-a-row"));
     expect(verdict).toBe("internal");
@@ -145,7 +148,7 @@ describe("a change of our own records", () => {
   });
 
   it('that fails has no "ok" entry, but one for the failure', async () => {
-    breakOn("Cluster");
+    await breakOn("Cluster");
     const { verdict, rows } = await run("clusters.create", administrator, cluster("broken"));
     expect(verdict).toBe("internal");
     expect(rows).toMatchObject([{ outcome: "failed", target: "broken", action: "cluster.add" }]);
@@ -177,11 +180,11 @@ describe("an act on the outside", () => {
     const block = await reservePorts(1);
     await new Promise<void>((resolve) => listener.listen(block.ports[0], "127.0.0.1", resolve));
     const input = cluster("untested", [`http://127.0.0.1:${block.ports[0]}`]);
-    breakOn("AuditEntry", "NEW.outcome = 'intent'");
+    await breakOn("AuditEntry", "NEW.outcome = 'intent'");
     const { verdict } = await run("clusters.test", administrator, input);
     expect(verdict).toBe("internal");
     expect(connections).toBe(0);
-    records.exec("DROP TRIGGER broken");
+    await repair();
     await run("clusters.test", administrator, input);
     expect(connections).toBeGreaterThan(0);
     await new Promise((resolve) => listener.close(resolve));
@@ -221,7 +224,7 @@ describe("a long act", () => {
 
   it("isn't begun when its intent can't be written: no snapshot, no ticket", async () => {
     const { id: clusterId } = await snapkeep.execute("clusters.create", cluster("without-intent"));
-    breakOn("AuditEntry", "NEW.outcome = 'intent'");
+    await breakOn("AuditEntry", "NEW.outcome = 'intent'");
     const [snapshots, tickets] = [count("Snapshot"), count("Ticket")];
     const take = await run("snapshots.take", administrator, { clusterId, datacenter: "dc1" });
     const upload = await run("snapshots.beginUpload", administrator, { fileName: "a.snap", bytes: 10 });

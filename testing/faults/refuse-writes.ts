@@ -1,6 +1,4 @@
-import path from "node:path";
-import Sqlite from "better-sqlite3";
-import { waitFor } from "../wait-for.ts";
+import { withRecordsFile } from "../test-records.ts";
 
 /** SQLite's error for a full disk. */
 const words = "database or disk is full";
@@ -35,15 +33,10 @@ export async function hideTable(dataFolder: string, table: string): Promise<() =
   };
 }
 
-/** Tries again in turns: Snapkeep's own transaction, in this very process, must be able to end meanwhile. */
-async function change(dataFolder: string, sql: string): Promise<void> {
-  const file = new Sqlite(path.join(dataFolder, "snapkeep.db"), { timeout: 0 });
-  try {
+const change = (dataFolder: string, sql: string): Promise<void> =>
+  withRecordsFile(dataFolder, (db) => {
     // References to the table keep its name.
-    file.pragma("legacy_alter_table = ON");
-    file.pragma("foreign_keys = OFF");
-    await waitFor("the records to be free", async () => file.exec(sql), { intervalMs: 5 });
-  } finally {
-    file.close();
-  }
-}
+    db.pragma("legacy_alter_table = ON");
+    db.pragma("foreign_keys = OFF");
+    db.exec(sql);
+  });

@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import Sqlite from "better-sqlite3";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder, startRuntime, type TestRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
+import { withRecordsFile } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
@@ -44,11 +44,8 @@ async function start(
   return snapkeep;
 }
 
-function change(sql: string): void {
-  const records = new Sqlite(path.join(dataFolder, "snapkeep.db"));
-  records.exec(sql);
-  records.close();
-}
+const change = (sql: string) =>
+  withRecordsFile(dataFolder, (db) => db.transaction(() => db.exec(sql)).immediate());
 
 const changes = async (of: TestRuntime): Promise<string[]> =>
   (await of.auditRows()).filter(({ actorName }) => actorName === "settings file").map(({ action }) => action);
@@ -266,7 +263,7 @@ it("a file with two entries for a cluster is refused, unless the installation al
   await expect(start(twice)).rejects.toThrow(words);
 
   // As an earlier version has left it.
-  change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied'`);
+  await change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied'`);
   for (const token of ["first", "renewed"]) {
     write("token", token);
     const running = await start(twice);
@@ -288,7 +285,7 @@ it("the entry that is left of two is applied, also if the file is corrected with
   await start({ clusters, retention: [year, { cluster: "prod", datacenter: "dc2", last: 2 }] });
   await snapkeep?.stop();
   // As an earlier version has left it, if the second entry had no datacenter.
-  change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied';
+  await change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied';
     UPDATE "Retention" SET "monthly" = 0, "last" = 2`);
   const { retentions } = await (await start({ clusters, retention: [year] })).execute("retention.list", {});
   expect(retentions.find(({ datacenter }) => datacenter === null)).toMatchObject({ monthly: 12, last: 0 });
@@ -305,7 +302,7 @@ it("rules get no ambiguous time zone, but keep the one that they have", async ()
     await expect(save({ timeZone: "BST" })).rejects.toThrow("several time zones");
   const { id } = await own({});
   await local({});
-  change(`UPDATE "Retention" SET "timeZone" = 'BST';
+  await change(`UPDATE "Retention" SET "timeZone" = 'BST';
     UPDATE "Destination" SET "rulesJson" = replace("rulesJson", 'UTC', 'BST')`);
   await own({ last: 6, timeZone: "BST" }, id);
   await local({ last: 6, timeZone: "BST" });
