@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -21,6 +22,16 @@ const put = { method: "PUT", path: "/v1/snapshot" };
 const named = (name: string) => `${name}-${randomUUID().slice(0, 8)}`;
 
 const cancel = (id: string) => fixture.snapkeep().execute("restores.cancel", { id });
+
+/** A cancel writes its intent and reads the restore. Statements run in order, so it has acted after our next read. */
+async function cancelsArrived(count: number, id: string): Promise<void> {
+  await expect
+    .poll(async () => (await fixture.snapkeep().auditRows()).filter(isCancelIntent))
+    .toHaveLength(count);
+  await fixture.read(id);
+}
+const isCancelIntent = ({ action, outcome }: AuditEntry) =>
+  action === "restore.cancel" && outcome === "intent";
 
 /** Lets the archive be opened `times` times, and blocks the next time. */
 function holdAfter(times: number) {
@@ -238,6 +249,7 @@ describe("while a restore runs", () => {
         "conflict: Another restore of dc1 is running. Wait until it finishes.",
       );
       const cancelled = cancel(id);
+      await cancelsArrived(times + 1, id);
       release();
       await cancelled;
       const row = await fixture.read(id);
