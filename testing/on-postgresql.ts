@@ -2,7 +2,7 @@ import type { TestProject } from "vitest/node";
 import { withConnection } from "#core/engine/db/postgresql/connect.ts";
 import { migratePostgresql } from "#core/engine/db/postgresql/migrations.ts";
 import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
-import bundlePrograms from "./bundled-programs.ts";
+import makeProgramFolder from "./bundled-programs.ts";
 import { createDatabase, startPostgres } from "./servers/postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 
@@ -11,7 +11,7 @@ export default async function preparePostgresql(project: TestProject): Promise<(
   const programs = await findPostgresql();
   if (programs === null)
     throw new Error("PostgreSQL isn't installed. On Debian or Ubuntu: apt-get install postgresql");
-  const removePrograms = await bundlePrograms();
+  const removePrograms = makeProgramFolder();
   const server = await startPostgres({ programs });
   const url = await createDatabase(server.url, { name: templateName });
   await withConnection({ url }, (client) =>

@@ -30,7 +30,8 @@ export const startRecordsCommand = async (
   args: string[],
   env: Record<string, string> = {},
   startedBy: string[] = [],
-) => start(dataFolder, [...startedBy, process.execPath, bundledProgram("cli/snapkeep-admin"), ...args], env);
+) =>
+  start(dataFolder, [...startedBy, process.execPath, await bundledProgram("snapkeep-admin"), ...args], env);
 
 function start(dataFolder: string, [command = "", ...args]: string[], env: Record<string, string>) {
   const child = spawn(command, args, {

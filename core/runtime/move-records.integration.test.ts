@@ -26,8 +26,8 @@ afterAll(async () => {
 
 const open = (dataFolder: string) => startRuntime({ consulAddress: consul.server.httpAddress, dataFolder });
 
-const move = (dataFolder: string, to: string, ...flags: string[]) =>
-  run(process.execPath, [bundledProgram("cli/snapkeep-admin"), "records", "--to", to, ...flags], {
+const move = async (dataFolder: string, to: string, ...flags: string[]) =>
+  run(process.execPath, [await bundledProgram("snapkeep-admin"), "records", "--to", to, ...flags], {
     env: { NODE_ENV: "test", PATH: process.env.PATH, SNAPKEEP_DATA: dataFolder },
   }).then(
     ({ stdout }) => ({ code: 0, text: stdout }),

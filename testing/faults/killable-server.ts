@@ -23,7 +23,7 @@ export type KillableServer = Awaited<ReturnType<typeof startKillableServer>>;
  */
 export async function startKillableServer(options: KillableServerOptions) {
   const dataFolder = options.dataFolder ?? newDataFolder();
-  const line = new ServerLine(bundledProgram("killable-entry"), options, dataFolder);
+  const line = new ServerLine(await bundledProgram("killable-entry"), options, dataFolder);
   const { origin, cookie, user } = await line.ready;
   return {
     dataFolder,

@@ -41,7 +41,7 @@ beforeAll(async () => {
     "snapkeep",
     [
       `case "$1" in`,
-      `token|user|audit|import) exec ${process.execPath} ${bundledProgram("cli/snapkeep-admin")} "$@" ;;`,
+      `token|user|audit|import) exec ${process.execPath} ${await bundledProgram("snapkeep-admin")} "$@" ;;`,
       `*) exec ${process.execPath} ${path.join(fixture.folder, "snapkeep.mjs")} "$@" ;;`,
       "esac",
     ].join("\n"),

@@ -27,13 +27,17 @@ describe.skipIf(!hasPostgres)("several instances on one database", () => {
     await records.query(`DROP TABLE IF EXISTS "Lease", "Log"`);
     await records.query(`CREATE TABLE "Log" ("entry" INT PRIMARY KEY, "by" TEXT NOT NULL)`);
   });
+  let program: string;
+  beforeAll(async () => {
+    program = await bundledProgram("lease-entry");
+  });
   afterEach(() => {
     for (const one of instances.splice(0)) one.kill("SIGKILL");
   });
 
   /** A process that writes row after row as soon as it is the active one. */
   function startInstance(name: string, env: Record<string, string> = {}) {
-    const child: ChildProcess = spawn(process.execPath, [bundledProgram("lease-entry")], {
+    const child: ChildProcess = spawn(process.execPath, [program], {
       env: { NODE_ENV: "test", DATABASE_URL: postgres.url, NAME: name, ...env },
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });
