@@ -1,4 +1,5 @@
 import { configDefaults, defineConfig } from "vitest/config";
+import { nodeFlags } from "./testing/node-flags.ts";
 
 const integration = "**/*.integration.test.ts";
 /**
@@ -37,6 +38,7 @@ const integrationTests = {
   // Each file starts Consul servers of its own, and often waits for them. With three at once, elections still held.
   pool: "forks" as const,
   maxWorkers: 3,
+  execArgv: nodeFlags,
   // Files share the modules that their process has loaded, and nothing else.
   isolate: false,
   setupFiles: ["testing/each-file.ts"],

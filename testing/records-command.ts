@@ -4,6 +4,7 @@ import { builtProgram } from "./built-program.ts";
 import { bundledProgram } from "./bundled-programs.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { registerChild } from "./leftovers.ts";
+import { nodeFlags } from "./node-flags.ts";
 
 const projectFolder = fileURLToPath(new URL("..", import.meta.url));
 
@@ -19,7 +20,7 @@ export const runRecordsCommand = (
   args: string[],
   env: Record<string, string> = {},
 ): Promise<CommandResult> =>
-  start(dataFolder, [process.execPath, builtProgram("snapkeep-admin"), ...args], env).ended;
+  start(dataFolder, [process.execPath, ...nodeFlags, builtProgram("snapkeep-admin"), ...args], env).ended;
 
 /**
  * The same from the sources, for commands that need no build: `snapkeep import …` and others. Returns the process.
@@ -31,7 +32,11 @@ export const startRecordsCommand = async (
   env: Record<string, string> = {},
   startedBy: string[] = [],
 ) =>
-  start(dataFolder, [...startedBy, process.execPath, await bundledProgram("snapkeep-admin"), ...args], env);
+  start(
+    dataFolder,
+    [...startedBy, process.execPath, ...nodeFlags, await bundledProgram("snapkeep-admin"), ...args],
+    env,
+  );
 
 function start(dataFolder: string, [command = "", ...args]: string[], env: Record<string, string>) {
   const child = spawn(command, args, {

@@ -6,6 +6,7 @@ import { builtProgram } from "./built-program.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
+import { nodeFlags } from "./node-flags.ts";
 import { StopWaiting, waitFor } from "./wait-for.ts";
 
 const projectFolder = path.join(path.dirname(fileURLToPath(import.meta.url)), "..");
@@ -31,7 +32,7 @@ export async function startServerProcess(env: Record<string, string> = {}): Prom
   const main = builtProgram("main");
   const block = await reservePorts(1);
   const dataFolder = makeTempFolder("snapkeep-server-");
-  const child = spawn(process.execPath, [main], {
+  const child = spawn(process.execPath, [...nodeFlags, main], {
     cwd: projectFolder,
     stdio: ["ignore", "pipe", "pipe"],
     env: {

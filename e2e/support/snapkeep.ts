@@ -5,6 +5,7 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
+import { nodeFlags } from "#testing/node-flags.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The real, built Snapkeep in a process of its own, with a fresh data folder. */
@@ -35,7 +36,7 @@ export async function startSnapkeep(
   const reserved = own === undefined ? await reservePorts(1) : null;
   const baseUrl = own ?? `http://127.0.0.1:${reserved?.ports[0] ?? 0}`;
   const begin = () => {
-    const started = spawn(process.execPath, args, {
+    const started = spawn(process.execPath, [...nodeFlags, ...args], {
       ...(uid === undefined ? {} : { uid, gid: uid }),
       env: {
         ...withoutConsul(process.env),

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { AppError, type ErrorCode, errorTable } from "#core/kernel/errors.ts";
 import { bundledProgram } from "../bundled-programs.ts";
 import { registerChild, removeTempFolder } from "../leftovers.ts";
+import { nodeFlags } from "../node-flags.ts";
 import { createAsk, listArchiveFiles, newDataFolder, type TestRuntimeOptions, testEnv } from "../runtime.ts";
 import type { HoldPoint } from "./hold.ts";
 import type { FromServer, ToServer } from "./killable-messages.ts";
@@ -63,7 +64,7 @@ class ServerLine {
   readonly #holds = new Map<number, () => void>();
 
   constructor(program: string, options: KillableServerOptions, dataFolder: string) {
-    const node = [process.execPath, program];
+    const node = [process.execPath, ...nodeFlags, program];
     const [command = process.execPath, ...args] = [...(options.startedBy ?? []), ...node];
     const child: ChildProcess = spawn(command, args, {
       env: {
