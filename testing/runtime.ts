@@ -120,6 +120,8 @@ export async function startRuntime(options: TestRuntimeOptions) {
       },
     }),
     migrationsFolder: options.migrationsFolder ?? migrationsFolder,
+    // Tests start hundreds of runtimes, and fill only the disks of those in a separate process.
+    reserveBytesMax: 4096,
     // Only on request, because other tests check the contents of destinations.
     backupsEveryMs: 24 * 3_600_000,
     // Only on request, because other tests count the requests to Consul.

@@ -39,6 +39,8 @@ export type RuntimeOptions = {
   removalCheckMs?: number;
   /** How often to look for live checks that are due; only for tests. */
   liveChecksEveryMs?: number;
+  /** A smaller size for the disk reserve; only for tests. */
+  reserveBytesMax?: number;
 };
 
 /** What the services of all features share. */

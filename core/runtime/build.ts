@@ -77,7 +77,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const execute: ExecuteByName = (name, caller, input, request) =>
     run(operations[name], caller, input, request);
 
-  const reserve = createDiskReserve(base);
+  const reserve = createDiskReserve(base, options.reserveBytesMax);
   const openActs = createOpenActs(services);
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   const databaseOrigin = await checkDatabaseOrigin(services);

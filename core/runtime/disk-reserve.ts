@@ -5,7 +5,6 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 
 const chunkBytes = 1024 * 1024;
-const reserveBytesMax = 16 * chunkBytes;
 const reserveShare = 0.01;
 const checkEveryMs = 2_000;
 
@@ -13,7 +12,10 @@ const checkEveryMs = 2_000;
  * Reserves space on the database's disk. If other programs fill the disk, the reserve is released, so that users can
  * still sign in, download archives and delete some. It is created again when there is space.
  */
-export function createDiskReserve({ dataFolder, log }: { dataFolder: string; log: Logger }) {
+export function createDiskReserve(
+  { dataFolder, log }: { dataFolder: string; log: Logger },
+  reserveBytesMax = 16 * chunkBytes,
+) {
   const file = path.join(dataFolder, "reserve");
 
   async function runRound(): Promise<void> {
