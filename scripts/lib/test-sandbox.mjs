@@ -1,4 +1,13 @@
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statfsSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -11,12 +20,28 @@ export function withoutOwnSettings(env = process.env) {
   return Object.fromEntries([...names, "NODE_ENV", "FORCE_COLOR"].map((name) => [name, undefined]));
 }
 
+const memoryFolder = "/dev/shm";
+const memoryBytesMin = 8 * 1024 ** 3;
+
+/**
+ * Tests sync and remove many thousands of files, which is cheaper in memory. They start programs from their folders,
+ * and a folder that the developer has chosen stays.
+ */
+function parentFolder() {
+  if (process.platform !== "linux" || process.env.TMPDIR !== undefined) return tmpdir();
+  const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
+  const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));
+  if (mount === undefined || mount.includes("noexec")) return tmpdir();
+  const { bavail, bsize } = statfsSync(memoryFolder);
+  return bavail * bsize >= memoryBytesMin ? memoryFolder : tmpdir();
+}
+
 /**
  * The temporary folder of one test run. All its processes use it as TMPDIR (Consul servers have a folder below it), so
  * that leftover processes can be identified.
  */
 export class TestSandbox {
-  folder = mkdtempSync(path.join(realpathSync(tmpdir()), "snapkeep-run-"));
+  folder = mkdtempSync(path.join(realpathSync(parentFolder()), "snapkeep-run-"));
 
   constructor() {
     // Tests can start programs as another user, who needs access to the test's folder.
