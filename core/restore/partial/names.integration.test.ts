@@ -5,6 +5,7 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import {
+  deleteTree,
   openPartialRestoreFixture,
   type PartialRestoreFixture,
   partialRestoreWords,
@@ -24,11 +25,7 @@ beforeAll(async () => {
 afterAll(() => fixture?.close());
 
 /** Consul rejects deleting under an invalid name, but deletes everything below the root. */
-const deleteAll = () =>
-  fetch(`${fixture.target.httpAddress}/v1/kv/?recurse=`, {
-    method: "DELETE",
-    headers: { "X-Consul-Token": fixture.target.token ?? "" },
-  }).then(({ status }) => expect(status).toBe(200));
+const deleteAll = () => deleteTree(fixture.target, "");
 
 /** A snapshot with keys that an older Consul accepted. The value of each key is its name. */
 async function snapshotOf(names: readonly string[], snapkeep = fixture.snapkeep()) {
