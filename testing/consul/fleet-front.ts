@@ -15,11 +15,13 @@ const refusals = {
  */
 export async function startFleetFront(target: string, count: number) {
   const names = Array.from({ length: count }, (_, at) => `site-${String(at + 1).padStart(2, "0")}`);
-  const down = new Map<string, keyof typeof refusals>();
+  /** `silent` never responds, as behind a link that drops packets. */
+  const down = new Map<string, keyof typeof refusals | "silent">();
   const server = createServer((asked, answer) => {
     const url = new URL(asked.url ?? "/", target.includes("://") ? target : `http://${target}`);
     const fault = down.get(url.searchParams.get("dc") ?? "");
     if (url.pathname === "/v1/catalog/datacenters") return void answer.end(JSON.stringify(names));
+    if (fault === "silent") return;
     if (fault !== undefined) return void answer.writeHead(500).end(refusals[fault]);
     url.searchParams.delete("dc");
     const onward = request(url, { method: asked.method, headers: asked.headers }, (real) =>

@@ -6,6 +6,7 @@ import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
 let front: Awaited<ReturnType<typeof startFleetFront>>;
@@ -74,4 +75,17 @@ it("names the token if Consul doesn't know it or denies snapshots, and groups it
     datacenters: [{ datacenter: "site-03" }],
     groups: [],
   });
+});
+
+it("more silent datacenters than a cluster has connections don't make a healthy one unreachable", async () => {
+  for (const name of front.names) front.down.set(name, "silent");
+  front.down.delete("site-22");
+  const last = await waitFor("the last datacenter to be checked after the first has timed out", async () => {
+    const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
+    const [first, last] = ["site-01", "site-22"].map((name) =>
+      datacenters.find((one) => one.datacenter === name),
+    );
+    return first?.state === "unreachable" && (last?.checkedAt ?? "") >= (first.since ?? "") ? last : null;
+  });
+  expect(last).toMatchObject({ state: "ok", problem: null });
 });

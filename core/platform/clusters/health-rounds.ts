@@ -12,6 +12,11 @@ import type { ClusterService } from "./service.ts";
 /** The intervals with and without an open page. */
 const watchedEveryMs = 5_000;
 const roundEveryMs = 15_000;
+/**
+ * Half of a cluster's connections. Otherwise, datacenters that don't respond would hold all of them: snapshots of the
+ * others would wait, and their checks would time out before they are sent.
+ */
+const checksAtOnce = 8;
 
 export type HealthRoundDeps = {
   clusters: ClusterService;
@@ -63,19 +68,19 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
       return;
     }
     known.noteReached(cluster);
-    await Promise.all(
-      names.map(async (name) => {
+    const waiting = names.values();
+    const checkInTurn = async () => {
+      for (const name of waiting) {
         const found = await readHealth(client, name);
-        if (!signal.aborted) known.note(cluster, name, { ...found, isListed: true });
-      }),
-    );
+        if (signal.aborted) return;
+        known.note(cluster, name, { ...found, isListed: true });
+      }
+    };
+    await Promise.all(Array.from({ length: checksAtOnce }, checkInTurn));
     known.noteUnlisted(cluster, names, needed);
   }
 
-  /**
-   * Ends at a stop, and leaves its requests to end when the clients are closed. They can take many minutes: a request
-   * only notices its timeout once it has a connection, and a cluster's few connections each time out in turn.
-   */
+  /** Ends at a stop, and leaves its requests to end when the clients are closed. */
   async function checkAll(all: readonly ClusterView[], needed: Needed): Promise<void> {
     if (signal.aborted) return;
     const checks = all.map((cluster) =>
