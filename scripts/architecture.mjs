@@ -6,13 +6,14 @@ import { readFileSync } from "node:fs";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
 
-const { forbidden, options } = config;
-const { output } = await cruise(
+const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
+const cruised = await cruise(
   process.argv.slice(2),
   { ...options, validate: true, ruleSet: { forbidden } },
   // No file changes during the check, so each import is resolved once per folder.
   { unsafeCache: true },
 );
+const output = /** @type {import("dependency-cruiser").ICruiseResult} */ (cruised.output);
 
 const graphOf = (importsOf) =>
   new Map(output.modules.map((one) => [one.source, importsOf(one).map(({ resolved }) => resolved)]));
@@ -40,26 +41,35 @@ function cycles() {
 
 const hasDirective = (file, directive) =>
   /^app\/.*\.tsx?$/.test(file) && new RegExp(`^\\s*['"]${directive}['"]`).test(readFileSync(file, "utf8"));
-/** `import { type A }` would still load its file, but Biome only allows `import type { A }`. */
-const isLoaded = ({ dependencyTypes }) =>
-  !dependencyTypes.includes("type-only") && !dependencyTypes.includes("type-import");
+
+/**
+ * Only `import type` and `export type` load nothing. dependency-cruiser also calls `import A, { type B }` an import of
+ * types.
+ */
+function isLoaded(file, { module, dependencyTypes }) {
+  if (!dependencyTypes.includes("type-only")) return true;
+  const loading = readFileSync(file, "utf8").matchAll(/^(?:import|export) (?!type )[^;]*? from "(.+?)"/gm);
+  return [...loading].some(([, name]) => name === module);
+}
+
 /** zod alone is as large as all of a page's own code. */
 const onlyForServer = /^core\/(engine\/db|runtime)\/|node_modules\/(server-only|@prisma|zod)\//;
 
-/** A "use server" file is a remote call for whoever imports it, so a chain ends there. */
+/** A "use server" file is a remote call for its importers, so a chain ends there. */
 function chainsFromClientToServer() {
   const graph = graphOf(({ source, dependencies }) =>
-    hasDirective(source, "use server") ? [] : dependencies.filter(isLoaded),
+    hasDirective(source, "use server") ? [] : dependencies.filter((one) => isLoaded(source, one)),
   );
   return [...graph.keys()]
     .filter((file) => hasDirective(file, "use client"))
     .map((file) => findChain(graph, file, (next) => onlyForServer.test(next)));
 }
 
+const linesOf = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
 const violations = [
-  ...output.summary.violations.map(({ rule, from, to }) => [rule.name, [from, to]]),
-  ...cycles().map((chain) => ["no-cycles", chain]),
-  ...chainsFromClientToServer().map((chain) => ["client-never-reaches-server", chain]),
-].filter(([, chain]) => chain !== null);
-for (const [rule, chain] of violations) console.log(`${rule}: ${chain.join(" → ")}`);
+  ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
+  ...linesOf("no-cycles", cycles()),
+  ...linesOf("client-never-reaches-server", chainsFromClientToServer()),
+];
+for (const line of violations) console.log(line);
 process.exitCode = violations.length === 0 ? 0 : 1;

@@ -49,8 +49,8 @@ const files = {
   "app/again.ts": 'export * from "./helper.ts";',
   "app/both.tsx":
     '"use client";\nimport type { T } from "./helper.ts"; import "./helper.ts"; export type B = T;',
-  "app/typed.tsx":
-    '"use client";\nimport type { T } from "./helper.ts"; export type U = T | import("./again.ts").T;',
+  "app/typed.tsx": '"use client";\nimport type { T } from "./helper.ts"; export type U = T;',
+  "app/default.tsx": '"use client";\nimport h, { type T } from "./helper.ts"; export const d: T = h;',
   "app/form.tsx": '"use client";\nimport { act } from "./actions.ts"; export const f = act;',
   "app/actions.ts": '"use server";\nimport { helper } from "./helper.ts"; export const act = helper;',
 };
@@ -110,6 +110,7 @@ describe("the architecture checker", () => {
     expect(chains.sort()).toEqual([
       "app/both.tsx → app/helper.ts → core/engine/db/index.ts",
       "app/button.tsx → app/helper.ts → core/engine/db/index.ts",
+      "app/default.tsx → app/helper.ts → core/engine/db/index.ts",
       "app/lazy.tsx → app/again.ts → app/helper.ts → core/engine/db/index.ts",
       expect.stringMatching(/^app\/list.tsx → .*names.ts → .*zoned.ts → node_modules\/zod\//),
     ]);
