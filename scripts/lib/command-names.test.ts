@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { adminCommands } from "../../core/cli/admin/commands.ts";
-import { commandTable } from "../../core/cli/commands/index.ts";
+import { adminCommands } from "#core/cli/admin/commands.ts";
+import { commandTable } from "#core/cli/commands/index.ts";
 import { fileProgram, programOf, recordsProgram } from "./command-names.mjs";
 
 it("starts the program that has the command", () => {
