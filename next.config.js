@@ -16,6 +16,8 @@ const config = {
     optimizePackageImports: ["@mantine/core", "@mantine/hooks", "@tabler/icons-react"],
     // A page's code is read when the page is first asked for: a console that only takes snapshots stays small.
     preloadEntriesOnStart: false,
+    // CI builds once, so nothing would read the cache of 175 MB.
+    turbopackFileSystemCacheForBuild: !process.env.CI,
   },
 };
 
