@@ -5,7 +5,7 @@ import { disks, type OrdinaryWorld } from "./ordinary-world.ts";
 
 // The parts of which the steps of a story are made.
 
-export type Step = fc.AsyncCommand<Model, OrdinaryWorld>;
+export type Step = { name: string; run(model: Model, world: OrdinaryWorld): Promise<void> };
 
 /** A refusal is allowed. The checks afterwards show whether the state is correct. */
 export async function unlessRefused<T>(work: Promise<T>): Promise<T | null> {
@@ -22,8 +22,7 @@ export const step = (
   run: (model: Model, world: OrdinaryWorld) => Promise<unknown>,
   { isQuiet = false } = {},
 ): Step => ({
-  toString: () => name,
-  check: () => true,
+  name,
   async run(model, world) {
     await run(model, world);
     if (!isQuiet) model.calmSinceHours = world.passedHours;

@@ -10,7 +10,7 @@ import { copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary
 
 // Actions of administrators in any order.
 
-const taking = (): Step => step("take", (model, world) => take(model, world), { isQuiet: true });
+const taking = step("take", (model, world) => take(model, world), { isQuiet: true });
 const pass = (hours: number): Step =>
   step(`pass(${hours})`, async (_model, world) => world.pass(hours), { isQuiet: true });
 
@@ -163,31 +163,29 @@ const kinds = [
     }),
   ),
   // Between the two an old database is out of date.
-  fc.oneof(
-    fc.constant(
-      step("databaseOfBefore", async (model, world) => {
-        if (!world.hasOldDatabase()) return world.keepDatabase();
-        await world.putDatabaseBack();
-        model.forgets = true;
-        model.clusterId = (await world.snapkeep.execute("clusters.list", {})).clusters[0]?.id ?? null;
-      }),
-    ),
-    pick.map((index) =>
-      step(`giveDestinationUp(${index})`, async (_model, world) => {
-        const destination = one(await destinationsOf(world), index);
-        if (destination === undefined) return;
-        await change(world, destination, { givesUp: false });
-        world.pass(2);
-        await world.snapkeep.runtime.copy();
-        const { id, folder } = destination;
-        const isRemoved = await unlessRefused(world.snapkeep.execute("copies.removeDestination", { id }));
-        const isShared = (await destinationsOf(world)).some((other) =>
-          `${other.folder}/`.startsWith(`${folder}/`),
-        );
-        if (isRemoved === null || isShared || !world.isMounted(destination.disk)) return;
-        for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true });
-      }),
-    ),
+  fc.constant(
+    step("databaseOfBefore", async (model, world) => {
+      if (!world.hasOldDatabase()) return world.keepDatabase();
+      await world.putDatabaseBack();
+      model.forgets = true;
+      model.clusterId = (await world.snapkeep.execute("clusters.list", {})).clusters[0]?.id ?? null;
+    }),
+  ),
+  pick.map((index) =>
+    step(`giveDestinationUp(${index})`, async (_model, world) => {
+      const destination = one(await destinationsOf(world), index);
+      if (destination === undefined) return;
+      await change(world, destination, { givesUp: false });
+      world.pass(2);
+      await world.snapkeep.runtime.copy();
+      const { id, folder } = destination;
+      const isRemoved = await unlessRefused(world.snapkeep.execute("copies.removeDestination", { id }));
+      const isShared = (await destinationsOf(world)).some((other) =>
+        `${other.folder}/`.startsWith(`${folder}/`),
+      );
+      if (isRemoved === null || isShared || !world.isMounted(destination.disk)) return;
+      for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true });
+    }),
   ),
   fc
     .integer({ min: 1, max: 4 })
@@ -229,24 +227,40 @@ const kinds = [
   ),
 ] as const;
 
-const firstRule = fc.option(rule);
-/**
- * A day of a typical installation, and then repetitions of a few kinds of steps. With all kinds mixed, interesting
- * combinations would be rare.
- */
-export const story = fc
-  .record({
-    destination: newDestination.map((one_) => ({ ...one_, disk: "first" as const, folder: "" })),
-    rule: firstRule,
-    isLater: fc.boolean(),
-    some: fc.subarray([...kinds], { minLength: 1, maxLength: 3 }),
-    bad: fc.subarray([...misfortunes], { maxLength: 3 }),
-  })
-  .chain(({ destination, rule: first, isLater, some, bad }) => {
-    const ordinary = [fc.constant(taking()), fc.integer({ min: 1, max: 60 }).map(pass)];
-    const day = [taking(), pass(8), taking(), pass(8), taking(), pass(8)];
-    return fc.commands([...ordinary, ...some, ...bad], { maxCommands: 16, size: "max" }).map((steps) => {
-      const begin = isLater ? [...day, addDestination(destination)] : [addDestination(destination), ...day];
-      return [...(first === null ? [] : [keep(first)]), ...begin, ...steps];
-    });
-  });
+const shuffled = <T>(all: T[]) => fc.shuffledSubarray(all, { minLength: all.length });
+const shift = step(
+  "takeAndPass(8)",
+  async (model, world) => {
+    await take(model, world);
+    world.pass(8);
+  },
+  { isQuiet: true },
+);
+const day = [shift, shift, shift];
+const passing = fc.integer({ min: 1, max: 60 }).map(pass);
+const ordinary = [fc.constant(taking), fc.constant(taking), fc.constant(taking), passing, passing];
+
+/** A day of a typical installation, and then each of these kinds twice, because many undo their first step. */
+const storyOf = (some: fc.Arbitrary<Step>[]): fc.Arbitrary<Step[]> =>
+  fc
+    .record({
+      destination: newDestination.map((what) => addDestination({ ...what, disk: "first", folder: "" })),
+      rule: fc.option(rule),
+      isLater: fc.boolean(),
+      steps: fc.tuple(...ordinary, ...some, ...some).chain(shuffled),
+    })
+    .map(({ destination, rule: first, isLater, steps }) => [
+      ...(first === null ? [] : [keep(first)]),
+      ...(isLater ? [...day, destination] : [destination, ...day]),
+      ...steps,
+    ]);
+
+const storyCount = 5;
+/** Stories that together have every kind of step. With all kinds in one, interesting combinations would be rare. */
+export const stories = shuffled<fc.Arbitrary<Step>>([...kinds, ...misfortunes]).chain((all) =>
+  fc.tuple(
+    ...Array.from({ length: storyCount }, (_, story) =>
+      storyOf(all.filter((_kind, at) => at % storyCount === story)),
+    ),
+  ),
+);

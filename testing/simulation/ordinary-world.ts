@@ -43,16 +43,23 @@ export async function archivesIn(folder: string, keys: readonly string[] = []): 
   for (const { name, parentPath } of files.filter((file) => file.isFile())) {
     if (name.startsWith(theirs) || !/\.snap(\.age)?$/.test(name)) continue;
     const bytes = readFileSync(path.join(parentPath, name));
-    const opened = name.endsWith(".age") ? await decrypt(bytes, keys) : bytes;
-    if (opened !== null) found.add(sha256Of(opened));
+    const sha256 = name.endsWith(".age") ? await decryptedSha256(bytes, keys) : sha256Of(bytes);
+    if (sha256 !== null) found.add(sha256);
   }
   return found;
 }
 
-async function decrypt(bytes: Buffer, keys: readonly string[]): Promise<Uint8Array | null> {
-  const decrypter = new Decrypter();
-  for (const key of keys) decrypter.addIdentity(key);
-  return decrypter.decrypt(bytes).catch(() => null);
+/** Each check reads all files, and few have changed since the last one. */
+const decrypted = new Map<string, string | null>();
+
+async function decryptedSha256(bytes: Buffer, keys: readonly string[]): Promise<string | null> {
+  const asked = [sha256Of(bytes), ...keys].join(" ");
+  if (!decrypted.has(asked)) {
+    const decrypter = new Decrypter();
+    for (const key of keys) decrypter.addIdentity(key);
+    decrypted.set(asked, await decrypter.decrypt(bytes).then(sha256Of, () => null));
+  }
+  return decrypted.get(asked) ?? null;
 }
 
 /** A Snapkeep with unmountable disks, an older database that can be restored, and a controllable clock. */
