@@ -1,5 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { hourMs } from "#core/kernel/durations.ts";
+import { systemClock } from "#core/kernel/clock.ts";
+import { hourMs, minuteMs } from "#core/kernel/durations.ts";
+import { readEnv } from "#core/kernel/env.ts";
+import { createLogger } from "#core/kernel/logger.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -9,11 +12,13 @@ import { type KillableServer, startKillableServer } from "#testing/faults/killab
 import { startTcpProxy, type TcpProxy } from "#testing/faults/tcp-proxy.ts";
 import { get, put, restoreWords } from "#testing/fixtures/killable-fixture.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
+import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
-import { clusterId, newDataFolder } from "#testing/runtime.ts";
+import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
+import { becomeActive } from "./active-instance.ts";
 
 const bucket = "copies";
 const dc = { clusterId, datacenter: "dc1" };
@@ -58,23 +63,26 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
   async function startTwo() {
     const url = await postgres.createDatabase();
     const dataFolder = newDataFolder();
-    const start = (SNAPKEEP_DATABASE_URL: string, aheadMs: number) =>
-      startKillableServer({
-        consulAddress: toConsul.address,
-        dataFolder,
-        aheadMs,
-        env: { ...quickRestores, WITH_LEASE: "true", SNAPKEEP_DATABASE_URL },
-      });
+    const options = (SNAPKEEP_DATABASE_URL: string) => ({
+      consulAddress: toConsul.address,
+      dataFolder,
+      env: { ...quickRestores, WITH_LEASE: "true", SNAPKEEP_DATABASE_URL },
+    });
     const through = Object.assign(new URL(url), { port: String(toDatabase.port) }).href;
-    const first = await start(through, 0);
-    // Resolves when this instance is the active one.
-    return { url, dataFolder, first, next: start(url, 3 * 60_000) };
+    const first = await startKillableServer(options(through));
+    // Nothing happens to the second one, so it needs no process. This resolves when it is the active one.
+    const env = readEnv(testEnv(options(url), dataFolder));
+    const clock = { ...systemClock, nowMs: () => Date.now() + 3 * minuteMs };
+    const next = becomeActive({ env, log: createLogger("silent"), url, migrationsFolder }).then(
+      async (lease) => ({ lease, second: await startRuntime({ ...options(url), clock, lease }) }),
+    );
+    return { url, dataFolder, first, next };
   }
 
   const longAgo = (ms: number): string => new Date(Date.now() - ms).toISOString();
 
   /** Waits until all copies are good, one per snapshot. @returns the snapshots. */
-  const copiedSnapshots = (snapkeep: KillableServer, count: number) =>
+  const copiedSnapshots = (snapkeep: Pick<KillableServer, "execute">, count: number) =>
     waitFor(`${count} good copies`, async () => {
       const { rows } = await snapkeep.execute("copies.list", {});
       return rows.length === count && rows.every(({ state }) => state === "good")
@@ -138,7 +146,7 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
     const { url, dataFolder, first, next } = await startTwo();
     const work = await beginWork(first, url, how.replaceAll(" ", "-"));
     stop(first);
-    const second = await next;
+    const { second, lease } = await next;
     await Promise.all([toConsul.clear(), toS3.clear()]);
 
     const words = restoreWords(() => second, { ...dc, snapshotId: work.restored.id });
@@ -172,6 +180,7 @@ describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work",
     expect(await second.execute("audit.verify", {})).toMatchObject({ state: "intact", broken: null });
     expectWhole(await second.auditRows());
     await second.stop();
+    await lease.release();
     removeTempFolder(dataFolder);
   });
 });

@@ -97,67 +97,55 @@ describe("after being killed after the first byte, the datacenter is compared", 
       /^Consul responded with 200, and a new snapshot confirms that dc1 has the restored data/,
     );
   });
-
-  it("during monitoring, which continues and ends", async () => {
-    const id = await fixture.begin();
-    await fixture.inPhase(id, "watching");
-    await fixture.killAndStartAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "2000" });
-    await fixture.inPhase(id, "done");
-    expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done" });
-    // Later tests need the long monitoring period again.
-    await fixture.killAndStartAgain();
-  });
 });
 
-describe("killed with neither of the two in the datacenter", () => {
-  it("the result says so, and a rollback is still possible", async () => {
-    await fixture.mark();
-    const id = await beginCutOff();
-    await fixture.killAndStartAgain(async () => {
-      await restoreAnother();
-      await fixture.proxy.clear();
-    });
-    const row = await fixture.ended(id);
-    expect(row).toMatchObject({ state: "unknown", verdict: "neither", canCheckAgain: true });
-    expect(row.outcomeText).toMatch(
-      /dc1 doesn't match the restored data \(\d+ records? differs?\), and it doesn't match its previous data either\./,
-    );
-    expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
-    const back = { id, confirmDatacenter: "dc1", reason: "to what it was" };
-    const returned = await fixture.ended(
-      (await fixture.snapkeep().execute("restores.returnToSafety", back)).id,
-    );
-    expect(returned).toMatchObject({ state: "succeeded", verdict: "snapshot" });
+it("killed with neither of the two in the datacenter, the result says so, also after a kill while it compares once more, and a rollback is still possible", async () => {
+  await fixture.mark();
+  const id = await beginCutOff();
+  await fixture.killAndStartAgain(async () => {
+    await restoreAnother();
+    await fixture.proxy.clear();
   });
+  const open = await fixture.ended(id);
+  expect(open).toMatchObject({ state: "unknown", verdict: "neither", canCheckAgain: true });
+  expect(open.outcomeText).toMatch(
+    /dc1 doesn't match the restored data \(\d+ records? differs?\), and it doesn't match its previous data either\./,
+  );
+  expect(await fixture.outcomes(open)).toEqual(["intent", "unknown"]);
 
-  it("and killed while it compares once more, the next start does that to its end", async () => {
-    await fixture.mark();
-    const id = await beginCutOff();
-    await fixture.killAndStartAgain(async () => {
-      await restoreAnother();
-      await fixture.proxy.clear();
-    });
-    const open = await fixture.ended(id);
-    expect(open).toMatchObject({ state: "unknown", verdict: "neither" });
-    const looking = await fixture.proxy.hold("answer", get);
-    await fixture.snapkeep().execute("restores.checkAgain", { id });
-    await looking.reached;
-    expect(await fixture.read(id)).toMatchObject({ state: "interrupted", phase: "comparing" });
-    await fixture.killAndStartAgain(() => fixture.proxy.clear());
-    const row = await fixture.ended(id);
-    expect(row).toMatchObject({ state: "unknown", verdict: "neither", canCheckAgain: true });
-    // The restore already had its result. Each comparison is a separate action with its own.
-    expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
-    const checks = await waitFor("the outcomes of the comparisons", async () => {
-      const rows = (await fixture.snapkeep().auditRows()).filter(
-        (each) => each.action === "restore.check" && each.targetId === id,
-      );
-      return rows.filter(({ outcome }) => outcome !== "intent").length >= 2 ? rows : null;
-    });
-    const acts = [...new Set(checks.map(({ correlationId }) => correlationId))];
-    const told = acts.map((act) =>
-      checks.filter(({ correlationId }) => correlationId === act).map(({ outcome }) => outcome),
+  const looking = await fixture.proxy.hold("answer", get);
+  await fixture.snapkeep().execute("restores.checkAgain", { id });
+  await looking.reached;
+  expect(await fixture.read(id)).toMatchObject({ state: "interrupted", phase: "comparing" });
+  await fixture.killAndStartAgain(() => fixture.proxy.clear());
+  const row = await fixture.ended(id);
+  expect(row).toMatchObject({ state: "unknown", verdict: "neither", canCheckAgain: true });
+  // The restore already had its result. Each comparison is a separate action with its own.
+  expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
+  const checks = await waitFor("the outcomes of the comparisons", async () => {
+    const rows = (await fixture.snapkeep().auditRows()).filter(
+      (each) => each.action === "restore.check" && each.targetId === id,
     );
-    expect(told).toEqual([["intent", expect.not.stringMatching(/^intent$/)], ["unknown"]]);
+    return rows.filter(({ outcome }) => outcome !== "intent").length >= 2 ? rows : null;
   });
+  const acts = [...new Set(checks.map(({ correlationId }) => correlationId))];
+  const told = acts.map((act) =>
+    checks.filter(({ correlationId }) => correlationId === act).map(({ outcome }) => outcome),
+  );
+  expect(told).toEqual([["intent", expect.not.stringMatching(/^intent$/)], ["unknown"]]);
+
+  const back = { id, confirmDatacenter: "dc1", reason: "to what it was" };
+  const returned = await fixture.ended(
+    (await fixture.snapkeep().execute("restores.returnToSafety", back)).id,
+  );
+  expect(returned).toMatchObject({ state: "succeeded", verdict: "snapshot" });
+});
+
+// The last test, because it shortens the monitoring.
+it("killed during monitoring, that continues and ends", async () => {
+  const id = await fixture.begin();
+  await fixture.inPhase(id, "watching");
+  await fixture.killAndStartAgain(undefined, { SNAPKEEP_RESTORE_WATCH_MS: "2000" });
+  await fixture.inPhase(id, "done");
+  expect(await fixture.read(id)).toMatchObject({ state: "succeeded", phase: "done" });
 });

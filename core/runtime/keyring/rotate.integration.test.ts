@@ -15,6 +15,7 @@ import { lockInstance } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encrypted-columns.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -110,7 +111,11 @@ it("the old key opens nothing new, and everything still works with the new one",
   const oldSignature = standby?.("text");
   expect(await fixture.opening({}, oldKey)).toEqual(allColumns);
 
-  const { code, out, errors } = await fixture.command(["key", "rotate"]);
+  const { code, out, errors } = await runInProcess(
+    fixture.dataFolder,
+    ["key", "rotate"],
+    fixture.variables({}),
+  );
   expect({ code, errors }).toEqual({ code: 0, errors: "" });
   expect(out).toContain("Encrypted 9 secrets again, and ended 1 session.");
   expect(out).toMatch(
@@ -189,16 +194,17 @@ it("with SNAPKEEP_SECRET, the key is supplied, can't be an earlier one, and a re
   expect(await chain(third)).toBe("intact");
 });
 
+// The transaction is the same for both kinds of key, so only one is killed inside it.
 it.each([
-  ["secret.key", {}, {}],
-  ["SNAPKEEP_SECRET", first, from(first, second)],
+  ["secret.key", {}, {}, ['UPDATE "Channel"', "DELETE FROM \\S*Setting"]],
+  ["SNAPKEEP_SECRET", first, from(first, second), []],
 ])(
   "with %s, a kill before any step leaves all of the old key or all of the new one",
-  async (_, env, rotating) => {
+  async (_, env, rotating, inTransaction) => {
     await openFixture(env);
     const killer = {
       NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}`,
-      KILL_STATEMENTS: 'UPDATE "Channel"|DELETE FROM \\S*Setting|COMMIT|VACUUM|FROM \\S*ApiToken',
+      KILL_STATEMENTS: [...inTransaction, "COMMIT", "VACUUM", "FROM \\S*ApiToken"].join("|"),
     };
     const outcomes: string[] = [];
     for (let step = 1; ; step += 1) {
@@ -220,7 +226,7 @@ it.each([
       const { id } = await db.prisma.user.findFirstOrThrow();
       expect(await access.own.secondFactor.recoveryCodesLeft(id).finally(db.close), errors).toBe(10);
     }
-    expect(outcomes.join(" ")).toMatch(env === first ? /^(old ){3,}new/ : /^(old ){5,}new new/);
+    expect(outcomes.join(" ")).toMatch(env === first ? /^(old )+new/ : /^(old ){5,}new new/);
     await (await fixture.start(env === first ? second : {})).stop();
   },
 );
@@ -245,7 +251,7 @@ it("a running server prevents a rotation, and a command that has the old key can
   // On PostgreSQL, this waits for the lease of the killed server.
   expect((await fixture.rotate()).backupFileTimes).toHaveLength(1);
   await expect(late.noteBackup("after").finally(late.close)).rejects.toThrow("The instance key was replaced");
-  const next = await startKillableServer(options);
+  const next = await fixture.start();
   expect((await next.execute("audit.verify", {}).finally(next.stop)).state).toBe("intact");
 });
 
