@@ -3,8 +3,11 @@ import { writeArchive } from "#testing/data/archive-writer.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 
-/** A listing has 1,000 objects, so there is a first, a middle and a last page. */
-const objects = 2_100;
+/**
+ * A listing has 1,000 objects, and 250 files are looked up at once, so both have a second page. Unfinished files are
+ * listed, but not read.
+ */
+const others = Array.from({ length: 1_000 }, (_, at) => `consul/logs/${at}${at < 250 ? "" : ".partial"}`);
 
 describe.skipIf(!hasS3)("a bucket with more objects than one listing has", () => {
   let s3: S3Server;
@@ -12,16 +15,13 @@ describe.skipIf(!hasS3)("a bucket with more objects than one listing has", () =>
   beforeAll(async () => {
     s3 = await startS3Server();
     await s3.createBucket("backups");
-    await s3.fill(
-      "backups",
-      Array.from({ length: objects }, (_, at) => `consul/logs/${at}`),
-    );
+    await s3.fill("backups", others);
     // The first and the last of the list, and one in between.
     for (const [at, name] of ["0.snap", "logs/2000.snap", "z/1700000000.snap"].entries())
       await s3.put("backups", `consul/${name}`, writeArchive({ meta: { Index: 100 + at } }));
     await s3.put("backups", "other/1.snap", writeArchive({ meta: { Index: 200 } }));
     // These tests don't use Consul.
-    snapkeep = await startRuntime({ consulAddress: "127.0.0.1:1" });
+    snapkeep = await startRuntime({ consulAddress: "" });
   });
   afterAll(async () => {
     await snapkeep?.remove();

@@ -80,14 +80,16 @@ afterAll(async () => {
   removeTempFolder(fixture);
 });
 
-/** A location of each kind. */
+/** What a destination gets doesn't depend on its kind. So the servers only have the use that gets the most. */
 async function locations(name: string): Promise<DriverConfig[]> {
   mkdirSync(path.join(fixture, name));
+  const folder = { kind: "folder", path: path.join(fixture, name) };
+  if (name !== "all") return [driverConfig.parse(folder)];
   await s3?.createBucket(name);
   await azure?.createContainer(name);
   const { endpoint, accessKeyId, secretAccessKey } = s3 ?? {};
   return [
-    { kind: "folder", path: path.join(fixture, name) },
+    folder,
     ...(s3 ? [{ kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey }] : []),
     ...(azure ? [{ kind: "azure", account: azure.endpoint, container: name, key: azure.accountKey }] : []),
   ].map((config) => driverConfig.parse(config));

@@ -10,12 +10,9 @@ import {
 } from "#testing/fixtures/drivers-under-test.ts";
 import type { RemovableDriver } from "./contract.ts";
 
-/** Larger than one part, for any type of location. */
-const severalParts = 20 * 1024 * 1024;
-
 for (const kind of driversUnderTest) describe.skipIf(!kind.isHere)(kind.title, () => testContract(kind));
 
-function testContract({ suffix, objects, start }: DriverUnderTest): void {
+function testContract({ suffix, objects, severalParts, start }: DriverUnderTest): void {
   let fixture: DriverFixture;
   let driver: RemovableDriver;
   beforeAll(async () => {
