@@ -14,13 +14,14 @@ import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import type { SaveDestinationInput } from "#core/backup/destinations/contract.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -89,9 +90,11 @@ async function encrypt(snapkeep: TestRuntime, id: string, file: string): Promise
   writeFileSync(file, `# recovery kit\r\n${recoveryKey.toLowerCase()}\r\n`);
 }
 
-async function restore(dataFolder: string, { address, env }: TestDestination, args: string[] = []) {
-  const { ended } = await startRecordsCommand(dataFolder, ["backup", "--restore", address, ...args], env);
-  return ended;
+/** For a bucket, the command has a process of its own, so that it doesn't see the developer's variables for AWS. */
+async function restore(dataFolder: string, { config, address, env }: TestDestination, more: string[] = []) {
+  const args = ["backup", "--restore", address, ...more];
+  if (config?.kind === "folder") return runInProcess(dataFolder, args);
+  return (await startRecordsCommand(dataFolder, args, env)).ended;
 }
 
 const stateOf = async (snapkeep: TestRuntime) =>
@@ -109,8 +112,7 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     const name = `loss-${needs.replaceAll(" ", "-")}`;
     const destination = await destinations[kind](name);
     const env = hasSecret ? secret : {};
-    const lost = path.join(fixture, `${name}-lost`);
-    mkdirSync(lost);
+    const lost = newDataFolder();
     const snapkeep = await start(lost, env);
     const { id } = await snapkeep.execute("copies.saveDestination", { name, config: destination.config });
     const kit = path.join(fixture, `${name}-kit`);
@@ -119,8 +121,7 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
     expect(await stateOf(snapkeep)).toEqual({ lastAt: expect.any(String), fault: null, needs });
     await snapkeep.execute("snapshots.note", { id: ids[0] ?? "", note: "after the last backup" });
     const key = hasSecret ? null : readFileSync(path.join(lost, "secret.key"));
-    await snapkeep.stop();
-    rmSync(lost, { recursive: true });
+    await snapkeep.remove();
 
     const dataFolder = path.join(fixture, `${name}-new`, "data");
     if (isEncrypted)
@@ -212,9 +213,7 @@ describe("backups in a destination", () => {
 
   beforeAll(async () => {
     destination = await destinations.folder("parts");
-    const lived = path.join(fixture, "parts-lived");
-    mkdirSync(lived);
-    snapkeep = await start(lived, secret);
+    snapkeep = await start(newDataFolder(), secret);
     await snapkeep.execute("copies.saveDestination", { name: "parts", config: destination.config });
     for (const value of ["1", "2", "3"]) await liveOn(snapkeep, value);
   });
@@ -249,7 +248,7 @@ describe("backups in a destination", () => {
 
   it("explain the anchors of entries that were lost", async () => {
     const anchors = path.join(fixture, "parts-anchors.jsonl");
-    const lived = await start(path.join(fixture, "parts-anchored"), {
+    const lived = await start(newDataFolder(), {
       ...secret,
       SNAPKEEP_AUDIT_ANCHOR_FILE: anchors,
     });
@@ -273,7 +272,7 @@ describe("backups in a destination", () => {
 
   it("raise an alert when they are old, also if none has failed", async () => {
     const copy = await destinations.folder("old");
-    const lost = await start(path.join(fixture, "old-lost"), secret);
+    const lost = await start(newDataFolder(), secret);
     await lost.execute("copies.saveDestination", { name: "old", config: copy.config });
     await liveOn(lost, "1");
     await liveOn(lost, "2");

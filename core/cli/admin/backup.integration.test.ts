@@ -15,11 +15,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isHeldName } from "#core/backup/self/held.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { restoreBackup, writeBackup } from "#core/runtime/index.ts";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -28,9 +29,6 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-
-// Each run of the command loads its sources again, which takes seconds on a busy machine.
-vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 });
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -57,8 +55,8 @@ afterAll(async () => {
 const start = (dataFolder: string, env: Record<string, string> = {}) =>
   startRuntime({ consulAddress: consul.target().httpAddress, dataFolder, env });
 const backup = (dataFolder: string, args: string[], env: Record<string, string> = {}) =>
-  startRecordsCommand(dataFolder, ["backup", ...args], env).then(({ ended }) => ended);
-/** The same without a process of its own. */
+  runInProcess(dataFolder, ["backup", ...args], env);
+/** The options of the command's functions. */
 const direct = (dataFolder: string, from: string, more: Record<string, string> = {}) => ({
   env: readEnv({ SNAPKEEP_DATA: dataFolder, ...more }),
   file: from,
@@ -107,7 +105,7 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
       }
     })();
     const before = (await snapkeep.listRows()).map(({ id }) => id);
-    const done = await backup(snapkeep.dataFolder, [file]);
+    const done = await (await startRecordsCommand(snapkeep.dataFolder, ["backup", file])).ended;
     isOver = true;
     await busy;
     expect(done).toMatchObject({ code: 0, errors: "" });

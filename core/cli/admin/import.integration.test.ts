@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
@@ -24,11 +24,8 @@ import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
-import { startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
+import { newDataFolder, startRuntime, storeMark, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-
-// Each run of the command loads its sources again, which takes seconds on a busy machine.
-vi.setConfig({ testTimeout: 240_000 });
 
 let consul: SingleServer;
 /** The archives that remain of the lost Snapkeep. */
@@ -54,22 +51,21 @@ afterAll(async () => {
 });
 
 async function startSnapkeep(
-  dataFolder = newFolder(),
+  dataFolder = newFolder(newDataFolder()),
   env: Record<string, string> = {},
 ): Promise<TestRuntime> {
   const { httpAddress } = consul.target();
   return startRuntime({ consulAddress: httpAddress, token: consul.managementToken, dataFolder, env });
 }
 
-function newFolder(): string {
-  const folder = makeTempFolder("snapkeep-import-");
+function newFolder(folder = makeTempFolder("snapkeep-import-")): string {
   folders.push(folder);
   return folder;
 }
 
 /** A data folder after a first start. */
 async function newRecords(env: Record<string, string> = {}): Promise<string> {
-  const fresh = await startSnapkeep(newFolder(), env);
+  const fresh = await startSnapkeep(undefined, env);
   await fresh.stop();
   return fresh.dataFolder;
 }
