@@ -4,30 +4,19 @@ import { noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { type OidcProvider, oidcClient, startOidcProvider } from "#testing/servers/oidc-provider.ts";
 import { addAuthenticator } from "./support/authenticator.ts";
-import { test as base, expect, watchConsole } from "./support/fixtures.ts";
-import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { closeContextOf, expect, test, watchConsole } from "./support/fixtures.ts";
+import { admin, type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-/** A Snapkeep with an identity provider and a host name, which passkeys need. */
-type House = { baseUrl: string; okta: OidcProvider };
+// A Snapkeep with an identity provider and a host name, which passkeys need.
+let snapkeep: Snapkeep;
+let okta: OidcProvider;
+let release: () => void;
 
-const test = base.extend<object, { house: House }>({
-  house: [
-    async ({ browserName: _ }, use) => {
-      const reserved = await reservePorts(1);
-      const baseUrl = `http://localhost:${reserved.ports[0]}`;
-      const okta = await startOidcProvider([`${baseUrl}/api/auth/callback/oidc`]);
-      const snapkeep = await start(baseUrl, okta);
-      await signUp(snapkeep);
-      await use({ baseUrl, okta });
-      await snapkeep.stop();
-      await okta.remove();
-      reserved.release();
-    },
-    { scope: "worker", timeout: 180_000 },
-  ],
-});
-
-function start(baseUrl: string, okta: OidcProvider) {
+test.beforeAll(async () => {
+  const reserved = await reservePorts(1);
+  release = reserved.release;
+  const baseUrl = `http://localhost:${reserved.ports[0]}`;
+  okta = await startOidcProvider([`${baseUrl}/api/auth/callback/oidc`]);
   const env = {
     SNAPKEEP_OIDC_ISSUER: okta.issuer,
     SNAPKEEP_OIDC_CLIENT_ID: oidcClient.id,
@@ -35,15 +24,21 @@ function start(baseUrl: string, okta: OidcProvider) {
     SNAPKEEP_OIDC_NAME: "Okta",
     SNAPKEEP_OIDC_ROLES: "sre-leads=administrator, sre=operator",
   };
-  return startSnapkeep(env, baseUrl);
-}
+  snapkeep = await startSnapkeep(env, baseUrl);
+  await signUp(snapkeep);
+});
+test.afterAll(async () => {
+  await snapkeep?.stop();
+  await okta?.remove();
+  release?.();
+});
 
-async function open(browser: Browser, house: House, path = "/sign-in") {
-  const context = await browser.newContext({ baseURL: house.baseUrl });
+async function open(browser: Browser, path = "/sign-in") {
+  const context = await browser.newContext({ baseURL: snapkeep.baseUrl });
   const tab = await context.newPage();
   const errors = watchConsole(tab, [401]);
   await tab.goto(path);
-  return { tab, close: () => context.close(), errors };
+  return { tab, close: () => closeContextOf(tab), errors };
 }
 
 async function typePassword(tab: Page): Promise<void> {
@@ -69,11 +64,10 @@ async function continueWithOkta(tab: Page, login: string): Promise<void> {
 
 test("users of the identity provider sign in with the roles of their groups, and return to the requested page", async ({
   browser,
-  house,
 }) => {
-  const { tab, close, errors } = await open(browser, house, "/sign-in?next=%2Fsnapshots%3Fstate%3Dfailed");
+  const { tab, close, errors } = await open(browser, "/sign-in?next=%2Fsnapshots%3Fstate%3Dfailed");
   await continueWithOkta(tab, "grace");
-  await expect(tab).toHaveURL(`${house.baseUrl}/snapshots?state=failed`);
+  await expect(tab).toHaveURL(`${snapkeep.baseUrl}/snapshots?state=failed`);
   await inTheConsole(tab);
   const session = await (await tab.request.get("/api/v1/session")).json();
   expect(session).toMatchObject({ name: "grace@acme.example", role: "administrator" });
@@ -81,8 +75,8 @@ test("users of the identity provider sign in with the roles of their groups, and
   await close();
 });
 
-test("a user without a matching group sees the reason, and gets no session", async ({ browser, house }) => {
-  const { tab, close } = await open(browser, house);
+test("a user without a matching group sees the reason, and gets no session", async ({ browser }) => {
+  const { tab, close } = await open(browser);
   await continueWithOkta(tab, "mallory");
   await expect(tab.getByText("None of your groups in Okta has a role in Snapkeep.")).toBeVisible();
   expect((await tab.request.get("/api/v1/session")).status()).toBe(401);
@@ -91,28 +85,26 @@ test("a user without a matching group sees the reason, and gets no session", asy
 
 test("while the identity provider is unavailable, the button shows it and a local account can sign in", async ({
   browser,
-  house,
 }) => {
-  await house.okta.stop();
-  const { tab, close } = await open(browser, house);
+  await okta.stop();
+  const { tab, close } = await open(browser);
   await tab.getByRole("button", { name: "Continue with Okta" }).click();
   await expect(tab.getByText("Okta is not responding. Local accounts still work.")).toBeVisible();
   await typePassword(tab);
   await inTheConsole(tab);
-  await house.okta.start();
+  await okta.start();
   await close();
 });
 
 for (const next of ["//evil.example", "/\\evil.example", "https://evil.example", "/%09/evil.example"]) {
-  test(`after signing in, next=${next} leads nowhere but to the start page`, async ({ browser, house }) => {
+  test(`after signing in, next=${next} leads nowhere but to the start page`, async ({ browser }) => {
     const { tab, close } = await open(
       browser,
-      house,
       `/sign-in?next=${encodeURIComponent(decodeURIComponent(next))}`,
     );
     await typePassword(tab);
     await inTheConsole(tab);
-    expect(new URL(tab.url()).origin).toBe(house.baseUrl);
+    expect(new URL(tab.url()).origin).toBe(snapkeep.baseUrl);
     expect(new URL(tab.url()).pathname).toBe("/");
     await close();
   });
@@ -120,9 +112,8 @@ for (const next of ["//evil.example", "/\\evil.example", "https://evil.example",
 
 test("a passkey is added with the password, and signs in without name, password or code", async ({
   browser,
-  house,
 }) => {
-  const { tab, close, errors } = await open(browser, house);
+  const { tab, close, errors } = await open(browser);
   await addAuthenticator(tab);
   await typePassword(tab);
   await inTheConsole(tab);
@@ -140,11 +131,8 @@ test("a passkey is added with the password, and signs in without name, password 
   await close();
 });
 
-test("a code is required after the password; each code and recovery code works once", async ({
-  browser,
-  house,
-}) => {
-  const { tab, close, errors } = await open(browser, house);
+test("a code is required after the password; each code and recovery code works once", async ({ browser }) => {
+  const { tab, close, errors } = await open(browser);
   await typePassword(tab);
   await inTheConsole(tab);
   await tab.goto("/account");
@@ -190,9 +178,8 @@ test("a code is required after the password; each code and recovery code works o
 
 test("an ended session keeps unsaved text, and continues after a sign-in in another tab", async ({
   browser,
-  house,
 }) => {
-  const { tab, close, errors } = await open(browser, house, "/clusters");
+  const { tab, close, errors } = await open(browser, "/clusters");
   await typePassword(tab);
   await tab.getByRole("button", { name: "Add cluster…" }).first().click();
   const name = tab.getByRole("dialog").getByLabel("Cluster name");

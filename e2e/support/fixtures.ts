@@ -46,10 +46,16 @@ export const test = base.extend<{ page: Page }, { world: World }>({
     const page = await context.newPage();
     const errors = watchConsole(page);
     await use(page);
-    await context.close();
+    await closeContextOf(page);
     expect(errors, "errors in the browser's console").toEqual([]);
   },
 });
+
+/** Playwright takes a picture of each open page of a closing context, in case the test fails later. */
+export async function closeContextOf(page: Page): Promise<void> {
+  await page.close();
+  await page.context().close();
+}
 
 /** @param expected statuses that the test provokes, because the browser logs them as errors. */
 export function watchConsole(page: Page, expected: number[] = []): string[] {
