@@ -3,36 +3,36 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillPage, DrillRow, DrillSchedule } from "#core/restore/drills/contract.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
 import { chooseDatacenter, stored, take } from "./support/acts.ts";
-import { test as base, expect, watchConsole } from "./support/fixtures.ts";
-import { signUp, startSnapkeep } from "./support/snapkeep.ts";
+import { test as base, closeContextOf, expect, watchConsole } from "./support/fixtures.ts";
+import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-type Fixture = { baseUrl: string; state: Awaited<ReturnType<typeof signUp>> };
+let snapkeep: Snapkeep;
+let storageState: Awaited<ReturnType<typeof signUp>>;
 
-/** A Snapkeep with a consul program, which drills need. */
-const test = base.extend<{ page: Page }, { fixture: Fixture }>({
-  fixture: [
-    async ({ world }, use) => {
-      const snapkeep = await startSnapkeep({
-        CONSUL_HTTP_ADDR: world.dc1.httpAddress,
-        CONSUL_HTTP_TOKEN: world.dc1.token ?? "",
-        CONSUL_BIN: process.env.CONSUL_BIN ?? "consul",
-      });
-      await use({ baseUrl: snapkeep.baseUrl, state: await signUp(snapkeep) });
-      await snapkeep.stop();
-    },
-    { scope: "worker", timeout: 180_000 },
-  ],
-  page: async ({ browser, fixture }, use) => {
-    const context = await browser.newContext({ baseURL: fixture.baseUrl, storageState: fixture.state });
-    const page = await context.newPage();
+const test = base.extend<{ page: Page }>({
+  page: async ({ browser }, use) => {
+    const page = await (await browser.newContext({ baseURL: snapkeep.baseUrl, storageState })).newPage();
     const errors = watchConsole(page);
     await use(page);
-    await context.close();
+    await closeContextOf(page);
     expect(errors, "errors in the browser's console").toEqual([]);
   },
 });
 
 test.describe.configure({ mode: "serial" });
+
+// A Snapkeep with a consul program, which drills need. As a fixture of the worker, it would need a new worker and world.
+test.beforeAll(async ({ world }) => {
+  snapkeep = await startSnapkeep({
+    CONSUL_HTTP_ADDR: world.dc1.httpAddress,
+    CONSUL_HTTP_TOKEN: world.dc1.token ?? "",
+    CONSUL_BIN: process.env.CONSUL_BIN ?? "consul",
+    // Pages come with their data, whatever the speed of this host.
+    SNAPKEEP_PAGE_WAIT_MS: "60000",
+  });
+  storageState = await signUp(snapkeep);
+});
+test.afterAll(() => snapkeep?.stop());
 
 let snapshotId = "";
 let drill: DrillRow;
@@ -88,14 +88,26 @@ test("an archive without a proof can be drilled from its preflight, which then s
   await expect(page.getByRole("button", { name: /^Restore dc1 to / })).toBeVisible();
   await page.getByText("Passed checks").click();
   await expect(lines.getByText(/The target is reachable and has a leader/)).toBeVisible();
+  await page.waitForURL(/preflight=p-/);
+  const beforeDrill = page.url();
   await prove.click();
-  // Opening the page again shows the running drill instead of the button.
   await expect(page.getByRole("button", { name: "Cancel drill" })).toBeVisible();
-  await page.reload();
   // The preflight runs again after the drill, and its passed checks stay open.
-  await page.getByText("Passed checks").click();
-  await expect(lines.getByText("Restore proven", { exact: true })).toBeVisible({ timeout: 180_000 });
+  const proven = lines.getByText("Restore proven", { exact: true });
+  await expect(proven).toBeVisible({ timeout: 180_000 });
   await expect(prove).toHaveCount(0);
+
+  // The same if the drill has ended while the page was closed, and the checks are opened before the scripts run.
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/_next/static/chunks/**/*.js", (route) => released.then(() => route.continue()));
+  await page.goto(beforeDrill, { waitUntil: "commit" });
+  await page.getByText("Passed checks").click();
+  await expect(proven).toHaveCount(0);
+  release();
+  await expect(proven).toBeVisible();
   const { rows } = await stored<DrillPage>(page, `/api/v1/drills?snapshotId=${id}`);
   expect(rows).toMatchObject([{ state: "passed", trigger: "manual" }]);
 });

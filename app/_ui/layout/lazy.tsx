@@ -25,13 +25,14 @@ const frameProps = { "data-frame": true, style: { display: "contents" } };
 /**
  * For text that is loaded on demand. The server renders all of it, without a `<Suspense>`, which could hide it until a
  * script runs. The browser keeps that HTML until the code is loaded. Until then, fields and buttons are disabled, and
- * other clicks, such as on a row, are repeated afterwards.
+ * other clicks, such as on a row, are repeated afterwards. Folds that the user has opened stay open.
  */
 export function LazyContent({ fallback = null, isWanted = true, children }: ContentProps) {
   const isHydrated = useHydrated();
   const [isSent] = useState(!isHydrated);
   const [isThere, setThere] = useState(false);
   const clicked = useRef<number[]>([]);
+  const sent = useRef<HTMLFieldSetElement>(null);
   if (typeof window === "undefined") {
     return (
       <fieldset disabled {...frameProps}>
@@ -43,6 +44,7 @@ export function LazyContent({ fallback = null, isWanted = true, children }: Cont
     <>
       {isSent && !isThere && (
         <fieldset
+          ref={sent}
           disabled
           {...frameProps}
           onClickCapture={({ currentTarget, target }) => {
@@ -60,6 +62,7 @@ export function LazyContent({ fallback = null, isWanted = true, children }: Cont
             onArrival={(frame) => {
               setThere(true);
               if (clicked.current.length > 0) follow(frame, clicked.current)?.click();
+              if (sent.current !== null) keepFoldsOpen(sent.current, frame);
             }}
           >
             {children}
@@ -82,6 +85,14 @@ function Arrived({ onArrival, children }: ArrivedProps) {
       {children}
     </div>
   );
+}
+
+/** A fold works before any script runs, so there may be no click to repeat. */
+function keepFoldsOpen(sent: HTMLElement, frame: HTMLElement): void {
+  for (const fold of sent.querySelectorAll("details[open]")) {
+    const same = follow(frame, wayTo(sent, fold));
+    if (same instanceof HTMLDetailsElement) same.open = true;
+  }
 }
 
 /** Which child of which child an element is. */

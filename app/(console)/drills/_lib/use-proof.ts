@@ -23,9 +23,14 @@ const isUnproven = ({ drill, restored }: SnapshotDetail): boolean => drill === n
 
 /**
  * Offers a drill during a restore, because it finds problems that the preflight doesn't check.
- * @param onProven called when the drill has ended, so that the preflight can include its result.
+ * @param since the start of the preflight, which has the results of earlier drills.
+ * @param onProven called once for a drill that ended later, even if the page wasn't open then.
  */
-export function useProof(snapshot: SnapshotDetail | undefined, onProven: () => void): Proof {
+export function useProof(
+  snapshot: SnapshotDetail | undefined,
+  since: string | undefined,
+  onProven: () => void,
+): Proof {
   const client = useQueryClient();
   const id = snapshot?.id ?? "";
   const can = useCanAll("drill.run", snapshot === undefined ? undefined : [snapshot]);
@@ -33,23 +38,16 @@ export function useProof(snapshot: SnapshotDetail | undefined, onProven: () => v
   const { data } = useQuery({ ...drillListQuery({ snapshotId: id, limit: 1 }), enabled: isOpen });
   const newest = data?.rows.find((row) => row.snapshotId === id) ?? null;
   const running = newest?.state === "running" ? newest : null;
-  /** The drill whose end is waited for. */
-  const awaited = useRef<string | null>(null);
-  const start = useAction(
-    () => startDrill({ snapshotId: id }),
-    (started) => {
-      awaited.current = started.id;
-    },
-  );
+  const start = useAction(() => startDrill({ snapshotId: id }));
+  // A cancelled drill has no result.
+  const endedAt = newest?.state === "cancelled" ? null : (newest?.finishedAt ?? null);
+  const reported = useRef<string | null>(null);
   useEffect(() => {
-    if (running !== null) awaited.current = running.id;
-    else if (newest !== null && newest.id === awaited.current) {
-      awaited.current = null;
-      void client.invalidateQueries({ queryKey: ["snapshots"] });
-      // A cancelled drill has no result.
-      if (newest.state !== "cancelled") onProven();
-    }
-  }, [running, newest, client, onProven]);
+    if (endedAt === null || since === undefined || endedAt <= since || endedAt === reported.current) return;
+    reported.current = endedAt;
+    void client.invalidateQueries({ queryKey: ["snapshots"] });
+    onProven();
+  }, [endedAt, since, client, onProven]);
   return {
     isOffered: isOpen && isUnproven(snapshot) && data?.able === true,
     running,

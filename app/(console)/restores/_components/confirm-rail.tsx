@@ -45,7 +45,8 @@ export function ConfirmRail({ review, facts, draft, onChange }: Props) {
   const start = useStart(asks);
   const missing = useMissing(review, draft, ticks, name);
   const isBlocked = preflight?.lines.some((line) => line.result === "block") ?? false;
-  const proof = useProof(review.snapshot, () => review.run(undefined, draft.token.trim()));
+  const since = review.can.allowed ? preflight?.startedAt : undefined;
+  const proof = useProof(review.snapshot, since, () => review.run(undefined, draft.token.trim()));
   return (
     <Panel aria-label="Confirm">
       <PanelHeader title="Confirm" />
