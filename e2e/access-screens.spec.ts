@@ -7,7 +7,15 @@ import { Secret, TOTP } from "otpauth";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { expectGoodLooks, expectNothingCut } from "./support/accessible.ts";
+import {
+  desktop,
+  expectGoodLooks,
+  expectGoodLooksOnDesktop,
+  expectGoodLooksOnPhone,
+  expectNothingCut,
+  expectToFit,
+  phone,
+} from "./support/accessible.ts";
 import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { admin } from "./support/snapkeep.ts";
@@ -188,7 +196,9 @@ test("an authenticator app is set up with its first code and removed with the pa
   await expect(page.getByRole("button", { name: "Set up authenticator app…" })).toBeVisible();
 });
 
-test("the reference shows every endpoint of the document and finds them by words", async ({ page }) => {
+test("the reference shows every endpoint of the document, finds them by words, is accessible and fits", async ({
+  page,
+}) => {
   const document = await stored<{ paths: Record<string, Record<string, unknown>> }>(
     page,
     "/api/v1/openapi.json",
@@ -196,28 +206,27 @@ test("the reference shows every endpoint of the document and finds them by words
   const count = Object.values(document.paths).reduce((sum, item) => sum + Object.keys(item).length, 0);
   await page.goto("/api-reference");
   await expect(page.getByText(`${count} endpoints`)).toBeVisible();
+  await expectToFit(page, "the reference", phone);
+  await expectToFit(page, "the reference", desktop);
+  await expectNothingCut(page, "the reference");
   await page.getByLabel("Search endpoints").fill("restore.run post");
   await expect(page.locator("#post-restores")).toBeVisible();
   await expect(page.locator("#get-snapshots")).toHaveCount(0);
   await page.locator("#post-restores > summary").click();
   await expect(page.getByRole("list", { name: "Body of POST /restores" })).toContainText("confirmDatacenter");
+  // All endpoints have the same markup, and axe would visit each field of the closed ones.
+  await expectGoodLooks(page, "an endpoint of the reference");
 });
 
-const addresses = [
-  "/access",
-  "/access?tab=tokens",
-  "/access?tab=roles",
-  "/access?tab=sign-in",
-  "/account",
-  "/api-reference",
-];
+const addresses = ["/access", "/access?tab=tokens", "/access?tab=roles", "/access?tab=sign-in", "/account"];
 
 test("the screens of access are accessible and fit", async ({ page }) => {
   for (const address of addresses) {
     await page.goto(address);
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
     await expect(page.locator("[aria-busy='true']")).toHaveCount(0);
-    await expectGoodLooks(page, address);
+    await expectGoodLooksOnDesktop(page, address);
+    await expectGoodLooksOnPhone(page, address);
     await expectNothingCut(page, address);
   }
 });

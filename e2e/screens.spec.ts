@@ -1,4 +1,4 @@
-import { expectGoodLooks, expectNothingCut } from "./support/accessible.ts";
+import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone, expectNothingCut } from "./support/accessible.ts";
 import { take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
@@ -28,7 +28,8 @@ test("every page is accessible and fits, light and dark, on a desktop and on a p
     await page.goto(address.replace(":id", id));
     await expect(page.getByRole("main")).toBeVisible();
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
-    await expectGoodLooks(page, address);
+    await expectGoodLooksOnDesktop(page, address);
+    await expectGoodLooksOnPhone(page, address);
     await expectNothingCut(page, address);
   }
 });

@@ -4,26 +4,24 @@ import type { Page } from "@playwright/test";
 import type { default as Axe, RunOptions } from "axe-core";
 import { expect } from "./fixtures.ts";
 
-const desktop = { width: 1440, height: 900 };
-const phone = { width: 390, height: 844 };
+export const desktop = { width: 1440, height: 900 };
+export const phone = { width: 390, height: 844 };
 /** For pages whose layout changes several times between a phone and a desktop. */
 export const everyWidth = [phone, { width: 768, height: 900 }, { width: 1024, height: 900 }, desktop];
 
 /**
- * Checks that the current page fits and is accessible on a desktop and on a phone, light and dark. Loads it only once,
- * because loading takes longer than checking.
+ * Checks that the current page fits and is accessible on a desktop and on a phone. Loads it only once.
+ *
+ * Contrast costs more than all other rules together, and the width changes the layout but not the colors. So it is
+ * checked at the largest size, light and dark. screens.spec.ts also checks it on a phone, which has parts of its own.
  * @param where describes the page in error messages.
  */
 export async function expectGoodLooks(page: Page, where: string, sizes = [desktop, phone]): Promise<void> {
+  const widest = Math.max(...sizes.map(({ width }) => width));
   for (const size of sizes) {
-    await page.setViewportSize(size);
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme });
-      await expect(page.locator("html")).toHaveAttribute("data-mantine-color-scheme", colorScheme);
-      const look = `${where}, ${colorScheme}, ${size.width} px`;
-      await expectToFit(page, look);
-      await expectAccessible(page, look, rules[colorScheme]);
-    }
+    await expectToFit(page, where, size);
+    for (const check of size.width === widest ? [checks.light, checks.dark] : [checks.layout])
+      await expectAccessible(page, `${where}, ${size.width} px`, check);
   }
 }
 
@@ -33,15 +31,20 @@ export const expectGoodLooksOnPhone = (page: Page, where: string) => expectGoodL
 
 /** axe's own script, injected once per page, which takes half as long as a check. */
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-/** The dark scheme changes only colors, so it needs only the rules about them. */
-const rules = {
-  light: ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"],
-  dark: ["color-contrast", "link-in-text-block"],
-};
+const wcag = ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"];
+type Check = RunOptions & { colorScheme: "light" | "dark" };
+const checks = {
+  light: { colorScheme: "light", runOnly: wcag },
+  // The dark scheme changes only colors, so it needs only the rules about them.
+  dark: { colorScheme: "dark", runOnly: ["color-contrast", "link-in-text-block"] },
+  layout: { colorScheme: "light", runOnly: wcag, rules: { "color-contrast": { enabled: false } } },
+} satisfies Record<string, Check>;
 
-async function expectAccessible(page: Page, where: string, runOnly: string[]): Promise<void> {
+async function expectAccessible(page: Page, where: string, { colorScheme, ...chosen }: Check): Promise<void> {
+  await page.emulateMedia({ colorScheme });
+  await expect(page.locator("html")).toHaveAttribute("data-mantine-color-scheme", colorScheme);
   // Passed rules are counted anyway. Describing each of their elements takes a sixth of the time.
-  const options: RunOptions = { runOnly, resultTypes: ["violations"] };
+  const options: RunOptions = { ...chosen, resultTypes: ["violations"] };
   await untilComplete(page);
   await untilNothingMoves(page);
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
@@ -53,10 +56,12 @@ async function expectAccessible(page: Page, where: string, runOnly: string[]): P
       return `${id}: ${first.join(" | ")}`;
     });
   }, options);
-  expect(words, where).toEqual([]);
+  expect(words, `${where}, ${colorScheme}`).toEqual([]);
 }
 
-async function expectToFit(page: Page, where: string): Promise<void> {
+export async function expectToFit(page: Page, name: string, size: typeof phone): Promise<void> {
+  const where = `${name}, ${size.width} px`;
+  await page.setViewportSize(size);
   const wider = () => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
   await expect.poll(wider, { message: `${where} is wider than the screen` }).toBeLessThanOrEqual(0);
   // The touch area of a button can extend a few pixels beyond its panel.
