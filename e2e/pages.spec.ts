@@ -8,7 +8,7 @@ import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { untilComplete } from "./support/accessible.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
-import { expect, test, watchConsole } from "./support/fixtures.ts";
+import { closeContextOf, expect, test, watchConsole } from "./support/fixtures.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
 /** Pages must send no requests in this period after they have loaded. The test skips it instead of waiting. */
@@ -127,13 +127,15 @@ test("every page can be read without scripts, and comes with all of its data", a
 
   const ownEntries = async () =>
     (await stored<AuditPage>(reader, `/api/v1/audit?actor=${admin.username}`)).rows;
-  for (const [folder, { address, before, says }] of Object.entries(starting)) {
-    const entries = await ownEntries();
+  const entries = await ownEntries();
+  for (const [folder, { address, before }] of Object.entries(starting)) {
     await reader.goto(addressOf(address, ids));
     await expect(main, folder).toContainText(before);
     expect(await ownEntries(), folder).toEqual(entries);
-    await expectNoRequests(addressOf(address, ids), says);
   }
+  // These come last, because an operation can write its entry after its page was closed.
+  for (const { address, says } of Object.values(starting))
+    await expectNoRequests(addressOf(address, ids), says);
   await plain.close();
   await snapkeep.stop();
 });
@@ -195,7 +197,7 @@ async function askedAfterLoad(
   says: string,
 ): Promise<string[]> {
   // A new one each time, because its clock stays ahead of the server's.
-  const page = await browser.newPage(visitor);
+  const page = await (await browser.newContext(visitor)).newPage();
   const errors = watchConsole(page);
   const paths: string[] = [];
   page.on("request", (request) => paths.push(new URL(request.url()).pathname));
@@ -216,7 +218,7 @@ async function askedAfterLoad(
     // The page of a datacenter asks for live checks, which rendering it must not start.
     return paths.filter((one) => one.startsWith("/api/v1/") && !one.endsWith("/check"));
   } finally {
-    await page.close();
+    await closeContextOf(page);
   }
 }
 
