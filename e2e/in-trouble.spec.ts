@@ -2,7 +2,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { startFleetFront } from "#testing/consul/fleet-front.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
-import { stored, take } from "./support/acts.ts";
+import { ended, send, stored, take } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -126,14 +126,11 @@ test("among 37 datacenters, each of the four in trouble is found without scrolli
   try {
     for (const datacenter of front.names.filter((name) => !troubles.some(([one]) => one === name))) {
       if (datacenter === "site-35") await writeKey(consul.target(), "only/here", "x");
-      const data = { clusterId: "c-environment", datacenter };
-      const begun = await page.request.post("/api/v1/snapshots", {
-        headers: { origin: snapkeep.baseUrl },
-        data,
+      const { id } = await send<{ id: string }>(page, "post", "/snapshots", {
+        clusterId: "c-environment",
+        datacenter,
       });
-      const { id } = (await begun.json()) as { id: string };
-      const state = async () => (await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`)).state;
-      await expect.poll(state, { intervals: [50] }).toBe("verified");
+      expect(await ended(page, `/snapshots/${id}`)).toMatchObject({ state: "verified" });
     }
     await page.goto("/");
     await expect(page.getByRole("heading", { name: "4 of 37 datacenters are in trouble" })).toBeVisible();

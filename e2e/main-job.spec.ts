@@ -13,36 +13,38 @@ const consul = process.env.CONSUL_BIN ?? "consul";
 test.describe.configure({ mode: "serial" });
 test.use({ contextOptions: { reducedMotion: "no-preference" } });
 
-for (const datacenter of ["dc1", "dc2"]) {
-  for (const stale of [false, true]) {
-    test(`a ${stale ? "stale" : "consistent"} snapshot of ${datacenter} is stored with the headers that Consul sent`, async ({
-      page,
-    }) => {
-      const note = `CHG-${datacenter}-${stale}`;
-      const id = await takeInDialog(page, { datacenter, stale, note });
-      const detail = await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`);
-      expect(detail).toMatchObject({
-        state: "verified",
-        datacenter,
-        mode: stale ? "stale" : "consistent",
-        note,
-      });
-      expect(detail.requestLine).toContain(`dc=${datacenter}${stale ? "&stale=" : ""}`);
-      expect(detail.raftIndex).toBe(detail.meta?.index);
-
-      await expect(page.getByRole("heading", { level: 1 })).toContainText(datacenter);
-      const fold = page.locator("summary", { hasText: "Technical details" });
-      await fold.click();
-      // The details are loaded when they come into view.
-      await fold.evaluate((summary) => summary.scrollIntoView());
-      for (const [name, value] of detail.responseHeaders) {
-        await expect(page.getByText(name, { exact: true })).toBeVisible();
-        if (!/^\d+$/.test(value)) await expect(page.getByText(value, { exact: true }).first()).toBeVisible();
-      }
-      await page.goto("/snapshots");
-      await expect(page.getByRole("row").filter({ hasText: datacenter }).first()).toContainText("Verified");
+// Each choice of the dialog once. take.integration.test.ts has the other combinations.
+for (const [datacenter, stale] of [
+  ["dc1", false],
+  ["dc2", true],
+] as const) {
+  test(`a ${stale ? "stale" : "consistent"} snapshot of ${datacenter} is stored with the headers that Consul sent`, async ({
+    page,
+  }) => {
+    const note = `CHG-${datacenter}-${stale}`;
+    const id = await takeInDialog(page, { datacenter, stale, note });
+    const detail = await stored<SnapshotDetail>(page, `/api/v1/snapshots/${id}`);
+    expect(detail).toMatchObject({
+      state: "verified",
+      datacenter,
+      mode: stale ? "stale" : "consistent",
+      note,
     });
-  }
+    expect(detail.requestLine).toContain(`dc=${datacenter}${stale ? "&stale=" : ""}`);
+    expect(detail.raftIndex).toBe(detail.meta?.index);
+
+    await expect(page.getByRole("heading", { level: 1 })).toContainText(datacenter);
+    const fold = page.locator("summary", { hasText: "Technical details" });
+    await fold.click();
+    // The details are loaded when they come into view.
+    await fold.evaluate((summary) => summary.scrollIntoView());
+    for (const [name, value] of detail.responseHeaders) {
+      await expect(page.getByText(name, { exact: true })).toBeVisible();
+      if (!/^\d+$/.test(value)) await expect(page.getByText(value, { exact: true }).first()).toBeVisible();
+    }
+    await page.goto("/snapshots");
+    await expect(page.getByRole("row").filter({ hasText: datacenter }).first()).toContainText("Verified");
+  });
 }
 
 test("a download is identical to the stored archive, and Consul's own tool accepts it", async ({ page }) => {

@@ -85,8 +85,16 @@ export function ended<T extends { state: string }>(page: Page, path: string): Pr
 /** Presses Tab until the element has the focus. */
 export async function tabTo(element: Locator): Promise<void> {
   await expect(element).toBeEnabled();
-  const isFocused = () => element.evaluate((one) => one === document.activeElement);
-  for (let step = 0; step < 120 && !(await isFocused()); step++) await element.page().keyboard.press("Tab");
+  // Finding an element by its role costs more than a key press, so it is found again only if it was replaced.
+  let found = await element.elementHandle();
+  for (let step = 0; step < 120; step++) {
+    const isFocused = await found?.evaluate((one) =>
+      one.isConnected ? one === document.activeElement : null,
+    );
+    if (isFocused) break;
+    if (isFocused === null) found = await element.elementHandle();
+    else await element.page().keyboard.press("Tab");
+  }
   await expect(element).toBeFocused();
 }
 
