@@ -21,13 +21,12 @@ let proxy: FaultProxy;
 let snapkeep: TestRuntime;
 let server: TestServer;
 let token: string;
-/** More than the sockets between Snapkeep and a client can hold. */
 let typicalBytes: number;
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
-  for (let index = 0; index < 40; index += 1)
-    await writeKey(consul.target(), `big/${index}`, seedBytes(`big/${index}`, 500_000));
+  // So that a client has got some of the archive before the earliest cut.
+  await writeLargeKeys(4);
   typicalBytes = (await fetchArchive(consul.target())).length;
   proxy = await startFaultProxy({ target: consul.server.httpAddress });
   snapkeep = await startRuntime({ consulAddress: proxy.address });
@@ -42,6 +41,10 @@ afterAll(async () => {
 });
 beforeEach(() => proxy.clear());
 
+async function writeLargeKeys(count: number): Promise<void> {
+  for (let index = 0; index < count; index += 1)
+    await writeKey(consul.target(), `big/${index}`, seedBytes(`big/${index}`, 500_000));
+}
 async function makeToken(of: TestRuntime, at: TestServer): Promise<string> {
   const input = { name: "cron", grants: [{ role: "backup" as const }] };
   return noteSecret((await of.execute("tokens.create", input, at.user)).text);
@@ -82,7 +85,27 @@ describe("an archive that Consul didn't send whole", () => {
   });
 });
 
+it("a client also gets its archive without an archive folder, and the failed snapshot is shown", async () => {
+  // The folder is only missed if it had an archive.
+  await snapkeep.take();
+  const archives = path.join(snapkeep.dataFolder, "archives");
+  renameSync(archives, `${archives}-away`);
+  // A store is looked for every few seconds.
+  await waitFor("the folder to be missed", async () => {
+    const { store } = await snapkeep.execute("snapshots.summary", {});
+    return store.state === "missing" || null;
+  });
+  const saved = await saveWithConsul({ address: server.origin, token });
+  expect(saved).toMatchObject({ code: 0 });
+  expect(await runConsul(["snapshot", "inspect", saved.file])).toContain("Index");
+  renameSync(`${archives}-away`, archives);
+  expect((await newest()).failureText).toMatch(/^No copy was kept, but the client received the archive\./);
+});
+
 describe("a client", () => {
+  // More than the sockets between Snapkeep and a client can hold.
+  beforeAll(() => writeLargeKeys(40));
+
   it("that is slow delays nothing, and gets its archive although the snapshot was deleted meanwhile", async () => {
     const limit = ["--limit-rate", "8M"];
     const saving = saveWithCurl({ address: url(), token, args: limit });
@@ -118,21 +141,6 @@ describe("a client", () => {
     const kept = rows.map(({ id }) => readFileSync(snapkeep.archivePath(id)));
     for (const { archive } of both) expect(kept.some((one) => archive?.equals(one))).toBe(true);
     expect(kept[0]?.equals(kept[1] ?? Buffer.alloc(0))).toBe(false);
-  });
-
-  it("also gets its archive without an archive folder, and the failed snapshot is shown", async () => {
-    const archives = path.join(snapkeep.dataFolder, "archives");
-    renameSync(archives, `${archives}-away`);
-    // A store is looked for every few seconds.
-    await waitFor("the folder to be missed", async () => {
-      const { store } = await snapkeep.execute("snapshots.summary", {});
-      return store.state === "missing" || null;
-    });
-    const saved = await saveWithConsul({ address: server.origin, token });
-    expect(saved).toMatchObject({ code: 0 });
-    expect(await runConsul(["snapshot", "inspect", saved.file])).toContain("Index");
-    renameSync(`${archives}-away`, archives);
-    expect((await newest()).failureText).toMatch(/^No copy was kept, but the client received the archive\./);
   });
 });
 
