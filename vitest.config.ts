@@ -1,5 +1,5 @@
 import { configDefaults, defineConfig } from "vitest/config";
-import { nodeFlags } from "./testing/node-flags.ts";
+import { nodeFlags } from "./scripts/lib/node-flags.mjs";
 
 const integration = "**/*.integration.test.ts";
 /**

@@ -31,6 +31,8 @@ export const test = base.extend<{ page: Page }, { world: World }>({
       const snapkeep = await startSnapkeep({
         CONSUL_HTTP_ADDR: dc1.httpAddress,
         CONSUL_HTTP_TOKEN: federation.managementToken ?? "",
+        // Otherwise, a page on a busy host comes without its data, and the browser loads it again.
+        SNAPKEEP_PAGE_WAIT_MS: "60000",
       });
       const state = await signUp(snapkeep);
       await use({ snapkeep, dc1, dc2, federation, state });

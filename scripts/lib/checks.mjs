@@ -5,6 +5,7 @@ import { findAzurite } from "./azurite.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
 import { needChromium, needConsul } from "./needs.mjs";
 import { findNginx } from "./nginx-binary.mjs";
+import { nodeFlags } from "./node-flags.mjs";
 import { inRepo, repoRoot } from "./paths.mjs";
 import { findPostgresql } from "./postgresql-binary.mjs";
 import { runNode } from "./run.mjs";
@@ -124,7 +125,7 @@ async function runBrowserTests(name, { environment, filters }, step) {
     name,
     {
       file: inRepo("test-results", "e2e.json"),
-      args: [tool("@playwright/test/cli.js"), "test", ...filters],
+      args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...filters],
       env: {
         ...environment,
         ...browser,

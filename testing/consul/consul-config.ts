@@ -54,6 +54,8 @@ export function toAgentConfig(input: AgentConfigInput): Record<string, unknown> 
     ...(isServer ? { retry_join_wan: input.joinWan, retry_interval_wan: "1s" } : {}),
     ...(isServer ? { connect: { enabled: true } } : {}),
     disable_update_check: true,
+    // With -dev, the agent would log every request.
+    log_level: "info",
     leave_on_terminate: false,
     ...(input.acl === null ? {} : { acl: toAcl(input, input.acl) }),
     ...(input.tls === null ? {} : toTls(input.consulVersion, input.tls)),

@@ -3,6 +3,6 @@
  * than it saves. With a higher threshold, they need a seventh less processor time, and busy loops are still optimized.
  * Later versions of Node don't have the first flag.
  */
-export const nodeFlags: string[] = process.versions.node.startsWith("20.")
+export const nodeFlags = process.versions.node.startsWith("20.")
   ? ["--interrupt-budget=1000000", "--wasm-tiering-budget=100000000"]
   : [];
