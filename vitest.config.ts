@@ -42,6 +42,8 @@ const integrationTests = {
   // Files share the modules that their process has loaded, and nothing else.
   isolate: false,
   setupFiles: ["testing/each-file.ts"],
+  // Transforming the sources again would be a third of the time for one test file.
+  experimental: { fsModuleCache: true },
   // A test may hold several restores or drills, each waited for up to 90 s; a busy machine must not fail them.
   testTimeout: 240_000,
   hookTimeout: 240_000,
