@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { isAtLeast } from "#core/kernel/consul-version.ts";
 import {
   type AgentOptions,
   type ConsulAgent,
@@ -188,6 +189,7 @@ function toCluster(
       await Promise.all(
         running.map((server) => waitUntilServing(target(server), server.name, running.length)),
       );
+      await waitForAutopilot(target(), running);
     },
     stop: async () => {
       await Promise.all(servers.map((server) => server.stop()));
@@ -224,6 +226,16 @@ async function waitUntilServing(target: ConsulTarget, name: string, nodes: numbe
     if (target.token !== undefined) await callConsul(target, "GET", "/v1/acl/policies");
     const catalog = await callConsul<unknown[]>(target, "GET", "/v1/catalog/nodes?consistent");
     return catalog.length >= nodes ? true : null;
+  });
+}
+
+/** Since Consul 1.9, autopilot calls a server that has just started unhealthy until its next round. That is an alert. */
+async function waitForAutopilot(target: ConsulTarget, running: ConsulAgent[]): Promise<void> {
+  if (!running.every(({ version }) => isAtLeast(version, 1, 9))) return;
+  await waitFor("autopilot to call the running servers healthy", async () => {
+    const { text } = await askConsul(target, "GET", "/v1/operator/autopilot/health");
+    const { Servers } = JSON.parse(text) as { Servers: { Name: string; Healthy: boolean }[] | null };
+    return running.every(({ name }) => Servers?.some((one) => one.Name === name && one.Healthy)) || null;
   });
 }
 
