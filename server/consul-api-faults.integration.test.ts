@@ -90,16 +90,15 @@ it("a client also gets its archive without an archive folder, and the failed sna
   await snapkeep.take();
   const archives = path.join(snapkeep.dataFolder, "archives");
   renameSync(archives, `${archives}-away`);
-  // A store is looked for every few seconds.
-  await waitFor("the folder to be missed", async () => {
-    const { store } = await snapkeep.execute("snapshots.summary", {});
-    return store.state === "missing" || null;
-  });
+  // Snapkeep looks for the folder every few seconds.
+  const storeState = async () => (await snapkeep.execute("snapshots.summary", {})).store.state;
+  await expect.poll(storeState, { interval: 250 }).toBe("missing");
   const saved = await saveWithConsul({ address: server.origin, token });
   expect(saved).toMatchObject({ code: 0 });
   expect(await runConsul(["snapshot", "inspect", saved.file])).toContain("Index");
   renameSync(`${archives}-away`, archives);
   expect((await newest()).failureText).toMatch(/^No copy was kept, but the client received the archive\./);
+  await expect.poll(storeState, { interval: 250 }).not.toBe("missing");
 });
 
 describe("a client", () => {
