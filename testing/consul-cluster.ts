@@ -234,8 +234,9 @@ async function waitForAutopilot(target: ConsulTarget, running: ConsulAgent[]): P
   if (!running.every(({ version }) => isAtLeast(version, 1, 9))) return;
   await waitFor("autopilot to call the running servers healthy", async () => {
     const { text } = await askConsul(target, "GET", "/v1/operator/autopilot/health");
-    const { Servers } = JSON.parse(text) as { Servers: { Name: string; Healthy: boolean }[] | null };
-    return running.every(({ name }) => Servers?.some((one) => one.Name === name && one.Healthy)) || null;
+    const { Servers } = JSON.parse(text) as { Servers: { Address: string; Healthy: boolean }[] | null };
+    const healthy = (Servers ?? []).filter(({ Healthy }) => Healthy).map(({ Address }) => Address);
+    return running.every(({ serverAddress }) => healthy.includes(serverAddress)) || null;
   });
 }
 
