@@ -52,7 +52,7 @@ function isLoaded(file, { module, dependencyTypes }) {
   return [...loading].some(([, name]) => name === module);
 }
 
-/** zod alone is as large as all of a page's own code. */
+/** zod is as large as all of a page's own code. */
 const onlyForServer = /^core\/(engine\/db|runtime)\/|node_modules\/(server-only|@prisma|zod)\//;
 
 /** A "use server" file is a remote call for its importers, so a chain ends there. */

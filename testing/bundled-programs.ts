@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundleInto } from "../scripts/lib/bundle.mjs";
+import { besidePrograms, bundleInto } from "../scripts/lib/bundle.mjs";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const cacheFolder = fileURLToPath(new URL("../.cache", import.meta.url));
@@ -9,12 +9,6 @@ const programs = {
   "killable-entry": "testing/faults/killable-entry.ts",
   "lease-entry": "testing/fixtures/lease-entry.ts",
   "snapkeep-admin": "core/cli/admin/main.ts",
-};
-/** The files that a program loads from its own folder. */
-const beside = {
-  "archive-thread": "core/engine/archive/thread/worker.ts",
-  "year-thread": "core/backup/retention/year-thread.ts",
-  "postgresql-driver": "core/engine/db/postgresql/driver.ts",
 };
 
 /** The variable with their folder, for each test file. */
@@ -47,7 +41,7 @@ export async function bundledProgram(name: keyof typeof programs): Promise<strin
   if (!existsSync(folder)) {
     const partial = mkdtempSync(`${folder}-`);
     chmodSync(partial, 0o755);
-    await bundleInto(partial, { [name]: programs[name], ...beside });
+    await bundleInto(partial, { [name]: programs[name], ...besidePrograms });
     try {
       renameSync(partial, folder);
     } catch (error) {

@@ -1,8 +1,8 @@
 import { vi } from "vitest";
 import { adminCommands } from "#core/cli/admin/commands.ts";
 import { runCommandLine } from "#core/cli/run.ts";
-import { keepLog, noteSecret } from "./evidence.ts";
-import type { CommandResult } from "./records-command.ts";
+import { keepLog } from "./evidence.ts";
+import { type CommandResult, makeToken } from "./records-command.ts";
 
 /** Runs `snapkeep import …` and the other commands for the database without the cost of a process. */
 export async function runInProcess(
@@ -32,14 +32,8 @@ export async function runInProcess(
   }
 }
 
-/** A new API token from `snapkeep token create`. @returns its text. */
-export async function createTokenInProcess(
+export const createTokenInProcess = (
   dataFolder: string,
   role: string,
   more: string[] = [],
-): Promise<string> {
-  const args = ["token", "create", "--role", role, "--name", `test-${role}`, ...more];
-  const { code, out, errors } = await runInProcess(dataFolder, args);
-  if (code !== 0) throw new Error(`token create ended with ${code}: ${errors}`);
-  return noteSecret(out.trim());
-}
+): Promise<string> => makeToken(dataFolder, role, more, runInProcess);

@@ -60,10 +60,19 @@ function start(dataFolder: string, [command = "", ...args]: string[], env: Recor
   return { child, soFar: () => result.out, ended };
 }
 
-/** A new API token from the command line. @returns its text. */
-export async function makeToken(dataFolder: string, role: string, more: string[] = []): Promise<string> {
+/**
+ * A new API token from the command line.
+ * @param run runs the command. Default: the built one.
+ * @returns its text.
+ */
+export async function makeToken(
+  dataFolder: string,
+  role: string,
+  more: string[] = [],
+  run = runRecordsCommand,
+): Promise<string> {
   const args = ["token", "create", "--role", role, "--name", `test-${role}`, ...more];
-  const { code, out, errors } = await runRecordsCommand(dataFolder, args);
+  const { code, out, errors } = await run(dataFolder, args);
   if (code !== 0) throw new Error(`token create ended with ${code}: ${errors}`);
   return noteSecret(out.trim());
 }

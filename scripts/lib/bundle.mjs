@@ -4,14 +4,14 @@ import { noticeOf, packageFolderOf } from "../package/notice.mjs";
 import { commitLine, currentCommit } from "./commit.mjs";
 import { inRepo } from "./paths.mjs";
 
-/** The bundled programs by file name. */
-const programs = {
-  main: "server/main.ts",
+/** The files that a program loads from its own folder. */
+export const besidePrograms = {
   "archive-thread": "core/engine/archive/thread/worker.ts",
   "year-thread": "core/backup/retention/year-thread.ts",
-  "snapkeep-admin": "core/cli/admin/main.ts",
   "postgresql-driver": "core/engine/db/postgresql/driver.ts",
 };
+/** The bundled programs by file name. */
+const programs = { main: "server/main.ts", "snapkeep-admin": "core/cli/admin/main.ts", ...besidePrograms };
 /** Programs that consist of a single file and run on any Node without node_modules. */
 const lonePrograms = { snapkeep: "core/cli/main.ts" };
 
