@@ -54,7 +54,7 @@ export function createEdits(deps: {
         });
       await assertFree(id);
       // Otherwise, the row would be deleted, and the archive would return with the folder.
-      await mountCheck.assertThere(0);
+      await mountCheck.assertThere();
       if (!(await store.markDeleting(id))) {
         throw new AppError({
           code: "conflict",

@@ -161,11 +161,8 @@ it("a missing archive folder leaves the history unchanged, stops new snapshots, 
   );
   rmSync(archives, { recursive: true, force: true });
   renameSync(`${archives}-away`, archives);
-  await waitFor("the store to be found", async () => {
-    const { store } = await snapkeep.execute("snapshots.summary", {});
-    return store.state === "missing" ? null : store;
-  });
   expect(await snapkeep.take()).toMatchObject({ state: "verified" });
+  expect((await snapkeep.execute("snapshots.summary", {})).store.state).not.toBe("missing");
 });
 
 it("after losing the archive folder, the administrator can confirm to start with an empty one", async () => {

@@ -27,7 +27,7 @@ it("is available to a transaction while another caller requests it", async () =>
   const startMs = performance.now();
   const asked = await db.transaction(async () => {
     const answer = outside.runInAsyncScope(() => mountCheck.isThere());
-    await mountCheck.assertThere(0);
+    await mountCheck.assertThere();
     return { answer };
   });
   expect(await asked.answer).toBe(true);

@@ -56,7 +56,7 @@ export function createMountCheck(deps: {
     return true;
   }
 
-  async function ask(maxAgeMs = checkEveryMs): Promise<boolean> {
+  async function ask(maxAgeMs: number): Promise<boolean> {
     const nowMs = clock.monotonicMs();
     if (isThere !== null && nowMs - lastCheckMs < maxAgeMs) return isThere;
     // No shared check: a transaction that waited for a check from outside could deadlock with it.
@@ -69,11 +69,13 @@ export function createMountCheck(deps: {
   }
 
   return {
-    isThere: () => ask(),
-    /** @throws AppError `storage_failed`: an archive would be written beside the store. */
-    async assertThere(maxAgeMs?: number): Promise<void> {
-      if (!(await ask(maxAgeMs)))
-        throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
+    isThere: () => ask(checkEveryMs),
+    /**
+     * Looks again, because the volume may have gone or returned since the last check.
+     * @throws AppError `storage_failed`: an archive would be written beside the store.
+     */
+    async assertThere(): Promise<void> {
+      if (!(await ask(0))) throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
     },
   };
 }
