@@ -1,6 +1,6 @@
 import { type Database, inPages } from "#core/engine/db/index.ts";
 import { createAsk } from "./ask.ts";
-import { missingCode } from "./contract.ts";
+import { keptStates, missingCode } from "./contract.ts";
 import { isKeptSql } from "./page-sql.ts";
 import { kept } from "./row-filters.ts";
 
@@ -37,12 +37,17 @@ export function createIntegrityStore(db: Database) {
     },
 
     /** Snapshots that should have a local archive. */
-    keptIds: (rowsAtOnce?: number) =>
-      inPages(
-        (page) =>
-          prisma.snapshot.findMany({ ...page(here), select: { id: true, archiveBytes: true, state: true } }),
+    async *keptIds(rowsAtOnce?: number) {
+      const select = { id: true, archiveBytes: true, state: true } as const;
+      // With the states in the query, SQLite would use their index, and sort all rows for each page.
+      for await (const rows of inPages(
+        (page) => prisma.snapshot.findMany({ ...page({ awayAt: null }), select }),
         rowsAtOnce,
-      ),
+      )) {
+        const found = rows.filter(({ state }) => keptStates.includes(state));
+        if (found.length > 0) yield found;
+      }
+    },
     /** For an archive folder that lacks archives: except for these, snapshots with a good copy exist only there. */
     leaveToCopies: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
