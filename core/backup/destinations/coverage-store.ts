@@ -70,8 +70,8 @@ export function createCoverageStore({ prisma, words }: Pick<Database, "prisma" |
           COUNT(*) FILTER (WHERE "c"."state" IN ('damaged', 'gone', 'unreadable')) AS "bad",
           COUNT(*) FILTER (WHERE "c"."id" IS NULL OR "c"."attempts" > 0) AS "tried"
         FROM ${words.elements("?", "g")}
-        JOIN "Snapshot" AS "s" ON "s"."clusterId" IS NOT DISTINCT FROM "g"."value" ->> 'clusterId'
-          AND "s"."datacenter" IS NOT DISTINCT FROM "g"."value" ->> 'datacenter'
+        JOIN "Snapshot" AS "s" ON ${words.sameName('"s"."clusterId"', `"g"."value" ->> 'clusterId'`)}
+          AND ${words.sameName('"s"."datacenter"', `"g"."value" ->> 'datacenter'`)}
           AND "s"."takenAt" > ${words.toTime(`"g"."value" ->> 'latestAt'`)} AND "s"."state" = 'verified'
         LEFT JOIN "Copy" AS "c" ON "c"."snapshotId" = "s"."id" AND "c"."destinationId" = "g"."value" ->> 'destinationId'
         WHERE "c"."state" IS DISTINCT FROM 'expired' GROUP BY "g"."value" ->> 'position'`,

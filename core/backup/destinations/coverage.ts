@@ -55,7 +55,10 @@ export function createCoverage(deps: {
       all.flatMap((record) => {
         const its = latestIn({ clusterId, datacenter }, record.id);
         const isWhole = latestAt === null || (its !== null && its >= latestAt);
-        return isWhole ? [] : [{ clusterId, datacenter, destinationId: record.id, latestAt: its }];
+        const isShown = its !== null || isFor(record, { clusterId, datacenter });
+        return isWhole || !isShown
+          ? []
+          : [{ clusterId, datacenter, destinationId: record.id, latestAt: its }];
       }),
     );
     const missing = await store.gaps(gaps);

@@ -35,6 +35,8 @@ export type SqlWords = {
   joined: (...texts: { column: string; isNullable: boolean }[]) => string;
   /** A column whose index isn't to be used here. */
   unindexed: (column: string) => string;
+  /** Whether two names are equal or both null, in a form that a join can use without trying every pair. */
+  sameName: (one: string, other: string) => string;
   /** Compares texts with a pattern. Latin letters match in both cases. */
   like: string;
   /** The larger of two values. */

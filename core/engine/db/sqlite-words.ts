@@ -21,6 +21,7 @@ export const sqliteWords: SqlWords = {
       .map(({ column, isNullable }) => (isNullable ? `ifnull("${column}", '')` : `"${column}"`))
       .join(" || char(31) || "),
   unindexed: (column) => `+${column}`,
+  sameName: (one, other) => `${one} IS ${other}`,
   like: "LIKE",
   larger: (one, other) => `max(${one}, ${other})`,
 };

@@ -19,6 +19,7 @@ export const postgresqlWords: SqlWords = {
   indexedBy: () => "",
   joined: (...texts) => texts.map(({ column }) => `coalesce("${column}", '')`).join(" || chr(31) || "),
   unindexed: (column) => column,
+  sameName: (one, other) => `coalesce(${one}, '') = coalesce(${other}, '')`,
   like: "ILIKE",
   larger: (one, other) => `greatest(${one}, ${other})`,
 };
