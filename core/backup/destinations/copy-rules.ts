@@ -72,26 +72,16 @@ function reasonsFor(copies: readonly HeldCopy[], rules: Rules, now: number) {
   return ({ id }: HeldCopy) => reasons.get(id) ?? [];
 }
 
-const toCandidate = ({
-  id,
-  isStale,
-  isScripted,
-  isProven,
-  isNeeded,
-  takenAt,
-  receivedAt,
-  nowByItsClock,
-  clockSetBacks,
-}: HeldCopy): Candidate => ({
-  ...(nowByItsClock === undefined ? {} : { nowByItsClock }),
-  ...(clockSetBacks === undefined ? {} : { clockSetBacks }),
-  id,
-  state: isStale ? "stale" : "verified",
-  takenAt,
-  receivedAt,
-  pinned: isNeeded,
-  isScripted,
-  isProven,
+const toCandidate = (copy: HeldCopy): Candidate => ({
+  id: copy.id,
+  state: copy.isStale ? "stale" : "verified",
+  takenAt: copy.takenAt,
+  receivedAt: copy.receivedAt,
+  pinned: copy.isNeeded,
+  isScripted: copy.isScripted,
+  isProven: copy.isProven,
+  nowByItsClock: copy.nowByItsClock,
+  clockSetBacks: copy.clockSetBacks,
 });
 
 /**
@@ -103,15 +93,11 @@ export function withClocks(copies: readonly HeldCopy[], now: Now): HeldCopy[] {
     const isFile = startedAt - takenAt > hourMs;
     return { id, takenAt, receivedAt: startedAt, seenAt, isFile };
   });
-  const clocks = new Map(
-    withOwnClocks(dated, now).map(({ id, nowByItsClock, clockSetBacks }) => [
-      id,
-      { nowByItsClock, clockSetBacks },
-    ]),
-  );
-  return copies.map((copy) => {
+  const clocks = withOwnClocks(dated, now);
+  return copies.map((copy, at) => {
     const { leftAt, leftSeenAt } = copy;
     const left = leftSeenAt === null ? leftAt : now.wallMs - (now.seenMs - leftSeenAt);
-    return { ...copy, leftAt: left, ...clocks.get(copy.id) };
+    const { nowByItsClock, clockSetBacks } = clocks[at] ?? copy;
+    return { ...copy, leftAt: left, nowByItsClock, clockSetBacks };
   });
 }

@@ -4,7 +4,7 @@ import type { Datacenter } from "#core/kernel/permission.ts";
 import { withClocks } from "./copy-rules.ts";
 import { atOnce, badSql } from "./copy-sql.ts";
 import type { DestinationRecord } from "./destination-store.ts";
-import { heldDatacentersSql, heldSql, toHeldCopy } from "./held-sql.ts";
+import { heldDatacentersSql, heldSql, parseHeldCopies } from "./held-sql.ts";
 import type { CopyState } from "./names.ts";
 
 const notGoodSql = `'waiting', 'copying', ${badSql}`;
@@ -12,10 +12,13 @@ const notGoodSql = `'waiting', 'copying', ${badSql}`;
 /** Reads the copies that retention judges, and records its deletions. */
 export function createExpiryStore({ prisma, words }: Pick<Database, "prisma" | "words">) {
   /** The copies of a datacenter in a destination that its rules apply to. */
-  async function heldIn(destinationId: string, { clusterId, datacenter }: Datacenter, clock: SeenClock) {
-    const params = [destinationId, clusterId, datacenter];
-    const found = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
-    return withClocks(found.map(toHeldCopy), { wallMs: clock.nowMs(), seenMs: clock.seenMs() });
+  async function heldIn(destinationId: string, dc: Datacenter, clock: SeenClock) {
+    const params = [destinationId, dc.clusterId, dc.datacenter];
+    const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(heldSql(words), ...params);
+    return withClocks(parseHeldCopies(found?.json ?? "[]", dc), {
+      wallMs: clock.nowMs(),
+      seenMs: clock.seenMs(),
+    });
   }
 
   return {

@@ -1,4 +1,5 @@
 import type { SqlWords } from "#core/engine/db/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { CopyState } from "./names.ts";
 
 /** The data of a copy that retention rules need. Times in ms since 1970. */
@@ -28,9 +29,9 @@ export type HeldCopy = {
   /** When its snapshot was found deleted. */
   leftAt: number | null;
   leftSeenAt: number | null;
-  /** Added by `withClocks`. */
-  nowByItsClock?: number;
-  clockSetBacks?: number;
+  /** Set by `withClocks`. */
+  nowByItsClock?: number | undefined;
+  clockSetBacks?: number | undefined;
   bytes: number;
   lockedUntil: number | null;
   nextTryAt: number | null;
@@ -41,34 +42,51 @@ const isNeeded = `("s"."pinned" OR (("s"."awayAt" IS NOT NULL OR "s"."state" = '
   SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId" WHERE "o"."snapshotId" = "s"."id"
     AND "o"."id" <> "c"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL)))`;
 
-const fields = ({
-  jsonFlag: flag,
-  jsonTime: time,
-}: SqlWords): Record<Exclude<keyof HeldCopy, "clockSetBacks" | "nowByItsClock">, string> => ({
-  id: `"c"."id"`,
-  snapshotId: `"c"."snapshotId"`,
-  clusterId: `"c"."clusterId"`,
-  datacenter: `"c"."datacenter"`,
-  state: `"c"."state"`,
-  hasFile: flag(`"c"."copiedAt" IS NOT NULL`),
-  hasFailed: flag(`"c"."attempts" > 0`),
-  hasSource: flag(`"s"."state" IN ('verified', 'stale')`),
-  isStale: flag(`"c"."isStale" OR "s"."state" = 'stale'`),
-  isScripted: flag(`"c"."isScripted" OR "s"."source" = 'api'`),
-  isProven: flag(`"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`),
-  isNeeded: flag(isNeeded),
-  takenAt: time(`"c"."takenAt"`),
-  receivedAt: time(
-    `COALESCE(CASE "c"."state" WHEN 'good' THEN "c"."copiedAt" END, "s"."startedAt", "c"."takenAt")`,
-  ),
-  startedAt: time(`COALESCE("c"."startedAt", "c"."takenAt")`),
-  seenAt: time(`COALESCE("c"."seenAt", "c"."takenAt")`),
-  leftAt: time(`"c"."leftAt"`),
-  leftSeenAt: time(`"c"."leftSeenAt"`),
-  bytes: `"c"."bytes"`,
-  lockedUntil: time(`"c"."lockedUntil"`),
-  nextTryAt: time(`"c"."nextTryAt"`),
-});
+type Flag = boolean;
+type Time = string;
+/** The values of `columns`. A list takes a fraction of the time and memory of an object with names. */
+type Columns = [
+  id: string,
+  snapshotId: string,
+  state: HeldCopy["state"],
+  bytes: number,
+  flags: [
+    hasFile: Flag,
+    hasFailed: Flag,
+    hasSource: Flag,
+    isStale: Flag,
+    isScripted: Flag,
+    isProven: Flag,
+    isNeeded: Flag,
+  ],
+  dates: [takenAt: Time, receivedAt: Time, startedAt: Time, seenAt: Time],
+  ends: [leftAt: Time | null, leftSeenAt: Time | null, lockedUntil: Time | null, nextTryAt: Time | null],
+];
+
+const flags = [
+  `"c"."copiedAt" IS NOT NULL`,
+  `"c"."attempts" > 0`,
+  `"s"."state" IN ('verified', 'stale')`,
+  `"c"."isStale" OR "s"."state" = 'stale'`,
+  `"c"."isScripted" OR "s"."source" = 'api'`,
+  `"s"."drillState" = 'passed' OR "s"."restoredAt" IS NOT NULL`,
+  isNeeded,
+];
+const dates = [
+  `"c"."takenAt"`,
+  `COALESCE(CASE "c"."state" WHEN 'good' THEN "c"."copiedAt" END, "s"."startedAt", "c"."takenAt")`,
+  `COALESCE("c"."startedAt", "c"."takenAt")`,
+  `COALESCE("c"."seenAt", "c"."takenAt")`,
+];
+const ends = [`"c"."leftAt"`, `"c"."leftSeenAt"`, `"c"."lockedUntil"`, `"c"."nextTryAt"`];
+
+const columns = ({ jsonArray, jsonFlag, jsonTime }: SqlWords): string =>
+  jsonArray(
+    ...[`"c"."id"`, `"c"."snapshotId"`, `"c"."state"`, `"c"."bytes"`],
+    jsonArray(...flags.map(jsonFlag)),
+    jsonArray(...dates.map(jsonTime)),
+    jsonArray(...ends.map(jsonTime)),
+  );
 
 /** The datacenters with copies in a destination. */
 export const heldDatacentersSql = ({
@@ -76,27 +94,41 @@ export const heldDatacentersSql = ({
 }: SqlWords): string => `SELECT DISTINCT "clusterId", "datacenter" FROM "Copy"
   WHERE "clusterId" IS NOT NULL AND "datacenter" IS NOT NULL AND ${unindexed('"destinationId"')} = ? ORDER BY 1, 2`;
 
-/** The copies of one of them. One text per copy, because reading rows would take ten times as long. */
+/** The copies of one of them. As one text, because reading rows would take ten times as long. */
 export const heldSql = (
   words: SqlWords,
-): string => `SELECT ${words.jsonText(words.jsonObject(fields(words)))} AS "json"
+): string => `SELECT ${words.jsonText(words.jsonList(columns(words)))} AS "json"
   FROM "Copy" AS "c" LEFT JOIN "Snapshot" AS "s" ON "s"."id" = "c"."snapshotId"
   WHERE "c"."destinationId" = ? AND "c"."state" <> 'copying' AND NOT "c"."isFound"
     AND "c"."clusterId" = ? AND "c"."datacenter" = ?`;
 
-const times = [
-  "takenAt",
-  "receivedAt",
-  "startedAt",
-  "seenAt",
-  "leftAt",
-  "leftSeenAt",
-  "lockedUntil",
-  "nextTryAt",
-] as const;
+const msOf = (time: Time | null): number | null => (time === null ? null : Date.parse(time));
 
-export function toHeldCopy({ json }: { json: string }): HeldCopy {
-  const copy = JSON.parse(json);
-  for (const name of times) if (copy[name] !== null) copy[name] = Date.parse(copy[name]);
-  return copy;
+export function parseHeldCopies(json: string, { clusterId, datacenter }: Datacenter): HeldCopy[] {
+  return (JSON.parse(json) as Columns[]).map(([id, snapshotId, state, bytes, is, at, until]) => ({
+    id,
+    snapshotId,
+    clusterId,
+    datacenter,
+    state,
+    bytes,
+    hasFile: is[0],
+    hasFailed: is[1],
+    hasSource: is[2],
+    isStale: is[3],
+    isScripted: is[4],
+    isProven: is[5],
+    isNeeded: is[6],
+    takenAt: Date.parse(at[0]),
+    receivedAt: Date.parse(at[1]),
+    startedAt: Date.parse(at[2]),
+    seenAt: Date.parse(at[3]),
+    leftAt: msOf(until[0]),
+    leftSeenAt: msOf(until[1]),
+    lockedUntil: msOf(until[2]),
+    nextTryAt: msOf(until[3]),
+    // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
+    nowByItsClock: undefined,
+    clockSetBacks: undefined,
+  }));
 }

@@ -34,11 +34,14 @@ export function forecast(
   const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);
 
+  const older = candidates.map((one) => ({ ...one }));
+  const coming = runs.map(toCandidate);
   const goneAt = (time: number): string[] => {
-    const older = candidates.map((one) => ({ ...one, nowByItsClock: one.nowByItsClock + time - now }));
-    const taken = runs.filter((run) => run <= time).map(toCandidate);
-    const reasons = plan([...older, ...taken], rules, time);
-    return older.flatMap(({ id }) => (reasons.get(id)?.length === 0 ? [id] : []));
+    older.forEach((one, at) => {
+      one.nowByItsClock = (candidates[at]?.nowByItsClock ?? now) + time - now;
+    });
+    const reasons = plan([...older, ...coming.filter(({ takenAt }) => takenAt <= time)], rules, time);
+    return older.filter(({ id }) => reasons.get(id)?.length === 0).map(({ id }) => id);
   };
 
   const first: Going[] = [];

@@ -1,6 +1,6 @@
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { type GuardName, type RuleName, ruleNames } from "./names.ts";
-import { createZone, type Zone } from "./zone.ts";
+import { createZone, monthBegin, monthOf, type Zone } from "./zone.ts";
 
 export type Rules = Record<RuleName, number> & { leastDays: number; timeZone: string };
 
@@ -22,9 +22,9 @@ export type Candidate = {
   /**
    * The current time of the clock that dated it, if that had never been changed. If unset, the clock wasn't changed.
    */
-  nowByItsClock?: number;
+  nowByItsClock?: number | undefined;
   /** How often the clock was set back since. Snapshots from before that are older, whatever their date. */
-  clockSetBacks?: number;
+  clockSetBacks?: number | undefined;
 };
 
 /**
@@ -57,13 +57,9 @@ const periods: Record<Periodic, Period> = {
     begin: (week) => (week * 7 - 3) * dayMs,
     longestMs: 7 * dayMs,
   },
-  monthly: {
-    of: (local) => monthOf(new Date(local)),
-    begin: (month) => Date.UTC(Math.floor(month / 12), month % 12),
-    longestMs: 31 * dayMs,
-  },
+  monthly: { of: monthOf, begin: monthBegin, longestMs: 31 * dayMs },
   yearly: {
-    of: (local) => new Date(local).getUTCFullYear(),
+    of: (local) => Math.floor(monthOf(local) / 12),
     begin: (year) => Date.UTC(year, 0),
     longestMs: 366 * dayMs,
   },
@@ -72,7 +68,6 @@ const periods: Record<Periodic, Period> = {
 export const periodOf = (rule: Periodic, utc: number, zone: Zone): number =>
   periods[rule].of(zone.toLocal(utc));
 const setBacksOf = ({ clockSetBacks = 0 }: Candidate): number => clockSetBacks;
-const monthOf = (date: Date): number => date.getUTCFullYear() * 12 + date.getUTCMonth();
 
 /**
  * Returns the reasons of each snapshot of a datacenter to stay. Snapshots without a reason are deleted. The simulator,
