@@ -62,7 +62,7 @@ export function createLocalPlans({
     ...common,
     store: createRetentionStore(db),
     snapshots,
-    fullOf: nobody,
+    fullIn: nobody,
   });
   const drivers = createDrivers({ box, targets, deletion, isRehearsal: env.isRehearsal });
   const copies = createDestinationService({

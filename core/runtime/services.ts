@@ -30,6 +30,7 @@ import {
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
+import { keyOf } from "#core/kernel/permission.ts";
 import {
   createAlertService,
   createAlertStore,
@@ -198,9 +199,13 @@ export function createServices(base: Base, options: RuntimeOptions) {
   const retention = createRetentionService({
     ...shared,
     store: stores.retention,
-    fullOf: async (dc) => {
-      const { latest, before } = await removals.full(dc);
-      return { latest, before: new Set([...before, ...(await losses.neededIn(dc))]) };
+    fullIn: async (datacenters) => {
+      const full = await removals.fullIn(datacenters);
+      const needed = await losses.neededIn(datacenters);
+      return (dc) => {
+        const { latest = null, before = [] } = full.get(keyOf(dc)) ?? {};
+        return { latest, before: new Set([...before, ...(needed.get(keyOf(dc)) ?? [])]) };
+      };
     },
   });
   const oldDatabase = createOldDatabase({ ...shared, store: stores.retention });

@@ -22,10 +22,11 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
           AND (CAST(${clusterId} AS TEXT) IS NULL OR "clusterId" = ${clusterId}) AND (CAST(${datacenter} AS TEXT) IS NULL OR "datacenter" = ${datacenter})
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")
         ORDER BY "takenAt" DESC LIMIT ${atOnce}`,
-    /** Which of these snapshots a destination is for, and no destination has a good copy of. */
-    async waitingForFirst(ids: readonly string[]): Promise<ReadonlySet<string>> {
+    /** Which of these snapshots, or of all with null, a destination is for, and no destination has a good copy of. */
+    async waitingForFirst(ids: readonly string[] | null): Promise<ReadonlySet<string>> {
+      const isAsked = ids === null ? "TRUE" : `"s"."id" IN (${words.texts("?")})`;
       const found = await prisma.$queryRawUnsafe<{ id: string }[]>(
-        `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE "s"."id" IN (${words.texts("?")}) AND "s"."archiveSha256" IS NOT NULL
+        `SELECT "s"."id" FROM "Snapshot" AS "s" WHERE ${isAsked} AND "s"."archiveSha256" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "c" JOIN "Destination" AS "h" ON "h"."id" = "c"."destinationId"
             WHERE "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isFound" AND "h"."heldFor" IS NULL)
           AND EXISTS (SELECT 1 FROM "Destination" AS "d" WHERE "d"."enabled"
@@ -34,7 +35,7 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
             AND ("d"."datacenter" IS NULL OR "d"."datacenter" = "s"."datacenter")
             AND NOT EXISTS (SELECT 1 FROM "Copy" AS "e" WHERE "e"."snapshotId" = "s"."id"
               AND "e"."destinationId" = "d"."id" AND "e"."state" = 'expired'))`,
-        JSON.stringify(ids),
+        ...(ids === null ? [] : [JSON.stringify(ids)]),
       );
       return new Set(found.map(({ id }) => id));
     },

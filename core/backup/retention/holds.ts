@@ -21,8 +21,8 @@ export type SharedHoldDeps = {
   oldDatabase: Pick<OldDatabase, "read">;
 };
 export type HoldDeps = SharedHoldDeps & {
-  /** Which of these snapshots should have a copy somewhere, and have none yet. */
-  waitingForFirstCopy: (ids: readonly string[]) => Promise<ReadonlySet<string>>;
+  /** Which of these snapshots, or of all with null, should have a copy somewhere and have none yet. */
+  waitingForFirstCopy: (ids: readonly string[] | null) => Promise<ReadonlySet<string>>;
   clock: SeenClock;
 };
 
@@ -57,9 +57,9 @@ export async function holdsOf(
   const shared = await sharedHolds(dc, attempt, deps);
   const young = unwanted.filter(({ seenAt }) => deps.clock.seenMs() - seenAt < copyWaitMs);
   const waiting = young.length === 0 ? new Set() : await deps.waitingForFirstCopy(young.map(({ id }) => id));
-  return new Map(
-    unwanted.map((one) => [one.id, waiting.has(one.id) ? [...shared(one), "copy"] : shared(one)]),
-  );
+  const holds = new Map(unwanted.map((one) => [one.id, shared(one)]));
+  for (const { id } of young) if (waiting.has(id)) holds.get(id)?.push("copy");
+  return holds;
 }
 
 /** Explains in a sentence why snapshots aren't deleted, or returns null. */

@@ -14,7 +14,7 @@ const horizonMs = 24 * 3_600_000;
 
 export type OutlookDeps = HoldDeps & {
   oldDatabase: Pick<OldDatabase, "view">;
-  retention: Pick<RetentionService, "beginsAt" | "candidatesOf" | "datacenters">;
+  retention: Pick<RetentionService, "beginsAt" | "candidatesIn" | "datacenters">;
   snapshots: Pick<SnapshotService, "keptDatacenters" | "lastAttempts">;
   /** When the snapshots of each datacenter will be taken automatically, up to a time. */
   runsUntil: (until: Date) => Promise<(dc: Datacenter) => readonly number[]>;
@@ -31,27 +31,38 @@ export function createOutlook(deps: OutlookDeps) {
   async function prepare(datacenters: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
-    const [fullUntil, old] = [deps.fullUntil(), deps.oldDatabase.read()];
-    const [runsOf, attempts] = await Promise.all([
+    const [fullUntil, old, waiting] = [
+      deps.fullUntil(),
+      deps.oldDatabase.read(),
+      deps.waitingForFirstCopy(null),
+    ];
+    const [candidatesOf, runsOf, attempts] = await Promise.all([
+      retention.candidatesIn(datacenters.filter(({ retention }) => retention?.enabled)),
       deps.runsUntil(new Date(until)),
       snapshots.lastAttempts(datacenters),
       fullUntil,
       old,
+      waiting,
     ]);
-    const holdDeps = { ...deps, fullUntil: () => fullUntil, oldDatabase: { read: () => old } };
-    return { now, until, runsOf, attempts, holdDeps };
+    const holdDeps = {
+      ...deps,
+      fullUntil: () => fullUntil,
+      oldDatabase: { read: () => old },
+      waitingForFirstCopy: () => waiting,
+    };
+    return { now, until, candidatesOf, runsOf, attempts, holdDeps };
   }
 
   /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
   async function goingFrom(
     held: Held,
-    { now, until, runsOf, attempts, holdDeps }: Awaited<ReturnType<typeof prepare>>,
+    { now, until, candidatesOf, runsOf, attempts, holdDeps }: Awaited<ReturnType<typeof prepare>>,
     { most, before }: { most: number; before: number },
   ): Promise<{ count: number; rows: Row[] }> {
     const { clusterId, clusterName, datacenter, retention: rules } = held;
     if (!rules?.enabled) return { count: 0, rows: [] };
     const runs = runsOf(held);
-    const rows = await retention.candidatesOf(held);
+    const rows = await candidatesOf(held);
     const coming = { now, until, runs, most };
     const early = forecast(rows, rules, { ...coming, before });
     const ids = new Set(early.ids);
@@ -93,14 +104,17 @@ export function createOutlook(deps: OutlookDeps) {
     const shared = await prepare(seen);
     let count = 0;
     const rows: Row[] = [];
+    /** The earliest deletions so far. */
+    const times: number[] = [];
     for (const dc of seen) {
       // Each datacenter takes a moment, so other requests get a turn.
       await nextTurn();
-      const times = rows.flatMap(({ at }) => (at === null ? [] : [Date.parse(at)])).sort((a, b) => a - b);
       const before = times[limit - 1] ?? Number.POSITIVE_INFINITY;
       const going = await goingFrom(dc, shared, { most: limit, before });
       count += going.count;
       rows.push(...going.rows);
+      for (const { at } of going.rows) if (at !== null) times.push(Date.parse(at));
+      times.sort((a, b) => a - b).splice(limit);
     }
     return {
       // Its number covers all clusters.

@@ -32,10 +32,10 @@ export type RetentionServiceDeps = {
   clusters: ClusterService;
   snapshots: Pick<SnapshotService, "get" | "keptOf" | "datacenters">;
   /**
-   * The latest snapshot of a datacenter with the usual number of records, and those with records that were removed
-   * since.
+   * For each of some datacenters, the latest snapshot with the usual number of records, and those with records that
+   * were removed since.
    */
-  fullOf: (dc: Datacenter) => Promise<Full>;
+  fullIn: (datacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
   managed: Managed;
   clock: SeenClock;
 };
@@ -65,20 +65,22 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     });
   }
 
-  /** All snapshots of a datacenter, with what the rules need to know. */
-  async function candidatesOf(dc: Datacenter, now = nowOf(clock)) {
-    const full = await deps.fullOf(dc);
-    return withOwnClocks(await snapshots.keptOf(dc), now).map((row) => ({
-      ...row,
-      isFull: row.id === full.latest,
-      isBeforeRemoval: full.before.has(row.id),
-    }));
+  /** @returns a function that reads all snapshots of one of these datacenters, with what the rules need to know. */
+  async function candidatesIn(datacenters: readonly Datacenter[], now = nowOf(clock)) {
+    const fullOf = await deps.fullIn(datacenters);
+    return async (dc: Datacenter) => {
+      const { latest, before } = fullOf(dc);
+      return withOwnClocks(await snapshots.keptOf(dc), now).map((row) =>
+        Object.assign(row, { isFull: row.id === latest, isBeforeRemoval: before.has(row.id) }),
+      );
+    };
   }
 
   /** All snapshots of a datacenter, each with its reasons to stay under these rules. */
   async function judge(dc: Datacenter, rules: Rules) {
     const now = nowOf(clock);
-    const rows = await candidatesOf(dc, now);
+    const candidatesOf = await candidatesIn([dc], now);
+    const rows = await candidatesOf(dc);
     const reasons = plan(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
@@ -93,7 +95,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
   return {
     datacenters,
-    candidatesOf,
+    candidatesIn,
     judge,
     beginsAt,
 

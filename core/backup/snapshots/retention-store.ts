@@ -55,9 +55,9 @@ export function createRetentionStore(db: Database) {
         'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
         '"source"',
       );
-      const text = `SELECT ${words.jsonText(columns)} AS "json" FROM "Snapshot"
+      const text = `SELECT ${words.jsonText(words.jsonList(columns))} AS "json" FROM "Snapshot"
         WHERE "clusterId" = ? AND "datacenter" = ? AND ${words.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
-      const found = await askJson<KeptColumns>({ text, params: [clusterId, datacenter] });
+      const [found = []] = await askJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
       return found.map(([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source]) => ({
         id,
         state,

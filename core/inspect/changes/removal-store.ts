@@ -16,11 +16,24 @@ const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
 const standing = { state: { in: ["suspected", "open"] } } as const;
 const keptPage = 500;
 
+const isCounted = `change."isTaken" AND change."countsJson" IS NOT NULL`;
+const isKept = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
+const newestChangeFirst = `ORDER BY change."takenAt" DESC, change."id" DESC`;
+
 const countedSql = (words: SqlWords, condition: string) => `
   SELECT ${words.jsonText(words.jsonList(words.jsonArray('"id"', words.jsonTime('"takenAt"'), words.json('"countsJson"'))))} AS "json" FROM (
     SELECT change."id", change."takenAt", change."countsJson" FROM "SnapshotChange" change
-    WHERE change."clusterId" = ? AND change."datacenter" = ? AND change."isTaken" AND change."countsJson" IS NOT NULL
-      AND ${condition} ORDER BY change."takenAt" DESC, change."id" DESC`;
+    WHERE change."clusterId" = ? AND change."datacenter" = ? AND ${isCounted} AND ${condition} ${newestChangeFirst}`;
+
+/** For each datacenter of a JSON list, its latest kept snapshot and the counts of the latest one in a period. */
+function latestWithSampleSql({ elements, json, jsonArray, jsonList, jsonText }: SqlWords): string {
+  const latest = (value: string, condition: string) =>
+    json(`(SELECT ${value} FROM "SnapshotChange" change WHERE change."clusterId" = "dc"."value" ->> 'clusterId'
+      AND change."datacenter" = "dc"."value" ->> 'datacenter' AND ${isCounted} AND ${condition} ${newestChangeFirst} LIMIT 1)`);
+  const kept = latest(jsonArray('change."id"', json('"countsJson"')), isKept);
+  const sample = latest('"countsJson"', `"takenAt" >= ? AND "takenAt" <= ? AND "removalId" IS NULL`);
+  return `SELECT ${jsonText(jsonList(jsonArray(json('"dc"."value"'), kept, sample)))} AS "json" FROM ${elements("?", "dc")}`;
+}
 
 export function createRemovalStore({ prisma, words }: Database) {
   const within = ({ clusterId, datacenter, reach }: RemovalFilter) => ({
@@ -58,6 +71,19 @@ export function createRemovalStore({ prisma, words }: Database) {
         where: { clusterId, datacenter, state: "confirmed", confirmedAt: { gte: since } },
       }),
 
+    /** Removals that are neither confirmed nor over, or were confirmed after a time that Snapkeep saw. */
+    standingOrConfirmed: (seenAfter: Date) =>
+      prisma.removal.findMany({
+        where: {
+          OR: [
+            standing,
+            { state: "confirmed", confirmedSeen: { gt: seenAfter } },
+            { state: "confirmed", confirmedSeen: null, startedAt: { gt: seenAfter } },
+          ],
+        },
+        select: { clusterId: true, datacenter: true, fullSnapshotId: true },
+      }),
+
     /**
      * Snapkeep's snapshots between two times, newest first, without those that show a removal.
      * @param restoreId the latest restore. Snapshots that it explains are included.
@@ -79,7 +105,6 @@ export function createRemovalStore({ prisma, words }: Database) {
       ]),
     /** The snapshots with a good archive, newest first. */
     async *kept({ clusterId, datacenter }: Datacenter): AsyncGenerator<CountedSnapshot> {
-      const isKept = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
       // The first one is usually wanted, and a full page would search the summaries of a whole year.
       for (let offset = 0, size = 1; ; offset += size, size = keptPage) {
         const params = [clusterId, datacenter, size, offset];
@@ -87,6 +112,29 @@ export function createRemovalStore({ prisma, words }: Database) {
         yield* found;
         if (found.length < size) return;
       }
+    },
+    /** The first of these in each datacenter, with the counts of a snapshot from a period, if it has both. */
+    async latestWithSample(
+      datacenters: readonly Datacenter[],
+      { since, until }: { since: Date; until: Date },
+    ) {
+      const list = JSON.stringify(
+        datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter })),
+      );
+      const [found] = await prisma.$queryRawUnsafe<{ json: string }[]>(
+        latestWithSampleSql(words),
+        since,
+        until,
+        list,
+      );
+      const all = JSON.parse(found?.json ?? "[]") as [
+        Datacenter,
+        [string, RecordCounts] | null,
+        RecordCounts | null,
+      ][];
+      return all.flatMap(([dc, kept, sample]) =>
+        kept === null || sample === null ? [] : [{ dc, id: kept[0], counts: kept[1], sample }],
+      );
     },
     async countsOf(id: string): Promise<RecordCounts | null> {
       const found = await prisma.snapshotChange.findUnique({ where: { id }, select: { countsJson: true } });

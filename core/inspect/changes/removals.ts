@@ -5,6 +5,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { conflict, noSuch } from "#core/kernel/errors.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
@@ -40,7 +41,7 @@ const keptAfterMs = 30 * dayMs;
 export function createRemovals(deps: RemovalDeps) {
   const { store, clusters, clock } = deps;
   const usualCounts = createUsualCounts(deps);
-  const { usualBefore, findFull } = usualCounts;
+  const { usualBefore } = usualCounts;
   const { judge, confirm } = createRemovalJudge({ ...deps, usualCounts });
 
   /** Open removals in existing clusters whose alert is on. */
@@ -129,21 +130,19 @@ export function createRemovals(deps: RemovalDeps) {
     },
 
     /**
-     * The latest snapshot of a datacenter with the usual records, and the snapshots with records that were removed
-     * since.
+     * By `keyOf`: the latest snapshot of each datacenter with the usual records, and the snapshots with records that
+     * were removed since.
      */
-    async full(dc: Datacenter): Promise<{ latest: string | null; before: ReadonlySet<string> }> {
-      const now = new Date(clock.nowMs());
-      const { history, explained } = await usualBefore(dc, now);
-      const { usual } = referencesAt(now.getTime(), history, explained);
-      const latest = (await findFull(dc, usual, []))?.id ?? null;
-      // Small losses raise no alert, but users may still need the snapshot.
-      const before = new Set([(await findFull(dc, usual))?.id ?? ""]);
-      for (const row of await store.standing({ ...dc, reach: null })) before.add(row.fullSnapshotId ?? "");
-      for (const row of await store.confirmedSince(dc, new Date(0)))
-        if ((row.confirmedSeen ?? row.startedAt) > longAgo(clock, keptAfterMs))
-          before.add(row.fullSnapshotId ?? "");
-      return { latest, before: new Set([...before].filter((id) => id !== latest)) };
+    async fullIn(datacenters: readonly Datacenter[]) {
+      const found = await usualCounts.latestFull(datacenters, new Date(clock.nowMs()));
+      const removals = groupBy(await store.standingOrConfirmed(longAgo(clock, keptAfterMs)), keyOf);
+      return new Map(
+        [...found].map(([key, { latest, withoutLoss }]) => {
+          // Small losses raise no alert, but users may still need the snapshot.
+          const before = [withoutLoss, ...(removals.get(key) ?? []).map((row) => row.fullSnapshotId)];
+          return [key, { latest, before: before.flatMap((id) => (id === null || id === latest ? [] : id)) }];
+        }),
+      );
     },
   };
 }

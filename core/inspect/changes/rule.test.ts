@@ -1,6 +1,16 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
-import { type Counted, findLost, follow, hasUsual, type Reason, referencesAt } from "./rule.ts";
+import {
+  type Counted,
+  findLost,
+  follow,
+  hasUsual,
+  isCertainlyFull,
+  type Reason,
+  referencesAt,
+  usualPeriod,
+} from "./rule.ts";
 
 const now = Date.parse("2027-06-01T12:00:00Z");
 
@@ -147,4 +157,23 @@ describe("a full snapshot", () => {
     expect(hasUsual({ keys: 100, nodes: 2 }, usual)).toBe(false);
     expect(hasUsual({ keys: 100 }, usual)).toBe(true);
   });
+});
+
+it("counts that one snapshot of the month proves to be full are full by the whole month, too", () => {
+  const count = fc.integer({ min: 0, max: 12 });
+  const counts = fc.dictionary(fc.constantFrom("keys", "nodes", "folder:a/"), count);
+  const counted = fc.record({
+    atMs: fc.integer({ min: 0, max: 40 }).map((days) => now - days * dayMs),
+    counts,
+  });
+  const { since, until } = usualPeriod(new Date(now));
+  fc.assert(
+    fc.property(counts, fc.array(counted, { maxLength: 6 }), (latest, all) => {
+      const history = all.toSorted((a, b) => b.atMs - a.atMs);
+      const samples = history.filter(({ atMs }) => atMs >= since.getTime() && atMs <= until.getTime());
+      fc.pre(samples.some((sample) => isCertainlyFull(latest, sample.counts)));
+      expect(hasUsual(latest, referencesAt(now, history, []).usual)).toBe(true);
+    }),
+    { seed: 53, numRuns: 2_000 },
+  );
 });

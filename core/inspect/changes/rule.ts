@@ -79,6 +79,16 @@ const newMs = 2 * dayMs;
 const recentMs = 3 * hourMs;
 export const usualDays = 31;
 
+/** The period whose snapshots have the usual counts at a time, including both ends. */
+export const usualPeriod = (now: Date): { since: Date; until: Date } => ({
+  since: new Date(now.getTime() - usualDays * dayMs),
+  until: new Date(now.getTime() - todayMs),
+});
+
+/** Whether one snapshot of that period proves that counts are full, because the usual ones are at most its own. */
+export const isCertainlyFull = (counts: RecordCounts, sample: RecordCounts): boolean =>
+  Object.entries(counts).every(([name, count]) => isFull(count, sample[name] ?? Number.POSITIVE_INFINITY));
+
 /** A snapshot by Snapkeep, with its counts. */
 export type Counted = { atMs: number; counts: RecordCounts };
 

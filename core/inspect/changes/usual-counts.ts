@@ -1,10 +1,18 @@
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { RemovalStore } from "./removal-store.ts";
 import { toLost } from "./removal-view.ts";
-import { hasUsual, type Lost, type Reason, usualDays } from "./rule.ts";
+import {
+  hasUsual,
+  isCertainlyFull,
+  type Lost,
+  type Reason,
+  referencesAt,
+  usualDays,
+  usualPeriod,
+} from "./rule.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
 export type OwnWrites = {
@@ -68,5 +76,22 @@ export function createUsualCounts(deps: {
     return null;
   }
 
-  return { usualBefore, findFull };
+  /**
+   * By `keyOf`: the latest good snapshot of each datacenter with the usual records, and the latest one that doesn't
+   * even lack a few. Usually both are the latest of all, and one older snapshot proves it without reading a month.
+   */
+  async function latestFull(datacenters: readonly Datacenter[], now: Date) {
+    const found = new Map<string, { latest: string | null; withoutLoss: string | null }>();
+    for (const { dc, id, counts, sample } of await store.latestWithSample(datacenters, usualPeriod(now)))
+      if (isCertainlyFull(counts, sample)) found.set(keyOf(dc), { latest: id, withoutLoss: id });
+    for (const dc of datacenters.filter((one) => !found.has(keyOf(one)))) {
+      const { history, explained } = await usualBefore(dc, now);
+      const { usual } = referencesAt(now.getTime(), history, explained);
+      const [latest, withoutLoss] = [await findFull(dc, usual, []), await findFull(dc, usual)];
+      found.set(keyOf(dc), { latest: latest?.id ?? null, withoutLoss: withoutLoss?.id ?? null });
+    }
+    return found;
+  }
+
+  return { usualBefore, findFull, latestFull };
 }

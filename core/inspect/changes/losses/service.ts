@@ -1,6 +1,7 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { hasKey } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
@@ -13,11 +14,14 @@ import { historyOf } from "./sources.ts";
 
 export type Losses = ReturnType<typeof createLosses>;
 
+type Deps = LiveDeps &
+  ReportDeps & { clusters: Pick<ClusterService, "exists">; snapshots: Pick<SnapshotService, "lastGood"> };
+
 /** Open pages repeat their requests. */
 const answersMax = 20;
 
 /** Says what is missing in a datacenter now. Only the checks in the background ask Consul. */
-export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<ClusterService, "exists"> }) {
+export function createLosses(deps: Deps) {
   const { store, clock } = deps;
   const reports = createLossReports(deps);
   const checks = createLiveChecks(deps);
@@ -74,18 +78,24 @@ export function createLosses(deps: LiveDeps & ReportDeps & { clusters: Pick<Clus
     },
 
     /**
-     * The snapshots that retention has to keep: a loss that leads is restored from them, or a newer one hasn't been
-     * searched for losses yet.
+     * By `keyOf`, the snapshots that retention has to keep: a loss that leads is restored from them, or a newer one
+     * hasn't been searched for losses yet.
      */
-    async neededIn(dc: Datacenter): Promise<string[]> {
-      // Snapshots outlive their cluster.
-      if (!(await deps.clusters.exists(dc.clusterId))) return [];
-      // Read first, because a check in between replaces it with the losses that it finds.
-      const judgedId = (await store.report(dc)).found?.latestId;
-      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
-      const { losses } = await reports.of(dc);
-      const needed = losses.filter(({ leads }) => leads).map(({ snapshot }) => snapshot.snapshotId);
-      return judgedId === undefined || judgedId === latestId ? needed : [...needed, judgedId];
+    async neededIn(datacenters: readonly Datacenter[]): Promise<Map<string, string[]>> {
+      // Read first, because a check in between replaces a report with the losses that it finds.
+      const stored = await store.reports(datacenters.map(({ clusterId }) => clusterId));
+      const latest = await deps.snapshots.lastGood(datacenters);
+      const asked = new Set(datacenters.map(keyOf));
+      const needed = new Map<string, string[]>();
+      for (const { found, ...dc } of stored.filter((report) => asked.has(keyOf(report)))) {
+        const judged = found === null || found.latestId === latest.get(keyOf(dc))?.id ? [] : [found.latestId];
+        if (judged.length === 0 && !found?.pieces.length) continue;
+        // Snapshots outlive their cluster.
+        if (!(await deps.clusters.exists(dc.clusterId))) continue;
+        const leading = (await reports.of(dc)).losses.filter(({ leads }) => leads);
+        needed.set(keyOf(dc), [...leading.map(({ snapshot }) => snapshot.snapshotId), ...judged]);
+      }
+      return needed;
     },
   };
 }

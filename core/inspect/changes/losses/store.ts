@@ -32,7 +32,11 @@ export function createLossStore({ prisma, transaction }: Database) {
       const row = await tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
       return row === null ? { ...at(dc), check: null, found: null } : toReport(row);
     },
-    reports: async (): Promise<Report[]> => (await prisma.lossReport.findMany()).map(toReport),
+    /** The reports of all clusters, or of some. */
+    async reports(clusterIds?: readonly string[]): Promise<Report[]> {
+      const where = clusterIds === undefined ? {} : { clusterId: { in: [...new Set(clusterIds)] } };
+      return (await prisma.lossReport.findMany({ where })).map(toReport);
+    },
     async put({ check, found, ...dc }: Report, tx: Tx): Promise<void> {
       const update = { checkJson: JSON.stringify(check), foundJson: JSON.stringify(found) };
       const create = { ...at(dc), ...update };
@@ -70,12 +74,15 @@ export function createLossStore({ prisma, transaction }: Database) {
           ...{ kindsJson: true, mostlyInJson: true, removedFromJson: true },
         },
       });
-      return rows.map(({ takenAt, kindsJson, mostlyInJson, removedFromJson, ...row }) => ({
-        ...row,
-        takenAt: takenAt.toISOString(),
-        kinds: parseKinds(kindsJson),
-        mostlyIn: JSON.parse(mostlyInJson) as Summary["mostlyIn"],
-        removedFrom: JSON.parse(removedFromJson) as Summary["removedFrom"],
+      return rows.map((row) => ({
+        id: row.id,
+        takenAt: row.takenAt.toISOString(),
+        beforeId: row.beforeId,
+        beforeAt: row.beforeAt,
+        removalId: row.removalId,
+        kinds: parseKinds(row.kindsJson),
+        mostlyIn: JSON.parse(row.mostlyInJson) as Summary["mostlyIn"],
+        removedFrom: JSON.parse(row.removedFromJson) as Summary["removedFrom"],
       }));
     },
   };
