@@ -344,7 +344,8 @@ await runMain(async () => {
   say(
     `${cores} cores, load ${os.loadavg()[0].toFixed(1)}, Node ${process.versions.node}, Consul ${consul.version}`,
   );
-  const sandbox = new TestSandbox();
+  // On a disk: files in memory need no sync, and would count toward the fleet's memory limit.
+  const sandbox = new TestSandbox(os.tmpdir());
   endOnSignals(async () => {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);

@@ -27,7 +27,7 @@ const memoryBytesMin = 8 * 1024 ** 3;
  * Tests sync and remove many thousands of files, which is cheaper in memory. They start programs from their folders,
  * and a folder that the developer has chosen stays.
  */
-function parentFolder() {
+function fastestFolder() {
   if (process.platform !== "linux" || process.env.TMPDIR !== undefined) return tmpdir();
   const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
   const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));
@@ -41,15 +41,13 @@ function parentFolder() {
  * that leftover processes can be identified.
  */
 export class TestSandbox {
-  folder = mkdtempSync(path.join(realpathSync(parentFolder()), "snapkeep-run-"));
-
-  constructor() {
+  constructor(parentFolder = fastestFolder()) {
+    this.folder = mkdtempSync(path.join(realpathSync(parentFolder), "snapkeep-run-"));
     // Tests can start programs as another user, who needs access to the test's folder.
     chmodSync(this.folder, 0o711);
+    /** Files that tests record for the search for secrets. */
+    this.evidence = path.join(this.folder, "evidence");
   }
-
-  /** Files that tests record for the search for secrets. */
-  evidence = path.join(this.folder, "evidence");
 
   environment() {
     mkdirSync(this.evidence, { recursive: true });
