@@ -20,6 +20,7 @@ import { setSecurityHeaders } from "./security-headers.ts";
 import { handleStream, isStream } from "./streams.ts";
 import { carryStyleAttributes } from "./style-attributes.ts";
 import { createHopsOf } from "./trusted-proxies.ts";
+import { answerUnreadable } from "./unreadable-request.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
 const bodyMsMax = 60_000;
@@ -46,7 +47,7 @@ export function serverWith(listener: RequestListener): Server {
   server.requestTimeout = 0;
   server.headersTimeout = 30_000;
   server.keepAliveTimeout = keepAliveMs;
-  return server;
+  return server.on("clientError", answerUnreadable);
 }
 
 /** Answers all requests, including streams. */

@@ -1,4 +1,7 @@
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { once } from "node:events";
+import { connect, type Socket } from "node:net";
+import { text } from "node:stream/consumers";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type Load, limits } from "#core/kernel/limits.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -80,4 +83,34 @@ it("three hundred event streams of one user are ten, and a closed one makes room
   const last = new AbortController();
   await expect.poll(async () => (await open(last.signal)).status).toBe(200);
   last.abort();
+});
+
+/** Sends a text that no HTTP client would. */
+function sendRaw(request: string): Socket {
+  const { hostname, port } = new URL(server.origin);
+  const socket = connect(Number(port), hostname).setEncoding("utf8");
+  onTestFinished(() => void socket.destroy());
+  socket.write(request);
+  return socket;
+}
+
+it.each([20_000, 2_000_000])("a URL of %i characters is refused with the limit", async (length) => {
+  const answer = await fetch(`${server.origin}/api/v1/keys?q=${"a".repeat(length)}`);
+  expect(answer.status).toBe(431);
+  expect(await answer.json()).toMatchObject({
+    code: "too_large",
+    detail: "The URL and the headers of a request can have at most 16 KB together.",
+  });
+});
+
+it("a request that isn't HTTP gets 400, and its connection is closed", async () => {
+  expect(await text(sendRaw("hello\r\n\r\n"))).toBe("HTTP/1.1 400 Bad Request\r\nconnection: close\r\n\r\n");
+});
+
+it("an upload that announces more bytes than a number can hold is refused with the limit", async () => {
+  const { host } = new URL(server.origin);
+  const headers = `Host: ${host}\r\nAuthorization: Bearer ${token}\r\nContent-Length: 9007199254740997`;
+  const socket = sendRaw(`POST /api/v1/snapshots/upload?fileName=a.snap HTTP/1.1\r\n${headers}\r\n\r\n`);
+  const [answer] = await once(socket, "data");
+  expect(answer).toMatch(/^HTTP\/1.1 400 .*9,?007,?199,?254,?740,?991/s);
 });

@@ -2,8 +2,8 @@ import type { ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
 import { toProblem } from "#core/kernel/problem.ts";
 
-/** How long a client can continue to send after its upload was refused. */
-const lingerMs = 5_000;
+/** How long a client can continue to send after its request was refused. */
+export const lingerMs = 5_000;
 
 /** Sends an error as application/problem+json. If the headers were already sent, it can only close the connection. */
 export function sendProblem(res: ServerResponse, thrown: unknown, requestId: string): void {

@@ -122,7 +122,7 @@ async function withToken(exchange: Exchange): Promise<void> {
 
 function declaredBytes(req: IncomingMessage): number {
   const bytes = Number(req.headers["content-length"] ?? Number.NaN);
-  if (Number.isSafeInteger(bytes)) return bytes;
+  if (Number.isInteger(bytes)) return bytes;
   throw new AppError({
     code: "invalid_input",
     field: "bytes",
