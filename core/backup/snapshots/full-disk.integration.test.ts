@@ -131,11 +131,24 @@ describe.each([
 });
 
 it("if the archive folder can't be written, the snapshot fails with the system's error, and the connection to Consul is closed", async () => {
-  const snapkeep = await startRuntime({ consulAddress: proxy.address });
+  // The folder breaks after Snapkeep has checked it.
+  let beforeWriting = (): void => {
+    beforeWriting = () => undefined;
+    rmSync(archives, { recursive: true, force: true });
+    // A file in place of the folder stops root, too.
+    writeFileSync(archives, "");
+  };
+  const snapkeep = await startRuntime({
+    consulAddress: proxy.address,
+    aroundStore: (store) => ({
+      ...store,
+      create(...given) {
+        beforeWriting();
+        return store.create(...given);
+      },
+    }),
+  });
   const archives = path.join(snapkeep.dataFolder, "archives");
-  rmSync(archives, { recursive: true, force: true });
-  // A file in place of the folder stops root, too.
-  writeFileSync(archives, "");
   const row = await snapkeep.take();
   expect(row).toMatchObject({ state: "failed", failureCode: "storage_failed" });
   expect(row.failureText).toMatch(/^Can't write to the archive folder: /);
