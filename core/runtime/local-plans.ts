@@ -25,7 +25,7 @@ import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import type { createRecords } from "./records.ts";
 
-const nobody = () => Promise.reject(noSuch("snapshot"));
+const notFound = () => Promise.reject(noSuch("snapshot"));
 
 /**
  * Clusters, schedules and retention for the command line. Only changes the settings; starts no jobs and sends no
@@ -50,19 +50,19 @@ export function createLocalPlans({
 }) {
   const health = {
     refresh: async () => undefined,
-    datacenters: nobody,
-    remove: nobody,
+    datacenters: notFound,
+    remove: notFound,
     seen: () => [],
     clusterOf: () => null,
   };
-  const snapshots = { get: nobody, scopeOf: nobody, keptOf: nobody, datacenters: async () => [] };
+  const snapshots = { get: notFound, scopeOf: notFound, keptOf: notFound, datacenters: async () => [] };
   const common = { clusters, managed, clock };
   const schedules = createScheduleService({ ...common, store: createScheduleStore(db), health });
   const retention = createRetentionService({
     ...common,
     store: createRetentionStore(db),
     snapshots,
-    fullIn: nobody,
+    fullIn: notFound,
   });
   const drivers = createDrivers({ box, targets, deletion, isRehearsal: env.isRehearsal });
   const copies = createDestinationService({
@@ -74,7 +74,7 @@ export function createLocalPlans({
     oldDatabase: { read: async () => null },
     backups: createBackupStates({ db, env, drivers }),
     backsUpDatabase: databaseUrl(env) === null,
-    snapshots: { receiveUpload: nobody },
+    snapshots: { receiveUpload: notFound },
     retention,
   });
   return {

@@ -17,6 +17,9 @@ const isFor = (destination: DestinationRecord, { clusterId, datacenter }: Somewh
   destination.enabled &&
   (destination.clusterId === null || destination.clusterId === clusterId) &&
   (destination.datacenter === null || destination.datacenter === datacenter);
+/** A datacenter lists the destinations that have a copy of it, or should get one. */
+const isShown = (destination: DestinationRecord, dc: Somewhere, latestAt: StoredTime | null): boolean =>
+  latestAt !== null || isFor(destination, dc);
 const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
@@ -55,8 +58,7 @@ export function createCoverage(deps: {
       all.flatMap((record) => {
         const its = latestIn({ clusterId, datacenter }, record.id);
         const isWhole = latestAt === null || (its !== null && its >= latestAt);
-        const isShown = its !== null || isFor(record, { clusterId, datacenter });
-        return isWhole || !isShown
+        return isWhole || !isShown(record, { clusterId, datacenter }, its)
           ? []
           : [{ clusterId, datacenter, destinationId: record.id, latestAt: its }];
       }),
@@ -66,7 +68,7 @@ export function createCoverage(deps: {
     const copiesOf = (dc: DatacenterRow): Copies[] =>
       all.flatMap((record) => {
         const latestAt = latestIn(dc, record.id);
-        if (latestAt === null && !isFor(record, dc)) return [];
+        if (!isShown(record, dc, latestAt)) return [];
         const at = gaps.findIndex((gap) => gap.destinationId === record.id && isAt(gap, dc));
         const gap = missing.find((one) => Number(one.position) === at) ?? null;
         const state = isOnHold(record) ? "held" : coverageState(latestAt, gap);

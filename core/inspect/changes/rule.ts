@@ -121,10 +121,11 @@ export function referencesAt(
 
 /** The lowest counts of the past 30 days, without today. Older snapshots only count if there is no newer one. */
 function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
-  const before = history.filter(({ atMs }) => atMs <= nowMs - todayMs);
+  const { since, until } = usualPeriod(new Date(nowMs));
+  const before = history.filter(({ atMs }) => atMs <= until.getTime());
   const [newest] = before;
   if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) return {};
-  const month = before.filter(({ atMs }) => atMs >= nowMs - usualDays * dayMs);
+  const month = before.filter(({ atMs }) => atMs >= since.getTime());
   const usual = lowestOf((month.length > 0 ? month : [newest]).map(({ counts }) => counts));
   return lower(usual, newest.atMs, reasons);
 }

@@ -14,7 +14,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Removals } from "./removals.ts";
-import { usualDays } from "./rule.ts";
+import { usualPeriod } from "./rule.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
 import { toKindsJson } from "./stored-kinds.ts";
 
@@ -113,7 +113,7 @@ export function createSummaries(deps: SummariesDeps) {
 
   /** A newly watched folder is compared with its earlier contents. */
   async function countWatched(): Promise<void> {
-    const since = new Date(clock.nowMs() - usualDays * dayMs);
+    const { since } = usualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0) await store.countAlso(id, watchedFolders.map(folderName), since);
   }

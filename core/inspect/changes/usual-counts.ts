@@ -1,18 +1,9 @@
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import type { RemovalStore } from "./removal-store.ts";
 import { toLost } from "./removal-view.ts";
-import {
-  hasUsual,
-  isCertainlyFull,
-  type Lost,
-  type Reason,
-  referencesAt,
-  usualDays,
-  usualPeriod,
-} from "./rule.ts";
+import { hasUsual, isCertainlyFull, type Lost, type Reason, referencesAt, usualPeriod } from "./rule.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
 export type OwnWrites = {
@@ -21,8 +12,6 @@ export type OwnWrites = {
   /** Undone partial restores, with the maximum number of records that each removed. */
   undone: readonly { at: Date; removed: RecordCounts }[];
 };
-
-const historyMs = usualDays * dayMs;
 
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
@@ -42,7 +31,7 @@ export function createUsualCounts(deps: {
 
   /** What the usual counts before a time are found from. `explained`: the reasons, and the latest restore. */
   async function usualBefore(dc: Datacenter, at: Date, counts: RecordCounts | null = null) {
-    const since = new Date(at.getTime() - historyMs);
+    const { since } = usualPeriod(at);
     const { restored, undone } = await deps.ownWrites(dc, since, at);
     const span = { since, until: at, restoreId: restored?.id ?? "" };
     const recent = await store.history(dc, span);

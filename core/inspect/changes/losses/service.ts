@@ -83,7 +83,9 @@ export function createLosses(deps: Deps) {
      */
     async neededIn(datacenters: readonly Datacenter[]): Promise<Map<string, string[]>> {
       // Read first, because a check in between replaces a report with the losses that it finds.
-      const stored = await store.reports(datacenters.map(({ clusterId }) => clusterId));
+      const stored = await (datacenters.length > 1
+        ? store.reports()
+        : Promise.all(datacenters.map((dc) => store.report(dc))));
       const latest = await deps.snapshots.lastGood(datacenters);
       const asked = new Set(datacenters.map(keyOf));
       const needed = new Map<string, string[]>();

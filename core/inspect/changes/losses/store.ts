@@ -32,11 +32,7 @@ export function createLossStore({ prisma, transaction }: Database) {
       const row = await tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
       return row === null ? { ...at(dc), check: null, found: null } : toReport(row);
     },
-    /** The reports of all clusters, or of some. */
-    async reports(clusterIds?: readonly string[]): Promise<Report[]> {
-      const where = clusterIds === undefined ? {} : { clusterId: { in: [...new Set(clusterIds)] } };
-      return (await prisma.lossReport.findMany({ where })).map(toReport);
-    },
+    reports: async (): Promise<Report[]> => (await prisma.lossReport.findMany()).map(toReport),
     async put({ check, found, ...dc }: Report, tx: Tx): Promise<void> {
       const update = { checkJson: JSON.stringify(check), foundJson: JSON.stringify(found) };
       const create = { ...at(dc), ...update };
