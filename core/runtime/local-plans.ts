@@ -49,7 +49,7 @@ export function createLocalPlans({
   clock: SeenClock;
 }) {
   const health = {
-    refresh: async () => undefined,
+    refreshAfterChange: () => undefined,
     datacenters: notFound,
     remove: notFound,
     seen: () => [],

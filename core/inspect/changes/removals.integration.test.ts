@@ -235,11 +235,7 @@ it("stops a heartbeat only if that monitors no other datacenter", async () => {
     addresses: [proxy.address],
     removalPercent: 0,
   });
-  // A health check that was already running doesn't find its datacenter, and the next one waits for the clock.
-  const datacenters = async () => {
-    passedMs += 5_000;
-    return (await snapkeep.execute("clusters.datacenters", {})).datacenters;
-  };
+  const datacenters = async () => (await snapkeep.execute("clusters.datacenters", {})).datacenters;
   await expect.poll(datacenters).toHaveLength(2);
   await snapkeep.execute("alerts.saveChannel", { name: "all", config });
   await snapkeep.execute("alerts.saveChannel", { name: "one", clusterId, config });

@@ -133,6 +133,12 @@ export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenter
     lastRoundMs: () => lastRoundMs,
     refresh,
     refreshInBackground,
+    /** A changed cluster shows at once. A running round has read the old settings, so another one follows it. */
+    refreshAfterChange(): void {
+      void Promise.allSettled([running]).then(() => {
+        if (!signal.aborted) refreshInBackground();
+      });
+    },
     start(): void {
       timer ??= setInterval(() => {
         const ageMs = Math.abs(clock.nowMs() - lastRoundMs);

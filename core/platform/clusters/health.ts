@@ -93,6 +93,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       known.all().map(({ clusterId, datacenter, state }) => ({ clusterId, datacenter, state })),
 
     refresh,
+    refreshAfterChange: rounds.refreshAfterChange,
     start: rounds.start,
     stop: rounds.stop,
   };

@@ -28,7 +28,7 @@ const waiting = z.boolean().default(false);
 
 export function createClusterOperations(deps: {
   clusters: ClusterService;
-  health: Pick<HealthMonitor, "clusterOf" | "refresh" | "remove">;
+  health: Pick<HealthMonitor, "clusterOf" | "refreshAfterChange" | "remove">;
   clock: Clock;
 }) {
   const { clusters, health, clock } = deps;
@@ -37,8 +37,6 @@ export function createClusterOperations(deps: {
     return { kind: "cluster", id, label: cluster.name, scopes: [{ clusterId: id, datacenter: null }] };
   };
   const seenWith = "cluster.read" as const;
-  /** A changed cluster shows at once, without waiting for the next round. */
-  const refreshHealth = () => void health.refresh().catch(() => undefined);
 
   return {
     "clusters.list": operation({
@@ -108,7 +106,7 @@ export function createClusterOperations(deps: {
         const created = await clusters.create(input, context.tx);
         context.subject.target = { ...context.subject.target, id: created.id };
         context.changed(null, toAudited(created));
-        context.afterCommit(refreshHealth);
+        context.afterCommit(health.refreshAfterChange);
         return created;
       },
     }),
@@ -128,7 +126,7 @@ export function createClusterOperations(deps: {
         const before = toAudited(await clusters.get(input.id), await clusters.secretsOf(input.id));
         const updated = await clusters.update(input.id, input, context.tx);
         context.changed(before, toAudited(updated, await clusters.secretsOf(input.id)));
-        context.afterCommit(refreshHealth);
+        context.afterCommit(health.refreshAfterChange);
         return updated;
       },
     }),
@@ -148,7 +146,7 @@ export function createClusterOperations(deps: {
         const before = await clusters.get(input.id);
         await clusters.remove(input.id, context.tx);
         context.changed(toAudited(before), null);
-        context.afterCommit(refreshHealth);
+        context.afterCommit(health.refreshAfterChange);
         return { id: input.id };
       },
     }),
@@ -171,7 +169,7 @@ export function createClusterOperations(deps: {
       }),
       run: async (context, input) => {
         await health.remove(input, context.tx);
-        context.afterCommit(refreshHealth);
+        context.afterCommit(health.refreshAfterChange);
         return input;
       },
     }),

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { systemClock } from "#core/kernel/clock.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -30,6 +31,24 @@ it("a cluster without a response is listed with the reason, because its datacent
     clusterName: "typo",
     problem: expect.stringContaining("connection refused"),
   });
+});
+
+it("a cluster that is added during a health round is checked right after it", async () => {
+  const proxy = await startFaultProxy({ target: consul.server.httpAddress });
+  const held = await proxy.hold("answer", { path: "/v1/catalog/datacenters", times: 1 });
+  // The clock stands still, so no regular round is ever due.
+  const nowMs = Date.now();
+  const own = await startRuntime({
+    consulAddress: proxy.address,
+    clock: { ...systemClock, nowMs: () => nowMs },
+  });
+  onTestFinished(async () => void (await Promise.all([own.remove(), proxy.stop()])));
+  await held.reached;
+  await own.execute("clusters.create", { name: "added", addresses: [consul.server.httpAddress] });
+  held.release();
+  await expect
+    .poll(async () => (await own.execute("clusters.datacenters", {})).datacenters)
+    .toContainEqual(expect.objectContaining({ clusterName: "added", state: "ok" }));
 });
 
 it("a stop doesn't wait for a health round, and doesn't store its datacenters as unreachable", async () => {
