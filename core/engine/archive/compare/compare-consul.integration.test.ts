@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SeededWorld, seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { waitFor } from "#testing/wait-for.ts";
 import { compareArchives } from "./compare-archives.ts";
 import type { CompareResult, Difference } from "./contract.ts";
 
@@ -11,6 +12,15 @@ let world: SeededWorld;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true, acl: true });
   world = await seedWorld({ client: consul.target(), keys: 300, acl: true, tokens: 3 });
+  // A new agent adds its addresses to its own node, at a random time after its start.
+  await waitFor("the agent to update its node", async () => {
+    const { Node } = await callConsul<{ Node: { TaggedAddresses: { lan?: string } | null } }>(
+      consul.target(),
+      "GET",
+      `/v1/catalog/node/${consul.server.name}`,
+    );
+    return Node.TaggedAddresses?.lan ?? null;
+  });
 });
 
 afterAll(async () => {
@@ -36,11 +46,7 @@ const named = (each: Difference) =>
 describe("two snapshots of a real server", () => {
   it("differ only in churn if nothing was changed", async () => {
     const target = consul.target();
-    // A new agent updates its own node once, at a random time after its start.
-    const compareTwo = async () => compare(await fetchArchive(target), await fetchArchive(target));
-    const first = await compareTwo();
-    const isOwnNode = first.differences.map(named).join() === "changed node dc1-server-1";
-    const { result, differences } = isOwnNode ? await compareTwo() : first;
+    const { result, differences } = await compare(await fetchArchive(target), await fetchArchive(target));
     expect(differences.map(named)).toEqual([]);
     expect(result.summary?.identical).toBe(true);
     expect(result.summary?.total.identical).toBeGreaterThan(330);
