@@ -126,7 +126,8 @@ test("a folder with many keys loads while scrolling", async ({ page }) => {
   await expect(async () => {
     await page.keyboard.press("End");
     await tree.evaluate((element) => element.scrollTo({ top: element.scrollHeight }));
-    await expect(tree).toContainText("0229");
+    // Each try loads one more page.
+    expect(await tree.textContent()).toContain("0229");
   }).toPass();
 });
 
