@@ -48,7 +48,6 @@ export async function startPostgresqlServer({
     fsync: onDisk,
     synchronous_commit: onDisk,
     full_page_writes: onDisk,
-    autovacuum_naptime: "5s",
     max_connections: 300,
   };
   const args = Object.entries(settings).flatMap(([name, value]) => ["-c", `${name}=${value}`]);

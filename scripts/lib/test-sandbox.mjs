@@ -55,6 +55,8 @@ export class TestSandbox {
       ...withoutOwnSettings(),
       TMPDIR: this.folder,
       TEST_EVIDENCE: this.evidence,
+      // Consul, the S3 server and the type checker are Go programs. Fewer garbage collections save processor time.
+      GOGC: "400",
       NO_COLOR: "1",
       NEXT_TELEMETRY_DISABLED: "1",
     };

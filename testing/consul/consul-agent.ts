@@ -206,7 +206,7 @@ class AgentProcess {
       [...leading, "agent", ...(this.#isDev ? ["-dev"] : []), `-config-file=${this.#configFile}`],
       // The environment is nearly empty, because the agent must not see the developer's CONSUL_* variables.
       {
-        env: { NODE_ENV: "test", TMPDIR: this.tmpFolder },
+        env: { NODE_ENV: "test", TMPDIR: this.tmpFolder, GOGC: process.env.GOGC },
         stdio: ["ignore", "pipe", "pipe"],
         detached: false,
       },
