@@ -239,7 +239,11 @@ describe("on a full disk", () => {
     ["a datacenter without a failure frees enough", ["x"], inTurn(wantCopies, inDc2, fail, full)],
     ["only a quota is exceeded", ["a", "b"], overQuota],
     ["a quota is exceeded in one of two datacenters", ["x", "a"], inTurn(wantCopies, inDc2, overQuota)],
-    ["the attempt failed for another reason, and there is space", [], attempt({ failureCode: "timeout" })],
+    [
+      "the attempt failed for another reason, and there is space",
+      [],
+      attempt({ failureCode: "consul_error" }),
+    ],
     [
       "room was already made after the failed attempt",
       ["a", "b"],

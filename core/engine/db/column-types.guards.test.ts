@@ -6,6 +6,7 @@ import type { RunState } from "#core/backup/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/backup/snapshots/names.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
 import type { removalStates } from "#core/inspect/changes/names.ts";
+import type { ErrorCode } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { ConditionName } from "#core/monitoring/alerts/find-conditions.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
@@ -81,12 +82,14 @@ it("the schema and the features have the same lists", () => {
     source: SnapshotSource;
     mode: SnapshotMode;
     phase: TakePhase;
+    failureCode: ErrorCode;
   }>();
 });
 
 it("every column that is named like a state has a list of values", () => {
   const schema = readFileSync(path.join(core, "..", "prisma", "schema.prisma"), "utf8");
-  const named = /^ +(\w*(?:state|status|phase|kind|mode|source|trigger|verdict|outcome|severity)) +String/gim;
+  const named =
+    /^ +(\w*(?:state|status|phase|kind|mode|source|trigger|verdict|outcome|severity|code)) +String/gim;
   const untyped = [...schema.matchAll(/^model (\w+) \{$(.*?)^\}/gms)].flatMap(([, table = "", body = ""]) =>
     [...body.matchAll(named)].flatMap(([, column = ""]) =>
       lists[table]?.[column] ? [] : `${table}.${column}`,

@@ -1,4 +1,4 @@
-import type { Database } from "#core/engine/db/index.ts";
+import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import { toStoredTime } from "#core/platform/audit/index.ts";
@@ -11,7 +11,7 @@ type Where = [clusterId: string | null, datacenter: string | null];
 export type RunRow = [
   ...Where,
   clusterName: string,
-  state: string,
+  state: ColumnTypes["ScheduleRun"]["state"],
   attempts: number,
   times: number,
   text: string | null,
@@ -23,13 +23,18 @@ export type RunRow = [
 type SnapshotRow = [
   ...Where,
   clusterName: string,
-  state: string,
+  state: ColumnTypes["Snapshot"]["state"],
   takenAt: string,
   checkedAt: string | null,
   isOnlyRecord: boolean,
 ];
 type ComparedRow = [...Where, takenAt: string];
-type CopyRow = [...Where, destinationId: string, state: string, checkedAt: string | null];
+type CopyRow = [
+  ...Where,
+  destinationId: string,
+  state: ColumnTypes["Copy"]["state"],
+  checkedAt: string | null,
+];
 type DeletionRow = [...Where, actorName: string, targetId: string | null, entry: number];
 
 const aroundMs = 8 * dayMs;

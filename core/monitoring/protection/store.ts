@@ -1,6 +1,12 @@
 import { z } from "zod";
 import type { RunState } from "#core/backup/schedules/names.ts";
-import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import {
+  type ColumnTypes,
+  type Database,
+  readSetting,
+  type Tx,
+  writeSetting,
+} from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { notNeeded } from "./contract.ts";
 import { factNames } from "./names.ts";
@@ -63,7 +69,8 @@ export function createProtectionStore({ prisma, words }: Database) {
 
     /** The latest attempt of each channel. A message that waits after an attempt has failed so far. */
     async lastDeliveries(channelIds: readonly string[]) {
-      const rows = await prisma.$queryRawUnsafe<{ channelId: string; state: string; at: string | Date }[]>(
+      type Row = { channelId: string; state: ColumnTypes["Delivery"]["state"]; at: string | Date };
+      const rows = await prisma.$queryRawUnsafe<Row[]>(
         `SELECT "d"."channelId", "d"."state", "d"."at" FROM (${words.texts("?")}) AS "c"
         JOIN "Delivery" AS "d" ON "d"."id" = (
           SELECT "id" FROM "Delivery" WHERE "channelId" = "c"."value" AND "attempts" > 0
