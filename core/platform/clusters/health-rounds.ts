@@ -30,7 +30,10 @@ export type HealthRoundDeps = {
   log: Logger;
 };
 
-/** Checks all datacenters regularly and stores the result. Runs one round at a time. A slow cluster only delays itself. */
+/**
+ * Checks all datacenters regularly and stores the result. A round checks all clusters at once, and the next round waits
+ * until the slowest one has responded or timed out.
+ */
 export function createHealthRounds(deps: HealthRoundDeps, known: KnownDatacenters) {
   const { clusters, seen, clock, log } = deps;
   const stopping = new AbortController();
