@@ -1,0 +1,98 @@
+// Silences and removals change no setting, so they ask for approval themselves.
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { user } from "#testing/fixtures/approval-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+
+type ClusterName = keyof typeof ids;
+/** No test needs an answer of Consul. */
+const nowhere = createServer((_, response) => response.writeHead(403).end());
+const bob = user("bob");
+const reason = "a test of approvals";
+/** Only `prod` requires approval. */
+const ids = { lab: "", prod: "" };
+let snapkeep: TestRuntime;
+
+const sql = (text: string, ...values: unknown[]) => askRecords(snapkeep.dataFolder, text, ...values);
+const waiting = async () => (await snapkeep.execute("approvals.list", {})).waiting;
+const silences = async () => (await snapkeep.execute("silences.list", {})).silences;
+const approve = (id: string) => snapkeep.execute("approvals.agree", { id }, bob);
+
+beforeAll(async () => {
+  snapkeep = await startRuntime({ consulAddress: "" });
+  await once(nowhere.listen(0, "127.0.0.1"), "listening");
+  const addresses = [`http://127.0.0.1:${(nowhere.address() as AddressInfo).port}`];
+  for (const name of ["lab", "prod"] as const) {
+    const restoreApproval = name === "prod" ? "second-person" : "none";
+    ids[name] = (
+      await snapkeep.execute("clusters.create", { name, addresses, restoreApproval }, systemCaller)
+    ).id;
+  }
+});
+afterEach(async () => {
+  for (const { id } of await waiting()) await snapkeep.execute("approvals.decline", { id });
+  for (const { id } of await silences()) await snapkeep.execute("silences.end", { id });
+  await sql(`DELETE FROM "Removal"`);
+});
+afterAll(async () => {
+  await snapkeep?.remove();
+  nowhere.close();
+});
+
+describe("a silence of all alerts", () => {
+  const silence = (name: ClusterName | null) =>
+    snapkeep.execute("silences.create", { clusterId: name && ids[name], minutes: 60, reason });
+
+  it("begins at once in a cluster that requires no approval", async () => {
+    await silence("lab");
+    expect([(await silences()).length, await waiting()]).toEqual([1, []]);
+  });
+
+  it.each<[string, ClusterName | null, string]>([
+    ["a cluster that requires approval", "prod", "(all datacenters in prod)"],
+    ["all clusters, of which one requires approval", null, "(all datacenters in prod and 1 more cluster)"],
+  ])("of %s begins after an approval", async (_, name, scope) => {
+    const { id } = await silence(name);
+    expect(await waiting()).toMatchObject([{ id, text: expect.stringContaining(scope) }]);
+    expect(await silences()).toEqual([]);
+    await approve(id);
+    expect(await silences()).toHaveLength(1);
+  });
+});
+
+describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (operation) => {
+  const lost = (...names: string[]) => JSON.stringify(names.map((name) => ({ name, usual: 100, left: 0 })));
+  const state = async () => (await sql(`SELECT "state" FROM "Removal"`))[0]?.state;
+
+  async function confirmIn(name: ClusterName) {
+    await sql(
+      `INSERT INTO "Removal" ("id", "clusterId", "clusterName", "datacenter", "state", "snapshotId", "startedAt", "lostJson", "usualJson")
+        VALUES ('m-1', ?, ?, 'dc1', 'open', 's-1', ?, ?, '{}')`,
+      ...[ids[name], name, new Date().toISOString(), lost("keys")],
+    );
+    return snapkeep.execute(operation, { id: "m-1", reason });
+  }
+
+  it("ends the hold at once in a cluster that requires no approval", async () => {
+    await confirmIn("lab");
+    expect(await state()).toBe("confirmed");
+  });
+
+  it("ends the hold after an approval in a cluster that requires one", async () => {
+    const { id } = await confirmIn("prod");
+    expect(await state()).toBe("open");
+    await approve(id);
+    expect(await state()).toBe("confirmed");
+  });
+
+  it("can't be approved if other records were removed since the request", async () => {
+    const { id } = await confirmIn("prod");
+    await sql(`UPDATE "Removal" SET "lostJson" = ?`, lost("keys", "acl"));
+    expect(await refusal(approve(id))).toMatch(/^conflict/);
+    expect(await state()).toBe("open");
+  });
+});
