@@ -26,7 +26,7 @@ const checkEveryMs = 15_000;
 export type CopierDeps = ListingDeps &
   SharedHoldDeps & {
     store: CopyStore;
-    drivers: Drivers;
+    drivers: Pick<Drivers, "isEncrypted" | "locksByRules" | "open">;
     ownership: Ownership;
     deletion: Deletion;
     snapshots: SnapshotService;

@@ -17,7 +17,7 @@ const rankOf = ({ state }: CopyRecord): number =>
  */
 export function createFromCopies(deps: {
   store: CopyStore;
-  drivers: Drivers;
+  drivers: Pick<Drivers, "open">;
   signal: AbortSignal;
   log: Logger;
   /** Saves the state of a copy that could not be read. */
