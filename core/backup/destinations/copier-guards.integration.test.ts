@@ -1,5 +1,8 @@
 import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import path from "node:path";
 import { describe, expect, it } from "vitest";
+import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
 import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import { daysAgo, inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
@@ -9,7 +12,7 @@ import { claimMs } from "./claims.ts";
 import { createCopier } from "./copier.ts";
 import { createFoundStore } from "./found-store.ts";
 import { createListingTimes } from "./listing-times.ts";
-import { type Marker, writeMarker } from "./marker.ts";
+import { type Marker, markerName, writeMarker } from "./marker.ts";
 import { createOwnership } from "./ownership.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -17,7 +20,7 @@ type Row = [string, Step<Fixture>];
 const newFixture = prepareDeletionFixtures();
 
 /** A round deletes the copy `left@a`, which has outlived its snapshot, and the local archive of `old`. */
-async function openFixture() {
+async function openFixture({ isRehearsal = false } = {}) {
   const fixture = withRetention(await newFixture());
   const { copies: store, db, deletion, clock } = fixture;
   const latest = { takenAt: daysAgo(1) };
@@ -38,7 +41,7 @@ async function openFixture() {
   const listingTimes = createListingTimes(clock);
   const ownership = createOwnership({
     ...fixture,
-    ...{ store, home: "here", isRehearsal: false, onSurprise: listingTimes.doubt },
+    ...{ store, home: "here", isRehearsal, onSurprise: listingTimes.doubt },
   });
   const copier = createCopier({
     ...fixture,
@@ -54,12 +57,12 @@ async function openFixture() {
       locksByRules: () => false,
     },
   });
-  async function mark(change: Partial<Marker>): Promise<void> {
-    const own = { installation: await store.installation(randomUUID), destination: "a", number: "1/own" };
-    await writeMarker(await fixture.open("a"), { ...own, home: "here", atMs: clock.nowMs(), ...change });
+  async function mark(change: Partial<Marker>, id = "a"): Promise<void> {
+    const own = { installation: await store.installation(randomUUID), destination: id, number: "1/own" };
+    await writeMarker(await fixture.open(id), { ...own, home: "here", atMs: clock.nowMs(), ...change });
   }
   await mark({});
-  return { ...fixture, hooks, mark, round: () => copier.runRound().then(copier.idle) };
+  return { ...fixture, hooks, ownership, mark, round: () => copier.runRound().then(copier.idle) };
 }
 
 const nothing = () => null;
@@ -80,12 +83,17 @@ const afterListing =
 const failListing: Step<Fixture> = (r) => {
   r.hooks.beforeListing = () => Promise.reject(new Error("denied"));
 };
+const replaceFolder: Step<Fixture> = (r) => {
+  rmSync(path.join(path.dirname(r.copyFile("old@a")), markerName));
+  for (const id of r.filesIn("a")) r.damage(r.copyFile(id));
+};
+const edit: Step<Fixture> = (r) => r.setDestination("a", { sealedConfig: "other settings" });
 const claim = inTurn(mark({ home: "elsewhere" }), round);
 /** This instance claims the location, and the original rejects the claim. */
 const giveWay = inTurn(claim, mark({ home: "elsewhere", number: "9/other" }), round);
 
-async function deletedAfter(change: Step<Fixture>) {
-  const fixture = await openFixture();
+async function deletedAfter(change: Step<Fixture>, options?: { isRehearsal: boolean }) {
+  const fixture = await openFixture(options);
   await change(fixture);
   await fixture.round();
   return {
@@ -111,19 +119,56 @@ describe("a round of a destination", () => {
     ["another instance can still reject its claim", inTurn(claim, wait(claimMs - 1))],
     ["another instance has rejected its claim", inTurn(giveWay, wait(claimMs))],
     ["another installation uses the location", mark({ installation: "another" })],
+    [
+      "another destination uses the location",
+      inTurn((r) => r.addDestinations({ b: { enabled: false } }), mark({ destination: "b" })),
+    ],
+    ["the folder has neither the marker nor a known copy", replaceFolder],
     ["the listing failed", failListing],
+    ["the listing failed after an edit", inTurn(claim, wait(claimMs), edit, failListing)],
     [
       "another installation took the location after the listing",
       afterListing(mark({ installation: "another" })),
     ],
     ["the location was rolled back after the listing", afterListing(mark({ number: "0/earlier" }))],
     ["the clock jumped after the listing", afterListing((r) => r.setClock(dayMs))],
-    [
-      "the destination was edited after the listing",
-      afterListing((r) => r.setDestination("a", { sealedConfig: "other settings" })),
-    ],
+    ["the destination was edited after the listing", afterListing(edit)],
   ])("deletes nothing if %s", async (_, change) => {
     expect(await deletedAfter(change)).toEqual({ copy: false, localArchive: false });
+  });
+
+  it("deletes nothing in a rehearsal", async () => {
+    expect(await deletedAfter(nothing, { isRehearsal: true })).toEqual({ copy: false, localArchive: false });
+  });
+
+  it("doesn't take the old location as proof that edited settings are right", async () => {
+    const fixture = await openFixture();
+    await inTurn(afterListing(edit), round)(fixture);
+    expect(fixture.ownership.isRight(await fixture.destination("a"))).toBe(false);
+  });
+
+  it("notes when a copy lost its snapshot by both clocks, and nothing for other copies", async () => {
+    const fixture = await openFixture();
+    await fixture.setCopy("left@a", { leftAt: null, leftSeenAt: null });
+    fixture.setClock(-99 * dayMs);
+    await fixture.round();
+    expect(await fixture.copy("left@a")).toMatchObject({ leftAt: daysAgo(99), leftSeenAt: daysAgo(0) });
+    expect(await fixture.copy("old@a")).toMatchObject({ leftAt: null, leftSeenAt: null });
+  });
+
+  it.each<[string, Partial<Marker>, boolean]>([
+    ["deletes a copy if the only other one is in a location of its own", {}, true],
+    ["keeps a copy if the only other one may be the same file", { destination: "a" }, false],
+  ])("%s", async (_, marker, isDeleted) => {
+    const fixture = await openFixture();
+    await fixture.setSnapshot("old", { awayAt: daysAgo(1) });
+    await fixture.setDestination("a", { rulesJson: JSON.stringify({ ...noRules, last: 1 }) });
+    // It has no rounds of its own, which would put it on hold first.
+    await fixture.addDestinations({ b: { enabled: false, marker: "1/own" } });
+    await fixture.addCopies({ "old@b": { checkedAt: daysAgo(0) } });
+    await fixture.mark(marker, "b");
+    await fixture.round();
+    expect(fixture.filesIn("a").includes("old@a")).toBe(!isDeleted);
   });
 });
 

@@ -91,6 +91,10 @@ describe("an old local archive with a copy", () => {
       "all newer ones are stale",
       (r) => r.db.prisma.snapshot.updateMany({ where: { NOT: { id: "old" } }, data: { state: "stale" } }),
     ],
+    [
+      "all newer ones belong to another program",
+      (r) => r.db.prisma.snapshot.updateMany({ where: { NOT: { id: "old" } }, data: { foundIn: "b" } }),
+    ],
     ["Snapkeep stops", inTurn(readCopy, (r) => r.stop())],
   ])("stays if %s", async (_, change) => {
     expect(await leftAfter(change)).toContain("old");

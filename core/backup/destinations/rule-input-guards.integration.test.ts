@@ -37,13 +37,13 @@ const copyIn =
   (destination: string, change: CopyChange = {}): Step =>
   (r) =>
     r.addCopies({ [`s@${destination}`]: change });
+const copy =
+  (change: CopyChange): Step =>
+  (r) =>
+    r.setCopy("s@a", change);
 const holdB: Step = (r) => r.setDestination("b", { heldFor: "shared" });
 
 describe("a destination's rules", () => {
-  const copy =
-    (change: CopyChange): Step =>
-    (r) =>
-      r.setCopy("s@a", change);
   const remoteOnly = snapshot({ awayAt: ago(0) });
   const deleteSnapshot: Step = (r) => r.db.prisma.snapshot.deleteMany();
   const usual = {
@@ -181,4 +181,37 @@ describe("a snapshot", () => {
     expect(await store.waitingForFirst(["s"])).toEqual(waiting);
     expect(await store.waitingForFirst(["other"])).toEqual(new Set());
   });
+});
+
+// The deletion checks these conditions again. But rows that must stay would fill each batch, and no other would follow.
+describe("a batch", () => {
+  it.each<[string, Step, boolean]>([
+    ["has one with a good copy", nothing, true],
+    ["has none with a damaged copy", copy({ state: "damaged" }), false],
+    ["has none that is pinned", snapshot({ pinned: true }), false],
+    ["has none that is damaged", snapshot({ state: "corrupt" }), false],
+    ["has none that was already removed", snapshot({ awayAt: ago(0) }), false],
+  ])("of local archives to remove %s", async (_, change, isListed) => {
+    const addLatest: Step = (r) => r.addSnapshots({ latest: { takenAt: ago(0) } });
+    const fixture = await fixtureAfter(inTurn(addLatest, copyIn("a"), change));
+    expect(await storeOf(fixture).withRemovableArchive("a", ago(0), ago(0))).toHaveLength(isListed ? 1 : 0);
+  });
+
+  it.each<[string, CopyChange, boolean]>([
+    ["has a damaged one", {}, true],
+    ["has none of another program", { isFound: true }, false],
+  ])("of copies that have outlived their snapshots %s", async (_, change, isListed) => {
+    const fixture = await fixtureAfter(copyIn("a", { state: "damaged", leftSeenAt: daysAgo(1), ...change }));
+    const found = await storeOf(fixture).outlived(await fixture.destination("a"), ago(0), ago(0));
+    expect(found).toHaveLength(isListed ? 1 : 0);
+  });
+});
+
+it.each([
+  ["waiting", "expired"],
+  ["good", "good"],
+] as const)("a copy that the rules skip, and that is %s by then, is %s", async (before, after) => {
+  const fixture = await fixtureAfter(copyIn("a", { state: before }));
+  await storeOf(fixture).setStates(["s@a"], "waiting", "expired");
+  expect((await fixture.copy("s@a")).state).toBe(after);
 });

@@ -163,6 +163,14 @@ describe("a snapshot that no rule keeps", () => {
     ["it has records that were removed since", (r) => Object.assign(r.full, { before: new Set(["old"]) })],
     ["it is the latest one whose restore is proven", (r) => r.setSnapshot("old", { drillState: "passed" })],
     ["its pin hasn't expired", pinUntil(ago(-1))],
+    [
+      "its pin has only expired by a clock that jumped ahead",
+      inTurn(pinUntil(ago(-1)), (r) => r.setClock(dayMs)),
+    ],
+    [
+      "its pin is from an earlier version, and hasn't expired",
+      (r) => r.setSnapshot("old", { pinned: true, pinnedUntil: ago(-1) }),
+    ],
     ["its pin has expired, but it is in use", inTurn(pinUntil(ago(0)), inUse("old"))],
     ["it is in use", inUse("old")],
     ["Snapkeep stops", (r) => r.sweep.stop()],
