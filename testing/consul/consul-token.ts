@@ -1,5 +1,6 @@
 import { type ConsulTarget, callConsul } from "../consul-http.ts";
 import { noteSecret } from "../evidence.ts";
+import { waitFor } from "../wait-for.ts";
 
 /**
  * Creates a token with its own policy. @param management a target with a management token. @returns the token's secret.
@@ -10,5 +11,10 @@ export async function createToken(management: ConsulTarget, name: string, rules:
     Description: name,
     Policies: [{ Name: name }],
   });
-  return noteSecret(token.SecretID);
+  const secret = noteSecret(token.SecretID);
+  // A follower checks permissions in its own state, which gets the token a moment after the leader has responded.
+  await waitFor(`the server to know the token ${name}`, () =>
+    callConsul({ ...management, token: secret }, "GET", "/v1/acl/token/self?stale"),
+  );
+  return secret;
 }
