@@ -101,7 +101,7 @@ function tokenLine(
   if (accessorId === null || mayRestore === null)
     return warning("token", "Token permissions unknown", {
       reason: "unknown",
-      detail: problem ?? "This Consul version doesn't report token permissions.",
+      detail: problem ?? "Consul didn't report the token's permissions.",
       todo: "Make sure that the token is a management token.",
       accept: "The token is a management token, and is in the snapshot",
     });
