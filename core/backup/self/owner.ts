@@ -1,6 +1,7 @@
 import { randomBytes, randomUUID } from "node:crypto";
 import { z } from "zod";
 import type { CopyStore } from "#core/backup/destinations/index.ts";
+import type { DatabaseChoice } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { type Owner, type Series, shortInstallation } from "./series.ts";
@@ -53,7 +54,7 @@ export async function readOwner(deps: {
 export function isOwnSeries(
   { owner, begunAt }: Pick<Series, "owner" | "begunAt">,
   own: OwnSeries,
-  destination: { createdAt: Date; databaseChoice: string | null },
+  destination: { createdAt: Date; databaseChoice: DatabaseChoice | null },
 ): boolean {
   if (owner !== null)
     return owner.installation === own.installation && [own.instance, ...own.before].includes(owner.instance);

@@ -81,7 +81,7 @@ it.each<[string, Listed, Listed[], Partial<Wanted>, "goes" | "stays"]>([
 it.each([
   ["after an upgrade", [""], {}, true],
   ["in a new installation", [], {}, false],
-  ["before an administrator has decided", [""], { databaseChoice: "inherited" }, false],
+  ["before an administrator has decided", [""], { databaseChoice: "inherited" as const }, false],
   ["from before the destination was added", [""], { createdAt: new Date(nowMs + dayMs) }, false],
 ])("a series of an earlier version is our own, or not, %s", (_, before, change, expected) => {
   const earlier = { owner: null, begunAt: new Date(nowMs) };

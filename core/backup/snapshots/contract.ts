@@ -1,4 +1,6 @@
 import { z } from "zod";
+import type { ErrorCode } from "#core/kernel/errors.ts";
+import { typedString } from "#core/kernel/typed-string.ts";
 import {
   maxStaleMsDefault,
   noteCharsMax,
@@ -101,7 +103,7 @@ export const snapshotRow = z.object({
   restored: z.object({ id: z.string(), at: z.string() }).nullable(),
   /** Why the Consul that wrote the archive can't load it, although it verifies. null: no problem found. */
   loadProblem: loadProblem.nullable(),
-  failureCode: z.string().nullable(),
+  failureCode: typedString<ErrorCode>().nullable(),
   /** Why it failed, in Consul's own words if it responded. */
   failureText: z.string().nullable(),
   progress: z

@@ -1,4 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
+import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
 import type { SnapshotState } from "./names.ts";
@@ -10,7 +11,7 @@ type Latest = {
   takenAt: string;
   verifiedAt: string | null;
   archiveBytes: number | null;
-  failureCode: string | null;
+  failureCode: ErrorCode | null;
   failureText: string | null;
 };
 

@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import type { ErrorCode } from "#core/kernel/errors.ts";
+
 /** The setting with the last time at which archives were found to be lost with their folder, and were left to copies. */
 export const archivesLostKey = "archives.lost";
 
@@ -24,7 +26,7 @@ export const keptStates: readonly SnapshotState[] = ["verified", "stale", "corru
 /** The `failureCode` of a `corrupt` snapshot whose archive is missing. Damaged ones have `archive_invalid`. */
 export const missingCode = "storage_failed";
 /** Whether nothing is known to be wrong with the archive, except that it isn't where it should be. It may come back. */
-export function isMissing(row: { state: SnapshotState; failureCode: string | null }): boolean {
+export function isMissing(row: { state: SnapshotState; failureCode: ErrorCode | null }): boolean {
   return row.state === "corrupt" && row.failureCode === missingCode;
 }
 

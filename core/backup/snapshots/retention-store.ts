@@ -1,6 +1,7 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
+import type { SnapshotSource } from "./names.ts";
 import { isKeptSql } from "./page-sql.ts";
 import { kept, newestFirst } from "./row-filters.ts";
 
@@ -31,7 +32,7 @@ type KeptColumns = [
   0 | 1,
   0 | 1 | null,
   number | null,
-  string,
+  SnapshotSource,
 ];
 
 /** What retention reads about snapshots and their pins. */

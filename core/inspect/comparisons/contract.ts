@@ -1,6 +1,8 @@
 import { z } from "zod";
+import type { SnapshotSource, SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { keyName, keyValue, revealReason } from "#core/inspect/contents/contract.ts";
+import { typedString } from "#core/kernel/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
 export * from "./names.ts";
@@ -31,10 +33,10 @@ export const comparisonSide = z.object({
   takenAt: z.string().nullable(),
   raftIndex: z.number().nullable(),
   archiveBytes: z.number().nullable(),
-  state: z.string(),
+  state: typedString<SnapshotState>(),
   byName: z.string(),
   note: z.string(),
-  source: z.string(),
+  source: typedString<SnapshotSource | "live">(),
 });
 export type ComparisonSide = z.infer<typeof comparisonSide>;
 

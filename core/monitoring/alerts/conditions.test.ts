@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+import type { ErrorCode } from "#core/kernel/errors.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { nobodyAsked } from "#testing/data/known-conditions.ts";
@@ -28,7 +29,7 @@ const health = (state: DatacenterStatus["health"]["state"], hours: number, serve
   serversHealthy,
   serversTotal: 3,
 });
-const attempt = (state: SnapshotState, hours = 1, failureCode: string | null = null) => ({
+const attempt = (state: SnapshotState, hours = 1, failureCode: ErrorCode | null = null) => ({
   id: "s-2",
   takenAt: ago(hours),
   state,
@@ -187,7 +188,7 @@ describe("a datacenter", () => {
     ],
     [
       "without a leader, whose snapshot failed for another reason",
-      { health: health("no_leader", 1), lastAttempt: attempt("failed", 0.5, "disk_full") },
+      { health: health("no_leader", 1), lastAttempt: attempt("failed", 0.5, "storage_full") },
       [
         "warning failing: The latest snapshot of dc1 in prod failed.",
         "critical no-leader: dc1 in prod has no leader.",

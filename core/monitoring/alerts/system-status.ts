@@ -4,6 +4,7 @@ import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
+import type { ErrorCode } from "#core/kernel/errors.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
@@ -25,7 +26,7 @@ export type DatacenterStatus = {
     id: string;
     takenAt: string;
     state: SnapshotState;
-    failureCode: string | null;
+    failureCode: ErrorCode | null;
     failureText: string | null;
   } | null;
   /** A snapshot with a date in the future. */

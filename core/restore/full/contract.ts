@@ -1,5 +1,7 @@
 import { z } from "zod";
+import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { typedString } from "#core/kernel/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import {
@@ -67,7 +69,7 @@ const snapshotFacts = z.object({
   note: z.string(),
   raftIndex: z.number().nullable(),
   archiveBytes: z.number().nullable(),
-  state: z.string(),
+  state: typedString<SnapshotState>(),
   consulVersion: z.string().nullable(),
 });
 /** Whether a restore can run without a safety snapshot, and the reason as a sentence. */
@@ -331,7 +333,7 @@ export const restoreDetail = restoreRow.extend({
       raftIndex: z.number().nullable(),
       pinned: z.boolean(),
       /** verified, or why it can't be used for a rollback. */
-      state: z.string(),
+      state: typedString<SnapshotState>(),
     })
     .nullable(),
   withoutSafetyReason: z.string().nullable(),

@@ -1,11 +1,11 @@
-import { snapshotState } from "#app/_ui/status/states.ts";
+import { type StateName, snapshotState } from "#app/_ui/status/states.ts";
 import { formatAge, formatBytes, formatBytesChange, formatChange } from "#app/_ui/text/format.ts";
 import { utcShort, utcTime } from "#app/_ui/text/format-time.ts";
 import { datacenterOf, sourceWords } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 
-export type Side = ComparisonSide;
+export type Side = Omit<ComparisonSide, "state"> & { state: StateName };
 
 /** A snapshot of the history as a side. */
 export function toSide(row: SnapshotRow | SnapshotDetail): Side {

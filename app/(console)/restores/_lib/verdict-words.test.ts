@@ -14,7 +14,7 @@ const safety = {
   raftIndex: 1,
   pinned: true,
   state: "verified",
-};
+} as const;
 const counts = { wanted: 10, found: 10, equal: 10, moved: 0, writtenSince: 0, unexplained: 0 };
 const byConsul = { migrated: 0, lost: 0, replicated: 0, byConsul: [] };
 const equal = { matches: true, isExact: true, ...counts, ...byConsul, kinds: [], examples: [] };
