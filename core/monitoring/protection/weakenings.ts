@@ -184,7 +184,7 @@ function ofLocalArchives(before: readonly DestinationSettings[], after: Destinat
     enabled &&
     giveUpDays !== null &&
     giveUpDays < (old?.giveUpDays ?? Number.POSITIVE_INFINITY) &&
-    `remove local archives older than ${giveUpDays} days that have a copy in ${where}`
+    `remove local archives older than ${countOf(giveUpDays, "day")} that have a copy in ${where}`
   );
 }
 
