@@ -1,16 +1,14 @@
 // Silences and removals change no setting, so they ask for approval themselves.
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { startRefusingServer } from "#testing/faults/refusing-server.ts";
 import { user } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
 type ClusterName = keyof typeof ids;
-/** No test needs an answer of Consul. */
-const nowhere = createServer((_, response) => response.writeHead(403).end());
+const nowhere = await startRefusingServer();
 const bob = user("bob");
 const reason = "a test of approvals";
 /** Only `prod` requires approval. */
@@ -24,8 +22,7 @@ const approve = (id: string) => snapkeep.execute("approvals.agree", { id }, bob)
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
-  await once(nowhere.listen(0, "127.0.0.1"), "listening");
-  const addresses = [`http://127.0.0.1:${(nowhere.address() as AddressInfo).port}`];
+  const addresses = [nowhere.url];
   for (const name of ["lab", "prod"] as const) {
     const restoreApproval = name === "prod" ? "second-person" : "none";
     ids[name] = (
@@ -40,7 +37,7 @@ afterEach(async () => {
 });
 afterAll(async () => {
   await snapkeep?.remove();
-  nowhere.close();
+  nowhere.stop();
 });
 
 describe("a silence of all alerts", () => {

@@ -59,6 +59,7 @@ import { createPartialRestoreService, createPartialRestoreStore } from "#core/re
 import type { Base, RuntimeOptions } from "./base.ts";
 import { createOwnWrites } from "./own-writes.ts";
 import { createProxyWatch } from "./proxy-watch.ts";
+import { findRestoringDatacenters } from "./restoring-datacenters.ts";
 
 export type Services = ReturnType<typeof createServices>;
 
@@ -114,11 +115,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     removalCheckMs,
   });
   snapshots.addChangeGuard(removals.whyNeeded);
-  const restoringDatacenters = async (): Promise<ReadonlySet<string>> =>
-    new Set([
-      ...(await stores.restores.busyDatacenters()),
-      ...(await stores.partialRestores.writingDatacenters()),
-    ]);
+  const restoringDatacenters = () => findRestoringDatacenters(stores);
   const losses = createLosses({
     ...shared,
     store: createLossStore(db),

@@ -226,6 +226,10 @@ describe("on a full disk", () => {
   const full = freeBytes(10);
   const overQuota = attempt({ failureCode: "storage_full" });
   const copied: Step<Fixture> = (r) => r.addCopies({ "b@a": {} });
+  /** The free space is then that of another disk. */
+  const unmount: Step<Fixture> = async (r) => {
+    for (const id of await r.archives()) await r.local.remove(id);
+  };
   const inDc2: Step<Fixture> = (r) =>
     r.addSnapshots({
       x: { datacenter: "dc2", takenAt: daysAgo(5) },
@@ -267,6 +271,7 @@ describe("on a full disk", () => {
     ["many records are gone", [], inTurn(empty, full)],
     ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
     ["the rules keep all", [], inTurn(fail, full, (r) => r.putRules({ last: 4 }))],
+    ["the archive disk isn't mounted", [], inTurn(fail, full, unmount)],
     ["retention is off", [], inTurn(fail, full, (r) => r.putRules({ enabled: false }))],
     ["the rules were just changed", [], inTurn(fail, full, changeRules(0))],
     ["the datacenter is being restored", [], inTurn(fail, full, restore)],

@@ -48,6 +48,11 @@ const rows: Record<string, Row> = {
   },
   "the latest snapshot is deleted": { taken: { ...usual, 0: { ...keys(100), isDeleted: true } }, kept: [5] },
   "a removal is open": { taken: { ...usual, 0: keys(100) }, removal: { state: "open" }, kept: [0, 9] },
+  "the clock was set back before a removal": {
+    taken: { ...usual, 0: keys(100) },
+    removal: { state: "open", beforeAt: daysAgo(7) },
+    kept: [0, 9],
+  },
   "a removal is over": { taken: { ...usual, 0: keys(100) }, removal: { state: "over" }, kept: [0] },
   "a removal was confirmed 29 days ago": {
     taken: { ...usual, 0: keys(100) },
@@ -68,12 +73,14 @@ const rows: Record<string, Row> = {
 
 const newFixture = prepareDeletionFixtures();
 const toDatacenter = (datacenter: string) => ({ clusterId: "c", datacenter });
-let found: Awaited<ReturnType<ReturnType<typeof createRemovals>["fullIn"]>>;
+let removals: ReturnType<typeof createRemovals>;
+let found: Awaited<ReturnType<typeof removals.fullIn>>;
 
 // Each row is a datacenter, and all are read at once, as for the forecast.
 beforeAll(async () => {
   const fixture = withRetention(await newFixture());
   const { prisma } = fixture.db;
+  await fixture.addCluster("c");
   for (const [name, { taken, removal }] of Object.entries(rows)) {
     const dc = toDatacenter(name);
     for (const [age, { counts, isDeleted, isUpload, removalId = null }] of Object.entries(taken)) {
@@ -89,10 +96,10 @@ beforeAll(async () => {
   }
   const restored = { id: "restore", snapshotId: "it was as low only before the month 5", at: daysAgo(6) };
   const unused = () => Promise.reject(new Error("Stored counts are enough."));
-  const removals = createRemovals({
+  removals = createRemovals({
     ...fixture,
     store: createRemovalStore(fixture.db),
-    clusters: { get: unused, list: unused },
+    clusters: { get: unused, list: fixture.clusters.list },
     contents: { openWhole: unused },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
@@ -106,4 +113,12 @@ beforeAll(async () => {
 it.each(Object.entries(rows))("retention keeps the full snapshots if %s", (name, { kept }) => {
   const [latest, ...before] = kept.map((age) => `${name} ${age}`);
   expect(found.get(keyOf(toDatacenter(name)))).toEqual({ latest, before });
+});
+
+it.each([
+  ["a removal is open", daysAgo(8).getTime() - 1],
+  ["the clock was set back before a removal", daysAgo(7).getTime()],
+  ["a removal is over", undefined],
+])("retention knows until when snapshots may have the removed records if %s", async (name, untilMs) => {
+  expect((await removals.fullUntil()).get(keyOf(toDatacenter(name)))).toBe(untilMs);
 });

@@ -1,10 +1,8 @@
-import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { noteSecret } from "#testing/evidence.ts";
+import { startRefusingServer } from "#testing/faults/refusing-server.ts";
 import { user } from "#testing/fixtures/approval-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -17,12 +15,11 @@ import {
 } from "#testing/runtime.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
 
-/** No test needs an answer of Consul, a bucket or a channel. */
-const nowhere = createServer((_, response) => response.writeHead(403).end());
+const nowhere = await startRefusingServer();
 const folder = makeTempFolder("snapkeep-protection-");
 const bob = user("bob");
 const secret = noteSecret("a-secret-in-a-request");
-let url: string;
+const { url } = nowhere;
 let snapkeep: TestRuntime;
 const ids = { cluster: "", schedule: "", retention: "", destination: "", channel: "" };
 
@@ -40,8 +37,6 @@ const vault = () => ({ id: ids.destination, name: "vault", clusterId: ids.cluste
 const ops = () => ({ id: ids.channel, name: "ops" });
 
 beforeAll(async () => {
-  await once(nowhere.listen(0, "127.0.0.1"), "listening");
-  url = `http://127.0.0.1:${(nowhere.address() as AddressInfo).port}`;
   snapkeep = await startRuntime({ consulAddress: "" });
   const grants = [{ role: "administrator" as const }];
   const { password } = await snapkeep.execute("people.create", { name: "carol", grants });
@@ -71,7 +66,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await snapkeep?.remove();
-  nowhere.close();
+  nowhere.stop();
 });
 
 const here = { kind: "folder", path: path.join(folder, "copies") };

@@ -1,0 +1,42 @@
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { keyOf } from "#core/kernel/permission.ts";
+import { createRestoreStore } from "#core/restore/full/index.ts";
+import { restoreStates } from "#core/restore/full/names.ts";
+import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
+import { partialRestoreStates } from "#core/restore/partial/names.ts";
+import {
+  type ApprovalFixture,
+  dc1,
+  openApprovalFixture,
+  partialRestoreRow,
+  restoreRow,
+} from "#testing/fixtures/approval-fixture.ts";
+import { findRestoringDatacenters } from "./restoring-datacenters.ts";
+
+let fixture: ApprovalFixture;
+beforeAll(async () => {
+  fixture = await openApprovalFixture();
+});
+beforeEach(() => fixture.reset());
+afterAll(() => fixture.close());
+
+// Each state has a datacenter of the same name.
+const datacentersOf = (...states: string[]) =>
+  new Set(states.map((datacenter) => keyOf({ ...dc1, datacenter })));
+const restoring = () =>
+  findRestoringDatacenters({
+    restores: createRestoreStore(fixture.db),
+    partialRestores: createPartialRestoreStore(fixture.db),
+  });
+
+it("a restore counts while it runs, and after an interruption until its outcome is known", async () => {
+  for (const state of restoreStates)
+    await fixture.prisma.restore.create({ data: restoreRow(state, { state, datacenter: state }) });
+  expect(await restoring()).toEqual(datacentersOf("running", "interrupted"));
+});
+
+it("a partial restore counts while it is applied or undone", async () => {
+  for (const state of partialRestoreStates)
+    await fixture.prisma.recovery.create({ data: partialRestoreRow(state, { state, datacenter: state }) });
+  expect(await restoring()).toEqual(datacentersOf("applying", "undoing"));
+});
