@@ -286,6 +286,12 @@ describe("on a full disk", () => {
     await fixture.sweep.runRound();
     expect(fixture.deleted).toEqual(deleted);
   });
+
+  it("no space counts as missing while the archive disk isn't mounted", async () => {
+    const fixture = await fixtureWith(three);
+    await inTurn(full, unmount)(fixture);
+    expect(await fixture.snapshots.missingBytes(true)).toBe(0);
+  });
 });
 
 describe("the run history", () => {
