@@ -5,7 +5,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openPostgresql, type Seen } from "#core/engine/db/index.ts";
+import type { Seen } from "#core/engine/db/index.ts";
 import { systemClock } from "#core/kernel/clock.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -20,10 +20,9 @@ import { clusterId, startRuntime, type TestRuntimeOptions } from "#testing/runti
 import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { becomeActive } from "./active-instance.ts";
+import { openBase } from "./base.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
-import { createKeyring } from "./keyring/keyring.ts";
 import { hasUsedPostgresql, postgresqlSource } from "./postgresql-marks.ts";
-import { createRecords } from "./records.ts";
 
 let warnings = "";
 const log = createLogger("warn", {
@@ -250,20 +249,18 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     const dataFolder = makeTempFolder("snapkeep-data-");
     const archive = await fetchArchive(consul.target());
     const held = new EventEmitter();
-    const whenActive = async () => void (await Promise.all([once(held, "active"), held.emit("asked")]));
-    const db = await openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease: null });
-    const env = readEnv({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
-    const box = createKeyring(SNAPKEEP_SECRET);
-    const { clusters } = createRecords({
-      env,
-      db,
-      box,
-      clock: systemClock,
-      log,
-      dataFolder,
-      version: "",
-      whenActive,
+    const whenHeld = async () => void (await Promise.all([once(held, "active"), held.emit("asked")]));
+    const env = readEnv({
+      CONSUL_HTTP_ADDR: consul.server.httpAddress,
+      SNAPKEEP_DATABASE_URL: url,
+      SNAPKEEP_DATA: dataFolder,
+      SNAPKEEP_SECRET,
     });
+    const lease = await becomeActive({ env, log, url, migrationsFolder });
+    const { clusters, db } = await openBase(
+      { env, log, migrationsFolder, lease: { ...lease, whenHeld } },
+      [],
+    );
     await clusters.syncEnvironment(env);
     const client = await clusters.client(clusterId);
     async function expectHeld(
@@ -283,6 +280,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     await expectHeld(() => client.putSnapshot(restore, client.addresses[0] ?? ""), "sent", null);
     await clusters.close();
     await db.close();
+    await lease.release();
   });
 
   it("removes the archives of deleted snapshots from a host with its own folder, active or not", async () => {

@@ -11,6 +11,7 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { returnInput } from "./contract.ts";
+import { createFresh } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
 const watchMs = 10 * minuteMs;
@@ -138,6 +139,12 @@ describe("a rollback without approval", () => {
     await meanwhile();
     await expectRollback(refused, input);
   });
+});
+
+it("a restore isn't compared with another Consul that the cluster points to now", async () => {
+  const row = await addRestore({ addressesJson: '["http://old.invalid"]' });
+  const fresh = createFresh(fixture.services, row);
+  expect(await refusal(fresh.take(undefined, AbortSignal.abort()))).toContain("All addresses");
 });
 
 describe("what a restore still needs", () => {

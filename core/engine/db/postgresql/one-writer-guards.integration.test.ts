@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { startTcpProxy } from "#testing/faults/tcp-proxy.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -161,6 +161,15 @@ describe("an instance", () => {
     await write(instance);
     await between();
     expect([await write(instance), gaveUp]).toEqual(["ok", []]);
+  });
+
+  it.each<[string, "begin" | "persist", (db: Database) => Promise<unknown>]>([
+    ["a transaction", "begin", (db) => db.transaction((tx) => tx.setting.create({ data }))],
+    ["a read", "persist", (db) => db.prisma.setting.count()],
+  ])("starts %s only through its lease, which waits during an outage", async (_, way, work) => {
+    vi.spyOn(lease, way).mockRejectedValueOnce(new Error("The lease has ended."));
+    expect(await refusal(work(instance))).toContain("The lease has ended.");
+    expect(await stored()).toEqual([]);
   });
 
   it.each([
