@@ -1,14 +1,14 @@
 // Silences and removals change no setting, so they ask for approval themselves.
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { startRefusingServer } from "#testing/faults/refusing-server.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { user } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
 type ClusterName = keyof typeof ids;
-const nowhere = await startRefusingServer();
+const nowhere = await startClosedServer();
 const bob = user("bob");
 const reason = "a test of approvals";
 /** Only `prod` requires approval. */

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { noteSecret } from "#testing/evidence.ts";
-import { startRefusingServer } from "#testing/faults/refusing-server.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { user } from "#testing/fixtures/approval-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -15,7 +15,7 @@ import {
 } from "#testing/runtime.ts";
 import { askRecords, isOnPostgresql } from "#testing/test-records.ts";
 
-const nowhere = await startRefusingServer();
+const nowhere = await startClosedServer();
 const folder = makeTempFolder("snapkeep-protection-");
 const bob = user("bob");
 const secret = noteSecret("a-secret-in-a-request");

@@ -1,11 +1,11 @@
 // A stored value that the reader of the settings leaves out could be weakened without approval.
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { startRefusingServer } from "#testing/faults/refusing-server.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { type OperationName, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime;
 let clusterId: string;
-const nowhere = await startRefusingServer();
+const nowhere = await startClosedServer();
 const { url } = nowhere;
 
 const run = (name: OperationName, input: object, caller?: typeof systemCaller) =>
