@@ -1,4 +1,6 @@
 import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
@@ -10,7 +12,7 @@ import { claimMs } from "./claims.ts";
 import { createCopier } from "./copier.ts";
 import { createFoundStore } from "./found-store.ts";
 import { createListingTimes } from "./listing-times.ts";
-import { type Marker, writeMarker } from "./marker.ts";
+import { type Marker, markerName, writeMarker } from "./marker.ts";
 import { createOwnership } from "./ownership.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -81,6 +83,10 @@ const afterListing =
 const failListing: Step<Fixture> = (r) => {
   r.hooks.beforeListing = () => Promise.reject(new Error("denied"));
 };
+const replaceFolder: Step<Fixture> = (r) => {
+  rmSync(path.join(path.dirname(r.copyFile("old@a")), markerName));
+  for (const id of r.filesIn("a")) r.damage(r.copyFile(id));
+};
 const edit: Step<Fixture> = (r) => r.setDestination("a", { sealedConfig: "other settings" });
 const claim = inTurn(mark({ home: "elsewhere" }), round);
 /** This instance claims the location, and the original rejects the claim. */
@@ -117,6 +123,7 @@ describe("a round of a destination", () => {
       "another destination uses the location",
       inTurn((r) => r.addDestinations({ b: { enabled: false } }), mark({ destination: "b" })),
     ],
+    ["the folder has neither the marker nor a known copy", replaceFolder],
     ["the listing failed", failListing],
     ["the listing failed after an edit", inTurn(claim, wait(claimMs), edit, failListing)],
     [
