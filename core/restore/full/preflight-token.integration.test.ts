@@ -84,4 +84,19 @@ describe("the token of a restore", () => {
       detail: expect.stringMatching(/^The token can't read 1 node in the snapshot: /),
     });
   });
+
+  it("that a follower doesn't know yet: warns, and accepting that doesn't accept its loss", async () => {
+    const token = await createToken(dc1(), "just-created", looking);
+    const fault = { kind: "answer-at-once", status: 403, text: "ACL not found" } as const;
+    await fixture.proxy.use(fault, { path: "/v1/internal/acl/authorize" });
+    const found = await fixture.preflight({ token });
+    expect(line(found, "token")).toMatchObject({
+      result: "warning",
+      detail: "Consul didn't report the token's permissions.",
+    });
+    await fixture.proxy.clear();
+    const row = await fixture.restore({ preflightId: found.id, token });
+    expect(row.state).toBe("failed");
+    expect(row.steps[0]?.text).toContain("The current token stops working after the restore");
+  });
 });

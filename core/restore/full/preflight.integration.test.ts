@@ -202,21 +202,6 @@ describe("the token", () => {
       expect(fixture.snapkeep().logLines.join("")).not.toContain(secret);
   });
 
-  it("that a follower doesn't know yet: warns, and accepting that doesn't accept its loss", async () => {
-    const token = await createLookingToken(dc1(), "just-created");
-    const fault = { kind: "answer-at-once", status: 403, text: "ACL not found" } as const;
-    await fixture.proxy.use(fault, { path: "/v1/internal/acl/authorize" });
-    const found = await look({ token });
-    expect(line(found, "token")).toMatchObject({
-      result: "warning",
-      detail: "Consul didn't report the token's permissions.",
-    });
-    await fixture.proxy.clear();
-    const row = await fixture.restore({ preflightId: found.id, token });
-    expect(row.state).toBe("failed");
-    expect(row.steps[0]?.text).toContain("The current token stops working after the restore");
-  });
-
   it("that may not restore blocks", async () => {
     const reader = await createToken(dc1(), "reader", 'key_prefix "" { policy = "read" }');
     expect((await look({ token: reader })).lines[0]).toMatchObject({ name: "token", result: "block" });
