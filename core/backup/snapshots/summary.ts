@@ -58,9 +58,11 @@ export const withSlack = (nowMs: number): Date => new Date(nowMs + slackMs);
 /** What alerts and metrics need of every datacenter with a row, by `keyOf`. The number of queries is fixed. */
 export async function readLatest(store: SnapshotStore, nowMs: number, sizesMost: number) {
   const datacenters = await store.datacenters(null);
+  // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
+  const attempts = await store.lastAttempts(datacenters, new Date(nowMs));
   return {
     good: await store.lastGood(datacenters, withSlack(nowMs)),
-    attempts: await store.lastAttempts(datacenters, new Date(nowMs)),
+    attempts,
     ahead: await store.ahead(datacenters, withSlack(nowMs)),
     sizes: await store.lastSizes(datacenters, historySpan(nowMs), sizesMost),
   };

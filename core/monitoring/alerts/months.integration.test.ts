@@ -39,18 +39,63 @@ afterAll(async () => {
   removeTempFolder(folder);
 });
 
+const watchOf = (
+  nowMs: () => number,
+  datacenters: () => DatacenterStatus[],
+  onMessage?: (message: Message) => void,
+) =>
+  createWatch({
+    store: createAlertStore(db),
+    deliveries: {
+      write: async (_channel, message) => onMessage?.(message),
+      send: async () => undefined,
+      idle: async () => undefined,
+      stop: async () => undefined,
+    },
+    heartbeats: { beat: async () => undefined, idle: async () => undefined },
+    facts: async () => ({ datacenters: datacenters(), own }),
+    ask: nobodyAsked,
+    link: "https://snapkeep.test",
+    clock: { nowMs, monotonicMs: nowMs, seenMs: nowMs },
+    log: createLogger("silent"),
+  });
+
+const newDatacenter: DatacenterStatus = {
+  clusterId: "c-1",
+  clusterName: "prod",
+  datacenter: "dc1",
+  health: {
+    state: "ok",
+    since: new Date(end).toISOString(),
+    problem: null,
+    serversHealthy: null,
+    serversTotal: null,
+  },
+  objectiveMinutes: 24 * 60,
+  removal: null,
+  lastGood: null,
+  lastAttempt: null,
+  ahead: null,
+  sizes: [],
+  lastProven: null,
+  copies: { bad: 0, text: null },
+  unlocked: { count: 0, text: null },
+};
+
 const outage = fc.record({
   datacenter: fc.constantFrom("dc1", "dc2"),
   kind: fc.constantFrom<"takes" | "leader">("takes", "leader"),
-  fromMs: fc.integer({ min: 1, max: 90 * 24 }).map((hours) => begin + hours * hourMs),
+  fromMs: fc.integer({ min: 72, max: 90 * 24 }).map((hours) => begin + hours * hourMs),
   hours: fc.integer({ min: 1, max: 120 }),
 });
 
 it("in 100 days of outages, each alert is raised once, repeated while it lasts, and resolved", async () => {
-  const [outages = []] = fc.sample(fc.array(outage, { minLength: 16, maxLength: 16 }), {
-    seed: 16,
-    numRuns: 1,
-  });
+  // Whatever the seed, each datacenter gets each alert.
+  const certain = ["dc1", "dc2"].flatMap((datacenter) => [
+    { datacenter, kind: "takes", fromMs: begin + 6 * hourMs, hours: 36 },
+    { datacenter, kind: "leader", fromMs: begin + 48 * hourMs, hours: 12 },
+  ]);
+  const outages = [...certain, ...fc.sample(outage, { numRuns: 12, unbiased: true })];
   let nowMs = begin;
   const told: { key: string; kind: Message["kind"]; atMs: number }[] = [];
   const lastGood = new Map([
@@ -70,18 +115,13 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
     if (!isFailing) lastGood.set(datacenter, nowMs);
     const takenAt = new Date(lastGood.get(datacenter) ?? begin).toISOString();
     return {
-      clusterId: "c-1",
-      clusterName: "prod",
+      ...newDatacenter,
       datacenter,
       health: {
+        ...newDatacenter.health,
         state: isOut(datacenter, "leader") ? "no_leader" : "ok",
         since: new Date(nowMs - hourMs).toISOString(),
-        problem: null,
-        serversHealthy: null,
-        serversTotal: null,
       },
-      objectiveMinutes: 24 * 60,
-      removal: null,
       lastGood: { id: "s-1", takenAt, archiveBytes: 1, verifiedAt: null },
       lastAttempt: {
         id: "s-1",
@@ -90,11 +130,6 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
         failureCode: null,
         failureText: null,
       },
-      ahead: null,
-      sizes: [],
-      lastProven: null,
-      copies: { bad: 0, text: null },
-      unlocked: { count: 0, text: null },
     };
   };
   const store = createAlertStore(db);
@@ -119,23 +154,11 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
       tx,
     ),
   );
-  const watch = createWatch({
-    store,
-    deliveries: {
-      write: async (_channel, { kind, alarms: alerts }) => {
-        for (const { key } of alerts) told.push({ key, kind, atMs: nowMs });
-      },
-      send: async () => undefined,
-      idle: async () => undefined,
-      stop: async () => undefined,
-    },
-    heartbeats: { beat: async () => undefined, idle: async () => undefined },
-    facts: async () => ({ datacenters: ["dc1", "dc2"].map(factsOf), own }),
-    ask: nobodyAsked,
-    link: "https://snapkeep.test",
-    clock: { nowMs: () => nowMs, monotonicMs: () => nowMs, seenMs: () => nowMs },
-    log: createLogger("silent"),
-  });
+  const watch = watchOf(
+    () => nowMs,
+    () => ["dc1", "dc2"].map(factsOf),
+    ({ kind, alarms: alerts }) => told.push(...alerts.map(({ key }) => ({ key, kind, atMs: nowMs }))),
+  );
   for (; nowMs < end; nowMs += stepMs) await watch.runRound();
 
   const keys = [...new Set(told.map(({ key }) => key))].sort();
@@ -148,4 +171,18 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
     const repeats = its.filter(({ kind }, index) => kind === "repeated" && index > 0);
     expect(repeats.every(({ atMs }) => its.some((one) => one.atMs === atMs - 24 * hourMs))).toBe(true);
   }
+});
+
+it("a check that is held up judges its facts by the time at which it read them", async () => {
+  let nowMs = end;
+  const readSlowly = () => {
+    nowMs += 25 * hourMs;
+    return [newDatacenter];
+  };
+  const watch = watchOf(() => nowMs, readSlowly);
+  const open = () => db.prisma.alarm.findMany({ where: { endedAt: null, condition: "no-snapshot" } });
+  await watch.runRound();
+  expect(await open()).toMatchObject([{ severity: "notice" }]);
+  await watch.runRound();
+  expect(await open()).toMatchObject([{ severity: "critical" }]);
 });

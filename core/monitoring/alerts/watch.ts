@@ -56,8 +56,9 @@ export function createWatch(deps: WatchDeps) {
 
   async function checkNow(): Promise<SystemStatus> {
     const beganMs = performance.now();
-    const facts = await deps.facts();
+    // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
+    const facts = await deps.facts();
     const found = await findConditions(
       { ...facts, ask: deps.ask, nowMs: now.getTime() },
       (condition, error) => log.warn({ err: error, condition }, failure),
