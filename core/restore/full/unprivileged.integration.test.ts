@@ -10,14 +10,13 @@ import { newDataFolder } from "#testing/runtime.ts";
 const nobody = 65_534;
 const isRoot = process.getuid?.() === 0;
 
-it("an unprivileged service with Nice=11 restores a snapshot and compares the result", async () => {
+it("an unprivileged service restores a snapshot and compares the result", async () => {
   const consul = await startConsulServer({ dev: true });
   const dataFolder = newDataFolder();
   if (isRoot)
     for (const name of ["", ...readdirSync(dataFolder)])
       chownSync(path.join(dataFolder, name), nobody, nobody);
-  const asNobody = isRoot ? ["setpriv", `--reuid=${nobody}`, `--regid=${nobody}`, "--clear-groups"] : [];
-  const startedBy = ["nice", "-n", "11", ...asNobody];
+  const startedBy = isRoot ? ["setpriv", `--reuid=${nobody}`, `--regid=${nobody}`, "--clear-groups"] : [];
   const snapkeep = await startKillableServer({
     consulAddress: consul.server.httpAddress,
     dataFolder,

@@ -1,16 +1,15 @@
 // The program of an archive thread. For each job, it reads bytes, processes them and sends one result. Started by pool.ts.
-import { getPriority, setPriority } from "node:os";
+
 import { parentPort, workerData } from "node:worker_threads";
 import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
 import { createFollower } from "./follower.ts";
 import type { Job } from "./job.ts";
+import { lowerPriority } from "./lower-priority.ts";
 import type { FromThread, JobOrder, ThreadJob, ThreadPriority, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
 import { createUsedBlocks } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
-
-const lowPriority = 10;
 
 function start(job: ThreadJob, output: ThreadOutput): Job {
   switch (job.kind) {
@@ -58,11 +57,6 @@ function run({ job: wanted, port }: JobOrder): void {
   }
 
   port.on("message", (message: ToThread) => void hear(message).catch(fail));
-}
-
-/** Only Linux has a priority per thread. If the service already runs with a lower one, only root could set this one. */
-function lowerPriority(): void {
-  if (process.platform === "linux" && getPriority() < lowPriority) setPriority(lowPriority);
 }
 
 if (parentPort === null) throw new Error("This is the program of a thread.");
