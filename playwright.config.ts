@@ -23,7 +23,11 @@ export default defineConfig({
   expect: { timeout: 120_000 },
   forbidOnly: true,
   retries: process.env.CI ? 1 : 0,
-  reporter: [["list"], ["json", { outputFile: "test-results/e2e.json" }]],
+  reporter: [
+    ["list"],
+    ["./scripts/lib/playwright-progress.mjs"],
+    ["json", { outputFile: "test-results/e2e.json" }],
+  ],
   use: {
     baseURL: process.env.SNAPKEEP_E2E_URL,
     // A trace of every test costs a seventh of the time. A failure has its picture; for more: --trace on.

@@ -1,5 +1,6 @@
 import { configDefaults, defineConfig } from "vitest/config";
 import { nodeFlags } from "./scripts/lib/node-flags.mjs";
+import { LongestFirst } from "./testing/longest-first.ts";
 
 const integration = "**/*.integration.test.ts";
 /**
@@ -22,6 +23,17 @@ const onBoth = [
   "core/backup/snapshots/{delete,large-history}",
 ].map((name) => `${name}.integration.test.ts`);
 
+/** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
+const quick = [
+  "core/**/*guards",
+  "core/backup/snapshots/{take,take-under-way}",
+  "server/{download,upload}",
+  "core/restore/full/restore",
+  "core/restore/partial/keys",
+  "core/backup/schedules/schedules",
+  "core/platform/audit/service",
+].map((name) => `${name}.integration.test.ts`);
+
 /** Integration tests that start the built app. Only these wait for `next build`. */
 const needBuild = [
   "core/cli/admin/commands",
@@ -32,6 +44,7 @@ const needBuild = [
 const onlyOnPostgresql = "core/engine/db/postgresql/*guards.integration.test.ts";
 const excluded = [...configDefaults.exclude, "**/.cache/**"];
 const withoutBuild = { TEST_WITHOUT_BUILD: "1" };
+const tags = [{ name: "linux", skip: process.platform !== "linux" }];
 
 const integrationTests = {
   exclude: excluded,
@@ -41,7 +54,8 @@ const integrationTests = {
   execArgv: nodeFlags,
   // Files share the modules that their process has loaded, and nothing else.
   isolate: false,
-  setupFiles: ["testing/each-file.ts"],
+  setupFiles: ["testing/seed.ts", "testing/each-file.ts"],
+  tags,
   // Transforming the sources again would be a third of the time for one test file.
   experimental: { fsModuleCache: true },
   // A test may hold several restores or drills, each waited for up to 90 s; a busy machine must not fail them.
@@ -54,6 +68,7 @@ const integrationTests = {
 export default defineConfig({
   test: {
     globalSetup: ["testing/generated-client.mjs"],
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
@@ -61,6 +76,8 @@ export default defineConfig({
           sequence: { groupOrder: 0 },
           include: ["{core,server,app,scripts,testing}/**/*.test.{ts,tsx,mjs}"],
           exclude: [...configDefaults.exclude, integration],
+          setupFiles: ["testing/seed.ts"],
+          tags,
           // Half of the time went into new processes that loaded the same modules. No test here changes one.
           isolate: false,
           maxWorkers: 2,
@@ -75,8 +92,21 @@ export default defineConfig({
           include: [integration],
           globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
-          exclude: [...excluded, ...needBuild, onlyOnPostgresql],
+          exclude: [...excluded, ...needBuild, ...quick],
           env: { ...withoutBuild },
+        },
+      },
+      {
+        test: {
+          name: "quick",
+          sequence: { groupOrder: 1 },
+          include: quick,
+          globalSetup: ["testing/bundled-programs.ts"],
+          ...integrationTests,
+          exclude: [...excluded, onlyOnPostgresql],
+          env: { ...withoutBuild },
+          // A newcomer gets no second try, so CI must not hide a failure of these.
+          retry: 0,
         },
       },
       {

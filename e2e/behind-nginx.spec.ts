@@ -11,13 +11,10 @@ import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { sampleWithPassword, startNginx } from "./support/nginx.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-const nginx = process.env.NGINX_BIN ?? "";
-
 test("behind nginx with default settings, users sign in, take and download snapshots, and see which limit an upload exceeded", async ({
   browser,
   world,
 }) => {
-  test.skip(nginx === "", "There is no nginx on this machine, and none could be fetched.");
   const reserved = await reservePorts(1);
   const front = `http://127.0.0.1:${reserved.ports[0]}`;
   const snapkeep = await startSnapkeep({
@@ -25,7 +22,7 @@ test("behind nginx with default settings, users sign in, take and download snaps
     CONSUL_HTTP_ADDR: world.dc1.httpAddress,
     CONSUL_HTTP_TOKEN: world.dc1.token ?? "",
   });
-  const proxy = await startNginx(nginx, front, snapkeep.baseUrl);
+  const proxy = await startNginx(front, snapkeep.baseUrl);
   const context = await browser.newContext({ baseURL: front });
   const page = await context.newPage();
   const errors = watchConsole(page, [413]);
@@ -64,7 +61,6 @@ test("behind nginx with default settings, users sign in, take and download snaps
 });
 
 test.describe("behind deploy/nginx.conf", () => {
-  test.skip(nginx === "", "There is no nginx on this machine, and none could be fetched.");
   const staff = { username: "ops", password: "word" };
   const sample = sampleWithPassword(staff.username, staff.password);
 
@@ -80,7 +76,7 @@ test.describe("behind deploy/nginx.conf", () => {
       CONSUL_HTTP_ADDR: world.dc1.httpAddress,
       CONSUL_HTTP_TOKEN: world.dc1.token ?? "",
     });
-    const proxy = await startNginx(nginx, front, snapkeep.baseUrl, sample);
+    const proxy = await startNginx(front, snapkeep.baseUrl, sample);
     const context = await browser.newContext({ baseURL: front, httpCredentials: staff });
     const page = await context.newPage();
     try {
@@ -111,7 +107,7 @@ test.describe("behind deploy/nginx.conf", () => {
     const reserved = await reservePorts(1);
     const front = `http://127.0.0.1:${reserved.ports[0]}`;
     const target = `http://127.0.0.1:${(breakingOff.address() as AddressInfo).port}`;
-    const proxy = await startNginx(nginx, front, target, sample);
+    const proxy = await startNginx(front, target, sample);
     try {
       const Authorization = `Basic ${btoa(`${staff.username}:${staff.password}`)}`;
       const answer = await fetch(`${front}/stream/x`, { headers: { Authorization } });

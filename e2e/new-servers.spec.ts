@@ -20,6 +20,8 @@ const connection = ({ cluster, token }: Generation) => ({
   token,
 });
 
+test.skip(process.platform !== "linux", "needs Linux");
+
 test("a rebuilt cluster is restored with only its bootstrap token, and two actions later lookups and snapshots work", async ({
   browser,
 }) => {

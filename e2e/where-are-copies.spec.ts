@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { Coverage } from "#core/backup/destinations/contract.ts";
-import { hasS3, startS3Server } from "#testing/s3-server.ts";
+import { startS3Server } from "#testing/s3-server.ts";
 import { everyWidth, expectGoodLooks } from "./support/accessible.ts";
 import { stored, take } from "./support/acts.ts";
 import { dc1Page, partsOf } from "./support/datacenter-page.ts";
@@ -13,7 +13,6 @@ test("one click from the page of dc1 shows where its copies are, and what would 
   browser,
   world: { dc1 },
 }) => {
-  test.skip(!hasS3, "no S3 server");
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-where-"));
   const s3 = await startS3Server();
   // Uses its own Snapkeep, without snapshots of other tests.

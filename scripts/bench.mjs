@@ -11,6 +11,7 @@ import os from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
+import { findProgram } from "../testing/programs/find-program.mjs";
 import { measureAudit } from "./bench/audit-figures.mjs";
 import { isThere } from "./bench/commands.mjs";
 import { measureCopies } from "./bench/copy-figures.mjs";
@@ -39,11 +40,12 @@ import { measureYears } from "./bench/year-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle, bundleInto } from "./lib/bundle.mjs";
-import { findPostgresql } from "./lib/postgresql-binary.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
 import { TestSandbox } from "./lib/test-sandbox.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
+
+const findPostgresql = async () => (await findProgram("postgresql", { fetch: true, say })).path;
 
 const names = [
   "take",
@@ -220,7 +222,7 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     await add("The audit log", (step) => measureAudit(options, step));
   }
   if (wanted("history")) {
-    const postgresql = { POSTGRESQL_BIN: (await findPostgresql({ say })) ?? "" };
+    const postgresql = { POSTGRESQL_BIN: await findPostgresql() };
     const environment = { ...sandbox.environment(), ...postgresql };
     const options = { snapshots: size.snapshots, folder: sandbox.folder, environment };
     await add("A long history", () => measureHistory(options));
@@ -229,15 +231,14 @@ async function measureAll({ runs, size, fleet, wanted }, sandbox, consulBinary) 
     const environment = { ...sandbox.environment(), CONSUL_BIN: consulBinary, NODE_ENV: undefined };
     const options = {
       ...fleet,
-      programs: await findPostgresql({ say }),
+      programs: fleet.databases.includes("postgresql") ? await findPostgresql() : null,
       folder: sandbox.folder,
       environment,
     };
     await add("A year of a fleet", (step) => measureFleet(options, step));
   }
   if (wanted("take-over")) {
-    const programs = await findPostgresql({ say });
-    if (programs === null) throw new Trouble("PostgreSQL isn't installed.");
+    const programs = await findPostgresql();
     const options = { runs, folder: sandbox.folder, environment: sandbox.environment(), programs };
     await add("Taking over", () => measureTakeOver(options));
   }

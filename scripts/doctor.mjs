@@ -1,10 +1,10 @@
 // npm run doctor: shows what is installed, what is missing and how to install it. Works before any installation.
 import { constants, existsSync, promises as fs } from "node:fs";
 import path from "node:path";
-import { findConsul } from "../testing/consul-binary.mjs";
+import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/programs/find-program.mjs";
+import { programs } from "../testing/programs/programs.mjs";
 import { isBuildFresh, isBuilt } from "./build.mjs";
 import { arePackagesReady, checkNode, isClientReady } from "./lib/bootstrap.mjs";
-import { findChromium } from "./lib/chromium.mjs";
 import { compilerHint, missingCompilerParts } from "./lib/install.mjs";
 import { inRepo, shortPath } from "./lib/paths.mjs";
 import { isPortFree, wantedAddress } from "./lib/port.mjs";
@@ -43,8 +43,8 @@ async function checkNpm() {
   return version === null ? blocking("npm is missing. It comes with Node.") : ok(version);
 }
 
-async function checkCompiler() {
-  const parts = await missingCompilerParts();
+function checkCompiler() {
+  const parts = missingCompilerParts();
   if (parts.length === 0) return ok("python3, make, g++");
   const text = `${parts.join(", ")}: needed where no prebuilt better-sqlite3 can be fetched. ${compilerHint}`;
   return missing(text);
@@ -69,24 +69,17 @@ function checkBuild() {
   );
 }
 
-async function checkConsul() {
+/** @param {import("../testing/programs/find-program.mjs").ProgramId} id */
+async function checkProgram(id) {
   try {
-    const consul = await findConsul({ fetch: false });
-    return ok(`${consul.version}, ${shortPath(consul.path)} (${consul.source})`);
+    const program = await findProgram(id);
+    return ok(`${program.version}, ${shortPath(program.path)}`);
   } catch (error) {
-    return missing(
-      `only needed for the demo and tests; downloaded automatically on Debian. ${error.message}`,
-    );
-  }
-}
-
-async function checkChromium() {
-  try {
-    const chromium = await findChromium({ fetch: false });
-    if (chromium.path === null) return ok("Playwright's own");
-    return ok(`${chromium.version ?? ""} ${chromium.path} (${chromium.source})`.trim());
-  } catch (error) {
-    return missing(`only needed for browser tests, which try to download it. ${error.message}`);
+    const need = `only needed for ${id === "consul" ? "the demo and the tests" : "`npm test -- --all`"}`;
+    const sources = sourcesOf(id).map(({ name }) => name);
+    return sources.length === 0 || process.env[programs[id].variable]
+      ? missing(`${need}. ${error.message}`)
+      : later(`${need}; fetched automatically from ${sources.join(" or ")}`);
   }
 }
 
@@ -136,8 +129,7 @@ const lines = {
   Packages: checkPackages,
   "Prisma client": checkClient,
   Build: checkBuild,
-  Consul: checkConsul,
-  Chromium: checkChromium,
+  ...Object.fromEntries(programsOfThisSystem().map((id) => [programs[id].name, () => checkProgram(id)])),
   "Free disk": () => checkDisk(dataFolder),
   "Data folder": () => checkDataFolder(dataFolder),
   Port: checkPort,
@@ -156,7 +148,7 @@ for (const [name, check] of Object.entries(lines)) {
   const { state, text } = await check();
   const [mark, colour] = marks[state];
   states.push(state);
-  console.log(`${progress.paint(colour, mark)} ${name.padEnd(14)} ${text}`);
+  console.log(`${progress.paint(colour, mark)} ${name.padEnd(19)} ${text}`);
 }
 console.log(`\n${conclude(states)}`);
 process.exitCode = states.includes("blocking") ? 1 : 0;

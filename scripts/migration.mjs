@@ -1,15 +1,16 @@
 // Writes a migration as the difference between two schemas, for SQLite and for PostgreSQL:
-//   node scripts/migration.mjs <name>    from the schema in the last commit to the working one
-//   node scripts/migration.mjs --check   fails if the migrations don't add up to the schema
+//   npm run db:migration -- <name>                         from the schema in the last commit to the working one
+//   npm run db:migration -- --check [sqlite|postgresql]    fails if the migrations don't add up to the schema
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { findPostgresql } from "./lib/postgresql-binary.mjs";
-import { postgresqlMigrations } from "./lib/postgresql-migrations.mjs";
-import { sqliteMigrations } from "./lib/sqlite-migrations.mjs";
+import { findProgram } from "../testing/programs/find-program.mjs";
+import { ensurePackages } from "./lib/bootstrap.mjs";
+import { say } from "./lib/say.mjs";
+import { runMain, Trouble } from "./lib/trouble.mjs";
 
 const schemaPath = "prisma/schema.prisma";
-const databases = [sqliteMigrations, postgresqlMigrations];
+const usage = "Usage: npm run db:migration -- <name_with_underscores> | --check [sqlite|postgresql]";
 
 const migrationsIn = (folder) =>
   existsSync(folder)
@@ -27,12 +28,14 @@ async function check({ folder, write, shapeOf }) {
   const wanted = await shapeOf([await write({ from: null, to: readFileSync(schemaPath, "utf8") })]);
   if (applied === wanted) return console.log(`${folder}: ${names.length} add up to ${schemaPath}.`);
   console.error(
-    `${folder} doesn't add up to ${schemaPath}. Write a migration: node scripts/migration.mjs <name>`,
+    `${folder} doesn't add up to ${schemaPath}. Write a migration: npm run db:migration -- <name>`,
   );
   process.exitCode = 1;
 }
 
-async function write(name) {
+async function write(name, databases) {
+  // Without it, only one of the two migrations would be written.
+  await findProgram("postgresql", { fetch: true, say });
   const stamp = new Date().toISOString().replace(/\D/g, "").slice(0, 14);
   const before = execFileSync("git", ["show", `HEAD:${schemaPath}`], { encoding: "utf8" });
   for (const database of databases) {
@@ -50,12 +53,17 @@ async function write(name) {
   }
 }
 
-const args = process.argv.slice(2);
-if (args.includes("--check")) {
-  await check(sqliteMigrations);
-  if ((await findPostgresql()) === null)
-    console.log("PostgreSQL isn't installed, so its migrations aren't checked.");
-  else await check(postgresqlMigrations);
-} else if (args[0]) await write(args[0]);
-else console.error("Usage: node scripts/migration.mjs <name> | --check");
+await runMain(async () => {
+  const args = process.argv.slice(2);
+  if (!/^(\w[\w-]*|--check( sqlite| postgresql)?)$/.test(args.join(" "))) throw new Trouble(usage);
+  const [name, only] = args;
+  await ensurePackages();
+  // These need packages, which a new clone didn't have until now.
+  const { sqliteMigrations } = await import("./lib/sqlite-migrations.mjs");
+  const { postgresqlMigrations } = await import("./lib/postgresql-migrations.mjs");
+  const databases = [sqliteMigrations, postgresqlMigrations];
+  if (name !== "--check") return write(name, databases);
+  for (const database of databases)
+    if (only === undefined || only === database.provider) await check(database);
+});
 process.exit();

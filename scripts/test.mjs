@@ -1,29 +1,22 @@
-// npm test: runs all checks, whatever the state of the checkout. Continues after a failure; the last line has the
-// result.
+// npm test: runs the static checks, the unit tests, the guards and the main job, whatever the state of the checkout.
+// Continues after a failure; the last line has the result.
+// --all             everything, as in CI
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
-import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
+
+import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
+import { checks } from "./lib/checks.mjs";
 import { runInLanes } from "./lib/lanes.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
 import { checkSecrets } from "./lib/secrets-check.mjs";
+import { planTests, whatAllAdds } from "./lib/test-plan.mjs";
+import { fetchPrograms } from "./lib/test-programs.mjs";
 import { addResults, failedOnce, passedOnce, totalLine } from "./lib/test-reports.mjs";
 import { TestSandbox } from "./lib/test-sandbox.mjs";
 import { slowest } from "./lib/test-times.mjs";
 import { firstLines } from "./lib/text.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
-
-function chooseChecks(args, checks) {
-  if (args[0] === "--fast") return { chosen: checks.filter((check) => check.fast), filters: [] };
-  if (args.length === 0) return { chosen: checks, filters: [] };
-  if (args[0] !== "--only") throw new Trouble(`Unknown option "${args[0]}". Use --fast or --only <step>.`);
-  const chosen = checks.filter((check) => check.id === args[1]);
-  if (chosen.length === 0) {
-    const known = checks.map((check) => check.id).join(", ");
-    throw new Trouble(`Unknown step "${args[1] ?? ""}". Steps: ${known}.`);
-  }
-  return { chosen, filters: args.slice(2) };
-}
 
 /** Runs a check, catches all errors, and prints its failures immediately. */
 async function runCheck(check, context) {
@@ -81,7 +74,7 @@ function printSummary(outcomes, total, startedAt) {
   say();
   for (const { name, durationMs, result } of outcomes) {
     const mark = result.failed === 0 ? progress.paint("green", "✓") : progress.paint("red", "✗");
-    say(`${mark} ${name.padEnd(22)}${formatDuration(durationMs).padStart(12)}   ${totalLine(result)}`);
+    say(`${mark} ${name.padEnd(28)}${formatDuration(durationMs).padStart(12)}   ${totalLine(result)}`);
   }
   printSlowest(outcomes);
   for (const name of total.skips) say(`  skipped: ${name}`);
@@ -95,27 +88,55 @@ function printSummary(outcomes, total, startedAt) {
   say(`\nTotal time: ${formatDuration(Date.now() - startedAt)}.`);
 }
 
+/**
+ * The first step, so that a missing program doesn't show up after minutes. With filters, the run continues without it,
+ * and the chosen tests fail if they need it.
+ *
+ * @returns {Promise<Record<string, string> | null>} the programs' variables, or null if the run can't continue
+ */
+async function preparePrograms(chosen, filters) {
+  const ids = chosen.flatMap((check) => check.programs ?? []);
+  if (ids.length === 0) return {};
+  // Playwright's browser is found and fetched through its package.
+  if (ids.includes("chromium")) await ensureDownloaded();
+  const step = progress.begin("programs for tests");
+  const { variables, missing } = await fetchPrograms(ids);
+  if (missing.length === 0) step.done();
+  else step.fail();
+  for (const text of missing) say(indent(text));
+  return missing.length === 0 || filters.length > 0 ? variables : null;
+}
+
 async function main() {
   const startedAt = Date.now();
   const args = process.argv.slice(2);
-  // In a complete run, the first check compiles packages while others run that don't need them.
-  await (args.length === 0 ? ensureDownloaded() : ensurePackages());
+  // npm keeps the option of `npm test --all` for itself.
+  if (args.length === 0 && process.env.npm_config_all === "true") args.push("--all");
+  const { chosen, filters } = planTests(args, checks);
+  checkNode();
+  const programs = await preparePrograms(chosen, filters);
+  if (programs === null) return finish({ passed: 0, failed: 1, skipped: 0 });
+  // Otherwise, the first check compiles packages while others run that don't need them.
+  await (args[0] === "--only" ? ensurePackages() : ensureDownloaded());
   await ensureGenerated();
-  const { checks } = await import("./lib/checks.mjs");
-  const { chosen, filters } = chooseChecks(args, checks);
   const sandbox = new TestSandbox();
   endOnSignals(async () => {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  const outcomes = await runAll(chosen, { environment: sandbox.environment(), filters });
-  if (chosen.length === checks.length) {
+  const outcomes = await runAll(chosen, { environment: { ...sandbox.environment(), ...programs }, filters });
+  if (args[0] === "--all") {
     const name = "no secret in logs and pages";
     outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, sandbox.evidence) }, {}));
   }
   outcomes.push({ name: "nothing left running", durationMs: 0, result: await closeSandbox(sandbox) });
   const total = addResults(outcomes.map((outcome) => outcome.result));
   printSummary(outcomes, total, startedAt);
+  if (args.length === 0) say(whatAllAdds);
+  finish(total);
+}
+
+function finish(total) {
   console.log(totalLine(total));
   process.exitCode = total.failed > 0 ? 1 : 0;
 }

@@ -1,3 +1,8 @@
+/**
+ * Only Linux has loopback addresses other than 127.0.0.1.
+ *
+ * @module-tag linux
+ */
 import { createHmac, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

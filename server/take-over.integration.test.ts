@@ -5,7 +5,7 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild } from "#testing/leftovers.ts";
-import { hasPostgres, startPostgres } from "#testing/servers/postgres.ts";
+import { startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const main = builtProgram("main");
@@ -34,7 +34,7 @@ function start(port: number, env: Record<string, string>) {
   };
 }
 
-describe.skipIf(!hasPostgres)("two servers on one PostgreSQL database", () => {
+describe("two servers on one PostgreSQL database", () => {
   it("show the same pages, and a browser that opens one during a takeover gets it", async () => {
     const postgres = await startPostgres();
     const { ports, release } = await reservePorts(3);

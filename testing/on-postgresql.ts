@@ -1,18 +1,16 @@
 import type { TestProject } from "vitest/node";
 import { withConnection } from "#core/engine/db/postgresql/connect.ts";
 import { migratePostgresql } from "#core/engine/db/postgresql/migrations.ts";
-import { findPostgresql } from "../scripts/lib/postgresql-binary.mjs";
 import makeProgramFolder from "./bundled-programs.ts";
+import { pathOfProgram } from "./programs/find-program.mjs";
 import { createDatabase, startPostgres } from "./servers/postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 
 /** Before the first integration test on PostgreSQL: one server for all of them, with a database to copy. */
 export default async function preparePostgresql(project: TestProject): Promise<() => Promise<void>> {
-  const programs = await findPostgresql();
-  if (programs === null)
-    throw new Error("PostgreSQL isn't installed. On Debian or Ubuntu: apt-get install postgresql");
+  const programs = await pathOfProgram("postgresql");
   const removePrograms = makeProgramFolder();
-  const server = await startPostgres({ programs });
+  const server = await startPostgres();
   const url = await createDatabase(server.url, { name: templateName });
   await withConnection({ url }, (client) =>
     migratePostgresql(client, { url, folder: postgresqlMigrations, mayMigrate: true }),

@@ -15,6 +15,7 @@ import {
 } from "@aws-sdk/client-s3";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
+import { pathOfProgram } from "./programs/find-program.mjs";
 import { waitFor } from "./wait-for.ts";
 
 export type S3Server = {
@@ -35,12 +36,10 @@ export type S3Server = {
   stop(): void;
 };
 
-/** The program that `S3_BIN` names, a versitygw or a minio; or the server that `S3_TEST_ENDPOINT` names, with its keys. */
-export const hasS3 = Boolean(process.env.S3_BIN || process.env.S3_TEST_ENDPOINT);
-/** Whether the program can also be started with a certificate and a domain. */
-export const hasOwnS3 = hasS3 && !process.env.S3_TEST_ENDPOINT;
+/** False if `S3_TEST_ENDPOINT` names a running server, which can't be given a certificate or a domain. */
+export const hasOwnS3 = !process.env.S3_TEST_ENDPOINT;
 /** versitygw gives no temporary keys. */
-export const hasTemporaryKeys = hasOwnS3 && isMinio(process.env.S3_BIN ?? "");
+export const hasTemporaryKeys = async (): Promise<boolean> => isMinio(await pathOfProgram("s3"));
 
 type Options = {
   /** The server refuses requests that are signed for another one. */
@@ -53,7 +52,8 @@ type Options = {
 
 /** A server that verifies signatures like real buckets. */
 export async function startS3Server({ domain, tls, region }: Options = {}): Promise<S3Server> {
-  const { S3_BIN: program, S3_TEST_ENDPOINT: named } = process.env;
+  const named = process.env.S3_TEST_ENDPOINT;
+  const program = named ? "" : await pathOfProgram("s3");
   const accessKeyId = process.env.S3_TEST_ACCESS_KEY ?? "snapkeep";
   const secretAccessKey = process.env.S3_TEST_SECRET_KEY ?? "snapkeep-secret-key";
   const folder = makeTempFolder("snapkeep-s3-");
@@ -61,7 +61,7 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
   const port = block?.ports[0] ?? 0;
   const endpoint = named || `${tls === undefined ? "http" : "https"}://127.0.0.1:${port}`;
   const options = { port, folder, accessKeyId, secretAccessKey, domain, tls, region };
-  const child = named ? null : start(program ?? "versitygw", options);
+  const child = named ? null : start(program, options);
   const client = new S3Client({
     region: region ?? "us-east-1",
     endpoint,
@@ -93,7 +93,7 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
     secretAccessKey,
     createBucket,
     async fill(bucket, names) {
-      if (named || isMinio(program ?? "")) {
+      if (named || isMinio(program)) {
         const left = names.values();
         const putRest = async () => {
           for (const name of left) await put(bucket, name, Buffer.from("x"));

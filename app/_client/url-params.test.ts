@@ -21,7 +21,6 @@ it("values written to an address are read back unchanged", () => {
         expect(someOf(words).read(someOf(words).write(some))).toEqual(some);
       },
     ),
-    { seed: 1 },
   );
 });
 

@@ -86,7 +86,7 @@ describe("snapkeep", slow, () => {
     }
   });
 
-  it("reports that the output can't be written", async () => {
+  it("reports that the output can't be written", { tags: "linux" }, async () => {
     const shell = `"${process.execPath}" snapkeep.mjs inspect good.snap > /dev/full`;
     const { status, stderr } = spawnSync("sh", ["-c", shell], { cwd: fixture.folder });
     expect(status).toBe(2);

@@ -5,13 +5,13 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { becomeActive } from "./active-instance.ts";
 import { postgresqlMigrationsOf } from "./open-records.ts";
 
 const secret = "a secret that all instances share";
 const log = createLogger("silent");
-describe.skipIf(!hasPostgres)("an instance on PostgreSQL", () => {
+describe("an instance on PostgreSQL", () => {
   let postgres: Postgres;
   let url: string;
 

@@ -8,7 +8,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { layFreshRecords } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
-import { hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 
 const run = promisify(execFile);
 const dc = { clusterId, datacenter: "dc1" };
@@ -17,7 +17,7 @@ let consul: SingleServer;
 let postgres: Postgres;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
-  if (hasPostgres) postgres = await startPostgres();
+  postgres = await startPostgres();
 });
 afterAll(async () => {
   await consul?.stop();
@@ -46,7 +46,7 @@ async function seen({ execute }: Snapkeep) {
   };
 }
 
-describe.skipIf(!hasPostgres)("an installation that moves to PostgreSQL", () => {
+describe("an installation that moves to PostgreSQL", () => {
   it("keeps all data and continues its audit log, and the old file is a backup", async () => {
     const dataFolder = makeTempFolder("snapkeep-move-");
     layFreshRecords(path.join(dataFolder, "snapkeep.db"));

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { isSoaking } from "#testing/seed.ts";
 import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
 import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
@@ -12,32 +13,56 @@ beforeAll(async () => {
 });
 afterAll(() => consul?.stop());
 
-const seed = Number(process.env.NEVER_LOSE_SEED ?? 13);
-const numRuns = Number(process.env.NEVER_LOSE_RUNS ?? 1);
-const told = fc.sample(stories, { seed, numRuns, unbiased: true }).flat();
+const told = fc.sample(stories, { numRuns: 1, unbiased: true }).flat();
+type Story = (typeof told)[number];
+type Failure = { begun: string[]; cause: unknown };
+
+async function play(steps: Story): Promise<Failure | null> {
+  const world = await startOrdinaryWorld(consul);
+  const begun: string[] = [];
+  try {
+    const { id } = await world.snapkeep.execute("clusters.create", {
+      name: "prod",
+      addresses: [consul.server.httpAddress],
+    });
+    const model = newModel(id);
+    for (const { name, run } of [...steps, { name: "calm days", run: checkCalmDays }]) {
+      begun.push(name);
+      await run(model, world);
+    }
+    return null;
+  } catch (cause) {
+    return { begun, cause };
+  } finally {
+    await world.end();
+  }
+}
+
+/** Leaves out ever shorter runs of steps, as long as the story still fails in the same step. */
+async function shrink(story: Story, first: Failure): Promise<Failure> {
+  let steps = story.slice(0, first.begun.length);
+  let shortest = first;
+  for (let length = steps.length >> 1; length > 0; length >>= 1) {
+    for (let start = steps.length - length; start >= 0; start -= length) {
+      const fewer = steps.toSpliced(start, length);
+      const failure = await play(fewer);
+      if (failure === null || failure.begun.at(-1) !== first.begun.at(-1)) continue;
+      steps = fewer;
+      shortest = failure;
+    }
+  }
+  return shortest;
+}
 
 describe("in any order of actions and misfortunes, no archive is lost, every problem is reported, and work resumes", () => {
   it.each(told.map((steps) => ({ steps })))(
     "story %$",
     async ({ steps }) => {
-      const world = await startOrdinaryWorld(consul);
-      const begun: string[] = [];
-      try {
-        const { id } = await world.snapkeep.execute("clusters.create", {
-          name: "prod",
-          addresses: [consul.server.httpAddress],
-        });
-        const model = newModel(id);
-        for (const { name, run } of [...steps, { name: "calm days", run: checkCalmDays }]) {
-          begun.push(name);
-          await run(model, world);
-        }
-      } catch (cause) {
-        throw new Error(`Failed in the last of these steps:\n${begun.join("\n")}`, { cause });
-      } finally {
-        await world.end();
-      }
+      const failure = await play(steps);
+      if (failure === null) return;
+      const { begun, cause } = isSoaking ? await shrink(steps, failure) : failure;
+      throw new Error(`Failed in the last of these steps:\n${begun.join("\n")}`, { cause });
     },
-    600_000,
+    isSoaking ? 7_200_000 : 600_000,
   );
 });

@@ -16,8 +16,9 @@ import { startTcpProxy } from "#testing/faults/tcp-proxy.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { readCommands } from "#testing/manual.ts";
+import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { clusterId, startRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { becomeActive } from "./active-instance.ts";
 import { openBase } from "./base.ts";
@@ -58,7 +59,7 @@ it.each([
   },
 );
 
-describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
+describe("an installation on PostgreSQL", () => {
   let consul: SingleServer;
   let postgres: Postgres;
   beforeAll(async () => {
@@ -109,7 +110,7 @@ describe.skipIf(!hasPostgres)("an installation on PostgreSQL", () => {
     const url = `postgresql://${name}:secret@127.0.0.1:${postgres.port}/${name}`;
     const env = {
       NODE_ENV: "test" as const,
-      PATH: `${process.env.POSTGRESQL_BIN}:${process.env.PATH}`,
+      PATH: `${await pathOfProgram("postgresql")}:${process.env.PATH}`,
       ADMIN_URL: `postgresql://${name}_admin:admin@127.0.0.1:${postgres.port}/postgres`,
       PASSWORD: "secret",
       DATABASE_URL: url,

@@ -15,15 +15,15 @@ import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { becomeActive } from "./active-instance.ts";
 
 const bucket = "copies";
 const dc = { clusterId, datacenter: "dc1" };
 
-describe.skipIf(!hasS3 || !hasPostgres)("a second instance takes over all work", () => {
+describe("a second instance takes over all work", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let postgres: Postgres;

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
+import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The minimal configuration that users write. All else is nginx's default. */
@@ -29,11 +30,11 @@ http {
 
 /** Starts a real nginx at `front` as a proxy for `target`. */
 export async function startNginx(
-  program: string,
   front: string,
   target: string,
   { server, users } = { server: shortest, users: "" },
 ) {
+  const program = await pathOfProgram("nginx");
   const folder = makeTempFolder("snapkeep-nginx-");
   const file = path.join(folder, "nginx.conf");
   const here = server

@@ -1,6 +1,6 @@
+import { findProgram } from "../../testing/programs/find-program.mjs";
 import { inRepo } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
-import { findS3 } from "../lib/s3-binary.mjs";
 import { serverEnvironment, serverFlags } from "../lib/server-flags.mjs";
 import { Trouble } from "../lib/trouble.mjs";
 import { isThere } from "./commands.mjs";
@@ -8,9 +8,9 @@ import { toFigure } from "./statistics.mjs";
 
 /** Compares copies by Snapkeep with rclone, and measures the cost of encryption. */
 export async function measureCopies({ runs, megabytes, environment }) {
-  const s3 = await findS3();
-  if (s3 === null || !(await isThere("rclone", ["version"])))
-    throw new Trouble("Copies are compared with rclone, on a versitygw; one of them isn't here.");
+  const { path: s3 } = await findProgram("s3", { fetch: true });
+  if (!(await isThere("rclone", ["version"])))
+    throw new Trouble("Copies are compared with rclone, which isn't installed.");
   const program = inRepo("scripts", "bench", "copies.ts");
   const args = [...serverFlags, "--import", "tsx", program, String(runs), String(megabytes)];
   const env = { ...environment, ...serverEnvironment, S3_BIN: s3 };

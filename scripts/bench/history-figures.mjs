@@ -36,12 +36,9 @@ export async function measureHistory(options) {
     figure(`overview of ${of}`, times(overview), "< 50 ms", overview.cpuMs < 50),
     figure("a key over 1,000 snapshots of 100,000 keys", times(keyHistory), "< 1 s", keyHistory.ms < 1_000),
     figure(`text search over ${of}, the slowest of five`, times(slowest), "< 50 ms", slowest.cpuMs < 50),
-    ...(postgresql === null
-      ? []
-      : [
-          onBoth(`a page of ${of} on PostgreSQL`, postgresql.page, sqlite.page),
-          onBoth("a change with its audit entry on PostgreSQL", postgresql.change, sqlite.change),
-          figure(`moving ${of} to PostgreSQL`, times(postgresql.moved), "", true),
-        ]),
+
+    onBoth(`a page of ${of} on PostgreSQL`, postgresql.page, sqlite.page),
+    onBoth("a change with its audit entry on PostgreSQL", postgresql.change, sqlite.change),
+    figure(`moving ${of} to PostgreSQL`, times(postgresql.moved), "", true),
   ];
 }

@@ -10,7 +10,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import type { UserCaller } from "#core/kernel/operation.ts";
 import { buildRuntime, moveRecords } from "#core/runtime/index.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { createDatabase, hasPostgres, startPostgres } from "#testing/servers/postgres.ts";
+import { createDatabase, startPostgres } from "#testing/servers/postgres.ts";
 import { addIndexedSnapshots, indexedDatacenter } from "./indexed-snapshots.ts";
 
 const snapshots = Number(process.argv[2] ?? 100_000);
@@ -163,7 +163,6 @@ await stop();
 
 /** Moves the history to PostgreSQL, whose commits reach the disk as SQLite's do. */
 async function onPostgresql() {
-  if (!hasPostgres) return null;
   const server = await startPostgres({ isDurable: true });
   const to = await createDatabase(server.url);
   const moved = await timed(() => moveRecords({ env, to, migrationsFolder, log }));

@@ -1,4 +1,4 @@
-import { findChromium } from "../lib/chromium.mjs";
+import { findProgram } from "../../testing/programs/find-program.mjs";
 import { median } from "./statistics.mjs";
 
 /** How long a page must send no request after its load event. */
@@ -27,8 +27,8 @@ async function load(browser, { url, cookie }, address) {
 /** Measures how long users with an empty cache wait for a page. */
 export async function measurePages({ stage, id, runs }) {
   const { chromium } = await import("@playwright/test");
-  const { path } = await findChromium({ fetch: true });
-  const browser = await chromium.launch(path === null ? {} : { executablePath: path });
+  const { path } = await findProgram("chromium", { fetch: true });
+  const browser = await chromium.launch({ executablePath: path });
   const pages = { overview: "/", snapshots: "/snapshots", "a snapshot": `/snapshots/${id}` };
   const figures = [];
   for (const [name, address] of Object.entries(pages)) {

@@ -1,33 +1,17 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { ensureBuilt } from "../build.mjs";
 import { keepOtherDrivers } from "../package/other-drivers.mjs";
-import { findAzurite } from "./azurite.mjs";
 import { ensurePackages } from "./bootstrap.mjs";
-import { needChromium, needConsul } from "./needs.mjs";
-import { findNginx } from "./nginx-binary.mjs";
 import { nodeFlags } from "./node-flags.mjs";
-import { inRepo, repoRoot } from "./paths.mjs";
-import { findPostgresql } from "./postgresql-binary.mjs";
+import { codeFolders, inRepo, repoRoot } from "./paths.mjs";
 import { runNode } from "./run.mjs";
-import { findS3 } from "./s3-binary.mjs";
 import { say } from "./say.mjs";
-import {
-  failedOnce,
-  judgeRun,
-  passedOnce,
-  readPlaywrightReport,
-  readVitestReport,
-  skippedOnce,
-} from "./test-reports.mjs";
+import { failedOnce, judgeRun, passedOnce, readPlaywrightReport, readVitestReport } from "./test-reports.mjs";
 import { runTestRunner } from "./test-runner.mjs";
 import { playwrightTimes, vitestTimes } from "./test-times.mjs";
 import { bothEnds, lastLines } from "./text.mjs";
-import { findSystemdAnalyze } from "./unit-filter.mjs";
 
 const tool = (...parts) => inRepo("node_modules", ...parts);
-const codeFolders = ["app", "core", "server", "testing", "scripts", "e2e"].filter((folder) =>
-  existsSync(inRepo(folder)),
-);
 const resultFolder = inRepo("test-results");
 
 /** Runs commands one after another until one fails. */
@@ -50,13 +34,13 @@ function readReport(file) {
   }
 }
 
-/** Runs a test runner that leaves a JSON report; failures show at once, the rest as the step's detail. */
+/** Runs a test runner that leaves a JSON report; failures show at once, and the step says how many files are left. */
 async function runTests(name, { file, args, env, read, times }, step) {
   mkdirSync(resultFolder, { recursive: true });
   rmSync(file, { force: true });
   const ended = await runTestRunner(args, {
     env,
-    onPassed: (line) => step.detail(line),
+    onProgress: (line) => step.detail(line),
     onFailed: (line) => say(`  ${line.trim()}`),
   });
   const report = readReport(file);
@@ -69,7 +53,12 @@ async function runTests(name, { file, args, env, read, times }, step) {
 
 function runVitest(name, projects, { environment, filters }, step) {
   const file = inRepo("test-results", `${projects[0]}.json`);
-  const reporters = ["--reporter=verbose", "--reporter=json", `--outputFile.json=${file}`];
+  const reporters = [
+    "--reporter=verbose",
+    "--reporter=./scripts/lib/vitest-progress.mjs",
+    "--reporter=json",
+    `--outputFile.json=${file}`,
+  ];
   return runTests(
     name,
     {
@@ -90,49 +79,14 @@ function runVitest(name, projects, { environment, filters }, step) {
   );
 }
 
-async function integrationEnvironment(context) {
-  const consul = await needConsul();
-  return {
-    ...context.environment,
-    CONSUL_BIN: consul.path,
-    S3_BIN: (await findS3()) ?? "",
-    AZURITE_PROGRAM: (await findAzurite()) ?? "",
-    SYSTEMD_ANALYZE: (await findSystemdAnalyze({ say })) ?? "",
-    POSTGRESQL_BIN: (await findPostgresql({ say })) ?? "",
-  };
-}
-
-async function runIntegrationTests(name, context, step) {
-  const environment = await integrationEnvironment(context);
-  return runVitest(name, ["integration", "built"], { ...context, environment }, step);
-}
-
-/** Tests of the stores and features once more, with PostgreSQL instead of SQLite. */
-async function runOnPostgresql(name, context, step) {
-  const environment = await integrationEnvironment(context);
-  if (environment.POSTGRESQL_BIN === "") return skippedOnce(`${name}: PostgreSQL isn't installed`);
-  return runVitest(name, ["postgresql"], { ...context, environment }, step);
-}
-
 async function runBrowserTests(name, { environment, filters }, step) {
   await ensureBuilt();
-  const consul = await needConsul();
-  const chromium = await needChromium();
-  const browser = chromium.path === null ? {} : { CHROMIUM_BIN: chromium.path };
-  const nginx = await findNginx({ say });
-  const s3 = await findS3();
   return runTests(
     name,
     {
       file: inRepo("test-results", "e2e.json"),
       args: [...nodeFlags, tool("@playwright/test/cli.js"), "test", ...filters],
-      env: {
-        ...environment,
-        ...browser,
-        CONSUL_BIN: consul.path,
-        NGINX_BIN: nginx ?? "",
-        S3_BIN: s3 ?? "",
-      },
+      env: environment,
       read: readPlaywrightReport,
       times: playwrightTimes,
     },
@@ -143,8 +97,17 @@ async function runBrowserTests(name, { environment, filters }, step) {
 /** A check of the sources, which counts as one test. */
 function sourceCheck(id, name, commands, after = []) {
   const run = (_, { environment }, step) => runChecks(name, commands, environment, step);
-  return { id, name, fast: true, after, run };
+  return { id, name, after, run };
 }
+
+/** @param {string[]} projects of vitest.config.ts */
+const vitest =
+  (...projects) =>
+  (name, context, step) =>
+    runVitest(name, projects, context, step);
+const checkMigrations = (database) => [{ args: [inRepo("scripts/migration.mjs"), "--check", database] }];
+/** `S3_TEST_ENDPOINT` names a server that runs already. */
+const s3 = process.env.S3_TEST_ENDPOINT ? [] : ["s3"];
 
 const biome = [tool("@biomejs/biome/bin/biome"), "ci", "--colors=off", "--diagnostic-level=error", "."];
 /**
@@ -154,8 +117,8 @@ const tsc = [tool("typescript-native/bin/tsc"), "--noEmit", "--singleThreaded"];
 
 /**
  * All checks of `npm test` in their order: first those that others wait for, and last those that can run at the same
- * time. `fast`: also a part of `npm run check`. `after`: checks that must end first. `run(name, { environment, filters
- * }, step)` returns a result.
+ * time. test-plan.mjs chooses among them. `after`: checks that must end first. `programs`: what it needs of
+ * testing/programs/programs.mjs. `run(name, { environment, filters }, step)` returns a result.
  */
 export const checks = [
   {
@@ -167,30 +130,21 @@ export const checks = [
     },
   },
   {
-    id: "programs",
-    name: "programs for tests",
-    // Downloaded while other checks use the processor. The checks that need a missing program report it.
+    id: "drivers",
+    name: "drivers for the package",
     run: async () => {
-      await Promise.allSettled([
-        needConsul(),
-        needChromium(),
-        findNginx({ say }),
-        findS3(),
-        findAzurite(),
-        findPostgresql({ say }),
-        findSystemdAnalyze({ say }),
-        keepOtherDrivers(),
-      ]);
+      await keepOtherDrivers();
       return passedOnce();
     },
   },
   {
-    id: "unit",
-    name: "unit",
-    fast: true,
+    id: "quick",
+    name: "guards and main job",
     after: ["packages"],
-    run: (name, context, step) => runVitest(name, ["unit"], context, step),
+    programs: ["consul"],
+    run: vitest("quick"),
   },
+  { id: "unit", name: "unit", after: ["packages"], run: vitest("unit") },
   // tsc needs the generated types of the routes.
   sourceCheck("types", "types", [
     { args: [tool("next/dist/bin/next"), "typegen"] },
@@ -204,18 +158,18 @@ export const checks = [
   {
     id: "wording",
     name: "plain words",
-    fast: true,
     after: ["packages"],
     // Loaded later, because it needs TypeScript, which a new clone doesn't have yet.
     run: async (name) => (await import("./plain-words.mjs")).checkWords(name),
   },
   sourceCheck("dead-code", "dead code", [{ args: [tool("knip/bin/knip.js"), "--no-progress"] }]),
-  sourceCheck(
-    "migrations",
-    "migrations add up",
-    [{ args: [inRepo("scripts/migration.mjs"), "--check"] }],
-    ["packages", "programs"],
-  ),
+  sourceCheck("migrations", "SQLite migrations", checkMigrations("sqlite"), ["packages"]),
+  {
+    ...sourceCheck("postgresql-migrations", "PostgreSQL migrations", checkMigrations("postgresql"), [
+      "packages",
+    ]),
+    programs: ["postgresql"],
+  },
   {
     id: "build",
     name: "build",
@@ -226,7 +180,25 @@ export const checks = [
       return passedOnce();
     },
   },
-  { id: "integration", name: "integration", after: ["programs", "build"], run: runIntegrationTests },
-  { id: "e2e", name: "end to end", after: ["programs", "build"], run: runBrowserTests },
-  { id: "postgresql", name: "on PostgreSQL", after: ["packages", "programs"], run: runOnPostgresql },
+  {
+    id: "integration",
+    name: "integration",
+    after: ["drivers", "build"],
+    programs: ["consul", "postgresql", ...s3, "azurite", "age", "systemd"],
+    run: vitest("integration", "quick", "built"),
+  },
+  {
+    id: "e2e",
+    name: "end to end",
+    after: ["drivers", "build"],
+    programs: ["consul", "chromium", "nginx", ...s3],
+    run: runBrowserTests,
+  },
+  {
+    id: "postgresql",
+    name: "on PostgreSQL",
+    after: ["packages"],
+    programs: ["consul", "postgresql", ...s3],
+    run: vitest("postgresql"),
+  },
 ];

@@ -53,11 +53,16 @@ async function choosePort(flags) {
   return { host, port: free };
 }
 
-/** Resolves with the child's message that contains Consul's address. */
-async function startConsul({ command, consulArguments, consulCache }, folder, step) {
-  const binary = await findConsul({ fetch: true, say, cacheFolder: consulCache?.(folder) }).catch((error) => {
+/** @returns the program for a temporary Consul, or null if the user has named a server. */
+async function fetchConsul({ command, consulCache }, folder) {
+  if (process.env.CONSUL_HTTP_ADDR?.trim()) return null;
+  return findConsul({ fetch: true, say, cacheFolder: consulCache?.(folder) }).catch((error) => {
     throw new Trouble(`${error.message}\nOr use your own Consul: CONSUL_HTTP_ADDR=<address> ${command}`);
   });
+}
+
+/** Resolves with the child's message that contains Consul's address. */
+function startConsul(binary, { consulArguments }, folder, step) {
   const consul = start(process.execPath, consulArguments, {
     ipc: true,
     env: { ...withoutOwnSettings(), CONSUL_BIN: binary.path, TMPDIR: folder },
@@ -76,14 +81,13 @@ async function startConsul({ command, consulArguments, consulCache }, folder, st
  * The variables for Snapkeep: the address of the temporary Consul, or the user's own variables for Consul. Never those of
  * a real Snapkeep on this host, whose database and archives the demo would use.
  */
-async function prepareConsul(programs, folder) {
-  const own = process.env.CONSUL_HTTP_ADDR?.trim();
-  if (own) {
-    say(`Using the Consul server at CONSUL_HTTP_ADDR (${own}).`);
+async function prepareConsul(binary, programs, folder) {
+  if (binary === null) {
+    say(`Using the Consul server at CONSUL_HTTP_ADDR (${process.env.CONSUL_HTTP_ADDR?.trim()}).`);
     const ofConsul = Object.entries(process.env).filter(([name]) => name.startsWith("CONSUL_"));
     return { env: { ...withoutOwnSettings(), ...Object.fromEntries(ofConsul) }, datacenters: null };
   }
-  const consul = await withStep("Starting Consul", (step) => startConsul(programs, folder, step));
+  const consul = await withStep("Starting Consul", (step) => startConsul(binary, programs, folder, step));
   say(`  Consul ${consul.version} at ${consul.address}; leader of dc1 is ${consul.leader}`);
   return {
     env: {
@@ -156,7 +160,6 @@ function printClosing({ url, password, folder }) {
 export async function runDemo(args, programs) {
   const { env, isOnce } = readArguments(args);
   const address = await choosePort(env);
-  await programs.build?.();
   const folder = makeDemoFolder();
   const stop = async () => {
     await stopAll();
@@ -193,7 +196,10 @@ async function afterTheEnd(server) {
 
 /** Starts the demo and prints its instructions. Resolves with the running server. */
 async function startDemo({ host, port, isOnce, folder }, programs) {
-  const consul = await prepareConsul(programs, folder);
+  // Consul comes first, because the build takes minutes and is of no use without it.
+  const binary = await fetchConsul(programs, folder);
+  await programs.build?.();
+  const consul = await prepareConsul(binary, programs, folder);
   const dataFolder = path.join(folder, "data");
   const { server, setupToken } = await withStep("Starting Snapkeep", () =>
     startSnapkeep({

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { copyFile, mkdir, rename } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { findOnPath } from "../../testing/consul-binary.mjs";
+import { findOnPath } from "../../testing/programs/commands.mjs";
 import { compilerEnvironment } from "../package/driver.mjs";
 import { inRepo } from "./paths.mjs";
 import { run, runNode } from "./run.mjs";
@@ -23,7 +23,7 @@ export const compilerHint =
   "On Debian or Ubuntu: `apt-get install python3 make g++`; on macOS: `xcode-select --install`.";
 
 /** The missing programs for building better-sqlite3 from source. */
-export async function missingCompilerParts() {
+export function missingCompilerParts() {
   const wanted = {
     python3: ["python3", "python"],
     make: ["make", "gmake"],
@@ -31,7 +31,7 @@ export async function missingCompilerParts() {
   };
   const missing = [];
   for (const [name, commands] of Object.entries(wanted)) {
-    if ((await findOnPath(commands)) === null) missing.push(name);
+    if (findOnPath(commands) === null) missing.push(name);
   }
   return missing;
 }
@@ -97,7 +97,7 @@ async function npm(args, step, cwd = inRepo()) {
   step.fail();
   say(bothEnds(output, 15, 25));
   if (code === 127) throw new Trouble("npm is not on the PATH. It comes with Node.");
-  throw new Trouble(explainInstallFailure(output, await missingCompilerParts()));
+  throw new Trouble(explainInstallFailure(output, missingCompilerParts()));
 }
 
 /** `npm ci` without install scripts. */
@@ -153,7 +153,7 @@ export async function compilePackages() {
 
 /** package.json denies the driver's install script, so `npm rebuild` would skip it. */
 async function compileDriver(step) {
-  const missing = await missingCompilerParts();
+  const missing = missingCompilerParts();
   if (missing.length > 0) say(`  Compiling better-sqlite3 requires ${missing.join(", ")}. ${compilerHint}`);
   const objects = path.join(path.dirname(driver), "obj.target");
   const timer = setInterval(() => {

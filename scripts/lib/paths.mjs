@@ -13,3 +13,5 @@ export function shortPath(file) {
   const relative = path.relative(repoRoot, file);
   return relative.startsWith("..") ? file : relative || ".";
 }
+
+export const codeFolders = ["app", "core", "server", "testing", "scripts", "e2e"];

@@ -5,12 +5,11 @@ import path from "node:path";
 import { PrismaPg } from "@prisma/adapter-pg";
 import pg from "pg";
 import { startPostgresqlServer } from "../../testing/postgresql-server.mjs";
+import { findProgram } from "../../testing/programs/find-program.mjs";
 import { freePort } from "./port.mjs";
-import { findPostgresql } from "./postgresql-binary.mjs";
 import { toPostgresqlSchema } from "./postgresql-schema.mjs";
 import { say } from "./say.mjs";
 import { differenceOf } from "./schema-difference.mjs";
-import { Trouble } from "./trouble.mjs";
 
 /** Tables and indexes that are added to migrations by hand, because Prisma doesn't support them. */
 const byHand = "^(AuditSearch|Snapshot_search_idx)";
@@ -85,11 +84,7 @@ async function withServer(work) {
 }
 
 async function startServer() {
-  const programs = await findPostgresql({ say });
-  if (programs === null)
-    throw new Trouble(
-      "Migrations for PostgreSQL are written with its server. Install PostgreSQL 15 or newer.",
-    );
+  const { path: programs } = await findProgram("postgresql", { fetch: true, say });
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-migration-"));
   chmodSync(folder, 0o755);
   const { child, url } = await startPostgresqlServer({ programs, folder, port: await freePort() });

@@ -81,7 +81,7 @@ describe("a test room", () => {
     expect(names).not.toContain("PATH");
   });
 
-  it.runIf(process.platform === "linux")("finds and ends a process that left its group", async () => {
+  it("finds and ends a process that left its group", { tags: "linux" }, async () => {
     const sandbox = new TestSandbox();
     const script = `
       const child = require("node:child_process").spawn("sleep", ["60"], { stdio: "ignore", detached: true });

@@ -24,11 +24,6 @@ export function passedOnce() {
 }
 
 /** @returns {Result} */
-export function skippedOnce(name) {
-  return { ...emptyResult(), skipped: 1, skips: [name] };
-}
-
-/** @returns {Result} */
 export function failedOnce(name, text) {
   return { ...emptyResult(), failed: 1, failures: [{ name, text }] };
 }
@@ -47,7 +42,7 @@ export function addResults(results) {
 }
 
 export function totalLine({ passed, failed, skipped }) {
-  return `${passed} passed, ${failed} failed, ${skipped} skipped`;
+  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 }
 
 function addFailure(result, name, text) {
@@ -61,13 +56,14 @@ function addPass(result, name, earlier) {
   if (earlier !== "") result.retried.push({ name, text: stripVTControlCharacters(earlier) });
 }
 
-function addSkip(result, name) {
+/** @param {string} [reason] */
+function addSkip(result, name, reason) {
   result.skipped += 1;
-  result.skips.push(name);
+  result.skips.push(reason ? `${name} (${reason})` : name);
 }
 
 /** Reads Vitest's JSON report. A file that could not be loaded counts as one failure. */
-export function readVitestReport(report, root = "") {
+export function readVitestReport(report, root = "", platform = process.platform) {
   const result = emptyResult();
   for (const file of report.testResults ?? []) {
     const fileName = file.name.startsWith(root) ? file.name.slice(root.length).replace(/^\//, "") : file.name;
@@ -78,7 +74,7 @@ export function readVitestReport(report, root = "") {
       const errors = (test.failureMessages ?? []).join("\n");
       if (test.status === "passed") addPass(result, name, errors);
       else if (test.status === "failed") addFailure(result, name, errors);
-      else addSkip(result, name);
+      else addSkip(result, name, platform !== "linux" && test.tags?.includes("linux") ? "needs Linux" : "");
     }
     if (file.status === "failed" && result.failed === failedBefore) {
       addFailure(result, fileName, file.message || "The file could not be run.");
@@ -92,7 +88,8 @@ function addBrowserTest(result, name, test) {
     (test.results?.at(at)?.errors ?? []).map((error) => error.message ?? "").join("\n");
   if (test.status === "expected") addPass(result, name, "");
   else if (test.status === "flaky") addPass(result, name, errorsOf(0) || "It failed without a message.");
-  else if (test.status === "skipped") addSkip(result, name);
+  else if (test.status === "skipped")
+    addSkip(result, name, test.annotations?.find(({ type }) => type === "skip")?.description);
   else addFailure(result, name, errorsOf(-1));
 }
 

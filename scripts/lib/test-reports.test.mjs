@@ -102,7 +102,7 @@ describe("the counts of a test run", () => {
 
   it("adds steps up to the last line", () => {
     const total = addResults([passedOnce(), failedOnce("types", "x"), passedOnce()]);
-    expect(totalLine(total)).toBe("2 passed, 1 failed, 0 skipped");
+    expect(totalLine(total)).toBe("2 passed, 1 failed");
   });
 
   it("says how much of a long text it left out", () => {
@@ -110,4 +110,15 @@ describe("the counts of a test run", () => {
     expect(firstLines("a\nb", 2)).toBe("a\nb");
     expect(bothEnds("a\nb\nc\nd\n", 1, 1)).toBe("a\n… 2 lines left out …\nd");
   });
+});
+
+it("a test that needs Linux says so on other systems", () => {
+  const test = { fullName: "writes to /dev/full", status: "skipped", tags: ["linux"] };
+  const result = readVitestReport(
+    { testResults: [{ name: "a.test.ts", assertionResults: [test] }] },
+    "",
+    "darwin",
+  );
+  expect(result.skips).toEqual(["a.test.ts › writes to /dev/full (needs Linux)"]);
+  expect(totalLine(result)).toBe("0 passed, 0 failed, 1 skipped");
 });

@@ -1,3 +1,4 @@
+import { isFilesLeftLine } from "./files-left.mjs";
 import { start } from "./run.mjs";
 
 /**
@@ -10,20 +11,20 @@ export const silenceMsMax = 10 * 60_000;
  * Runs a test runner until it ends or until no test has finished for too long.
  *
  * @param {string[]} args for Node
- * @param {{ env?: Record<string, string>, onPassed: (line: string) => void, onFailed: (line: string) => void }} options
+ * @param {{ env?: Record<string, string>, onProgress: (line: string) => void, onFailed: (line: string) => void }} options
  * @returns {Promise<{ code: number | null, output: string, hung: string | null }>} `hung`: why it was ended, or null
  */
-export async function runTestRunner(args, { env, onPassed, onFailed }) {
+export async function runTestRunner(args, { env, onProgress, onFailed }) {
   /** @type {string | null} */
   let hung = null;
   const runner = start(process.execPath, args, {
     env,
     onLine: (line) => {
+      if (isFilesLeftLine(line)) onProgress(line);
       const [, mark] = /^\s*([✓×✘])/.exec(line) ?? [];
       if (mark === undefined) return;
       timer.refresh();
-      if (mark === "✓") onPassed(line);
-      else onFailed(line);
+      if (mark !== "✓") onFailed(line);
     },
   });
   const timer = setTimeout(() => {

@@ -4,10 +4,10 @@ import { runTestRunner, silenceMsMax } from "./test-runner.mjs";
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Finishes a test at its start and at each SIGUSR2, and ends after the third. One write keeps both lines together. */
+/** Finishes a test at its start and at each SIGUSR2, and ends after the third. One write keeps the lines together. */
 const runner = `
   let left = 3;
-  const next = () => (left-- > 0 ? console.log(" ✓ " + process.pid + "\\nstill here") : process.exit(0));
+  const next = () => (left-- > 0 ? console.log(" ✓ a test\\n" + process.pid + " of 9 files left\\nstill here") : process.exit(0));
   process.on("SIGUSR2", next);
   setInterval(() => {}, 60_000);
   next();`;
@@ -15,9 +15,9 @@ const runner = `
 /** Lets almost the whole time limit pass after each test. `then` gets the runner's process ID. */
 const run = (then) =>
   runTestRunner(["--eval", runner], {
-    onPassed: (line) => {
+    onProgress: (line) => {
       vi.advanceTimersByTime(silenceMsMax - 1);
-      then(Number(line.replace("✓", "")));
+      then(Number.parseInt(line, 10));
     },
     onFailed: () => {},
   });
@@ -32,5 +32,5 @@ it("a runner that hangs is ended with the reason, whatever else it prints", asyn
   // The last millisecond passes after the other line was read.
   const { hung, output } = await run(() => queueMicrotask(() => vi.advanceTimersByTime(1)));
   expect(hung).toBe("No test finished for 10 minutes, so the runner was ended.");
-  expect(output).toMatch(/^ ✓ \d+\nstill here\n$/);
+  expect(output).toMatch(/^ ✓ a test\n\d+ of 9 files left\nstill here\n$/);
 });

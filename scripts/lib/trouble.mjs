@@ -1,3 +1,5 @@
+import { MissingProgram } from "../../testing/programs/find-program.mjs";
+
 /** A problem that the user can solve. Only the message is printed, without a stack trace. */
 export class Trouble extends Error {}
 
@@ -6,7 +8,7 @@ export async function runMain(work) {
   try {
     await work();
   } catch (error) {
-    console.error(error instanceof Trouble ? `\n${error.message}` : error);
+    console.error(error instanceof Trouble || error instanceof MissingProgram ? `\n${error.message}` : error);
     process.exit(1);
   }
 }

@@ -1,7 +1,8 @@
 import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { findConsul, findOnPath } from "#testing/consul-binary.mjs";
+import { findConsul } from "#testing/consul-binary.mjs";
+import { findOnPath } from "#testing/programs/commands.mjs";
 import { askConsul } from "../consul-http.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
@@ -130,7 +131,7 @@ let deathTie: Promise<string[]> | null = null;
  */
 function diesWithParent(): Promise<string[]> {
   deathTie ??= (async () => {
-    const setpriv = process.platform === "linux" ? await findOnPath(["setpriv"]) : null;
+    const setpriv = process.platform === "linux" ? findOnPath(["setpriv"]) : null;
     if (setpriv === null) return [];
     const words = [setpriv, "--pdeathsig", "KILL", "--"];
     // Busybox's setpriv doesn't support the option, so it is tested once.

@@ -9,6 +9,7 @@ import {
 import { noteSecret } from "../evidence.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
+import { pathOfProgram } from "../programs/find-program.mjs";
 import { waitFor } from "../wait-for.ts";
 
 export type AzureServer = {
@@ -23,14 +24,11 @@ export type AzureServer = {
   stop(): void;
 };
 
-/** An Azurite, which `npm test` brings along. */
-const program = process.env.AZURITE_PROGRAM ?? "";
-export const hasAzure = program !== "";
-
 const account = "snapkeeptest";
 
 /** An Azurite, which verifies signatures like Azure. It has no blob versions and no locks. */
 export async function startAzureServer(): Promise<AzureServer> {
+  const program = await pathOfProgram("azurite");
   const folder = makeTempFolder("snapkeep-azure-");
   const block = await reservePorts(1);
   const origin = `http://127.0.0.1:${block.ports[0]}`;

@@ -4,15 +4,13 @@ import pg from "pg";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
 import { startPostgresqlServer } from "../postgresql-server.mjs";
-
-/** The folder with PostgreSQL's programs. */
-const found = process.env.POSTGRESQL_BIN ?? "";
-export const hasPostgres = found !== "";
+import { pathOfProgram } from "../programs/find-program.mjs";
 
 export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
 
 /** Starts an empty PostgreSQL on loopback, for as long as this process or test file runs. */
-export async function startPostgres({ isDurable = false, hasSocket = false, programs = found } = {}) {
+export async function startPostgres({ isDurable = false, hasSocket = false } = {}) {
+  const programs = await pathOfProgram("postgresql");
   const folder = makeTempFolder("snapkeep-postgresql-");
   chmodSync(folder, 0o755);
   const block = await reservePorts(1);

@@ -5,7 +5,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 
 const bucket = "far-away";
 let installations = 0;
@@ -18,7 +18,7 @@ const refusal = (status: number, code: string): Fault => ({
   headers: { "content-type": "application/xml" },
 });
 
-describe.skipIf(!hasS3)("a bucket in trouble", () => {
+describe("a bucket in trouble", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let proxy: FaultProxy;

@@ -8,7 +8,7 @@ import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import type { CopyPage, SaveDestinationInput } from "./contract.ts";
 import { markerName } from "./marker.ts";
 
@@ -246,7 +246,7 @@ describe("encryption", () => {
   });
 });
 
-describe.skipIf(!hasS3)("a bucket", () => {
+describe("a bucket", () => {
   let s3: S3Server;
   beforeAll(async () => {
     s3 = await startS3Server();

@@ -126,6 +126,6 @@ it("every copy in the plan exists, and no lock lasts longer than the plan by mor
         expect(good.has(one.id)).toBe(true);
       }
     }),
-    { seed: 18, numRuns: 150 },
+    { numRuns: 150 },
   );
 });

@@ -5,9 +5,9 @@ import { dayMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 
-describe.skipIf(!hasS3)("after the loss of this host", () => {
+describe("after the loss of this host", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let snapkeep: TestRuntime;

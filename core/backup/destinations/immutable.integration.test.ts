@@ -4,8 +4,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { markerName, readMarker, writeMarker } from "./marker.ts";
 import { copyTo, tryDriver } from "./transfer.ts";
 
@@ -19,12 +19,10 @@ const text = (status: number, code: string, message: string, headers: Record<str
 const kinds = [
   {
     title: "a container with an immutability policy",
-    isHere: hasAzure,
     refusal: text(409, "BlobImmutableDueToPolicy", "", { "x-ms-error-code": "BlobImmutableDueToPolicy" }),
   },
   {
     title: "a bucket of Google's with a retention policy",
-    isHere: hasS3,
     refusal: text(
       403,
       "AccessDenied",
@@ -34,13 +32,12 @@ const kinds = [
   },
 ] as const;
 
-describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
+describe.each(kinds)("$title", ({ title, refusal }) => {
   let server: AzureServer | S3Server;
   let proxy: FaultProxy;
   let guarded: Awaited<ReturnType<typeof startGuardedDrivers>>;
   let config: object;
   beforeAll(async () => {
-    if (!isHere) return;
     guarded = await startGuardedDrivers();
     if (title.includes("container")) {
       const azure = await startAzureServer();
@@ -65,7 +62,7 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
     await guarded?.stop();
   });
 
-  it.skipIf(!isHere)("passes the test, which leaves its file there", async () => {
+  it("passes the test, which leaves its file there", async () => {
     const driver = await guarded.open(config);
     await proxy.use(refusal, { method: "DELETE" });
     await tryDriver(guarded.deletion, driver, { isEncrypted: false });
@@ -78,7 +75,7 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
     driver.close();
   });
 
-  it.skipIf(!isHere)("counts a copy that was written before its answer was lost", async () => {
+  it("counts a copy that was written before its answer was lost", async () => {
     const driver = await guarded.open(config);
     const content = Buffer.from("archive");
     const copy = {
@@ -96,7 +93,7 @@ describe.each(kinds)("$title", ({ title, isHere, refusal }) => {
     driver.close();
   });
 
-  it.skipIf(!isHere)("has a new marker beside the old one", async () => {
+  it("has a new marker beside the old one", async () => {
     const driver = await guarded.open(config);
     const marker = { installation: "i", destination: "e-1", home: "", replaces: null, isTakenOver: false };
     await writeMarker(driver, { ...marker, number: "first" });

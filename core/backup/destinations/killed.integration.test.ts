@@ -7,7 +7,7 @@ import type { HoldExchange } from "#testing/faults/fault-types.ts";
 import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 
 const bucket = "far-away";
 
@@ -19,7 +19,7 @@ const steps: Record<string, { method: string; at: HoldExchange["at"] }> = {
 };
 const folderOf = (step: string): string => `${step.replace(/\W+/g, "-")}/`;
 
-describe.skipIf(!hasS3)("a process that is killed", () => {
+describe("a process that is killed", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let proxy: FaultProxy;

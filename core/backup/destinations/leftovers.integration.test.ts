@@ -11,11 +11,11 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import { hourMs } from "#core/kernel/durations.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isCopyName } from "./object-name.ts";
 import { tryDriver } from "./transfer.ts";
 
-describe.skipIf(!hasS3)("leftovers in a bucket", () => {
+describe("leftovers in a bucket", () => {
   let s3: S3Server;
   let client: S3Client;
   let nowMs = Date.now();
@@ -70,9 +70,9 @@ describe.skipIf(!hasS3)("leftovers in a bucket", () => {
     for (const name of [...others, `prod/${own}.partial`, "snapkeep-test-1-2"])
       writeFileSync(path.join(folder, name), "half");
     const driver = await guarded.open({ kind: "folder", path: folder });
-    const before = (ms: number) => ({ isOwn: isCopyName, before: new Date(Date.now() + ms) });
-    expect(await guarded.deletion.removeLeftovers(driver, before(-hourMs))).toBe(0);
-    expect(await guarded.deletion.removeLeftovers(driver, before(hourMs))).toBe(1);
+    const olderThan = (ms: number) => ({ isOwn: isCopyName, before: new Date(Date.now() + ms) });
+    expect(await guarded.deletion.removeLeftovers(driver, olderThan(-hourMs))).toBe(0);
+    expect(await guarded.deletion.removeLeftovers(driver, olderThan(hourMs))).toBe(1);
     const left = [];
     for await (const { name } of driver.list()) left.push(name);
     expect(left.sort()).toEqual(others.sort());

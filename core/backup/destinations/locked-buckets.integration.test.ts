@@ -10,13 +10,13 @@ import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { applyRules } from "#testing/data/bucket-rules.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startGuardedDrivers } from "#testing/fixtures/guarded-drivers.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { tryDriver } from "./transfer.ts";
 
 /** More than a part. */
 const severalParts = 20 * 1024 * 1024;
 
-describe.skipIf(!hasS3)("a bucket with object lock", () => {
+describe("a bucket with object lock", () => {
   let s3: S3Server;
   let proxy: FaultProxy;
   let guarded: Awaited<ReturnType<typeof startGuardedDrivers>>;

@@ -4,10 +4,10 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { s3Refusal } from "#testing/data/bucket-rules.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import type { SaveDestinationInput } from "./contract.ts";
 
-describe.skipIf(!hasS3)("a bucket whose locks follow the rules", () => {
+describe("a bucket whose locks follow the rules", () => {
   let consul: SingleServer;
   let s3: S3Server;
   let snapkeep: TestRuntime;

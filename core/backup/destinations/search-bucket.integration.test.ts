@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 
 /**
  * A listing has 1,000 objects, and 250 files are looked up at once, so both have a second page. Unfinished files are
@@ -9,7 +9,7 @@ import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
  */
 const others = Array.from({ length: 1_000 }, (_, at) => `consul/logs/${at}${at < 250 ? "" : ".partial"}`);
 
-describe.skipIf(!hasS3)("a bucket with more objects than one listing has", () => {
+describe("a bucket with more objects than one listing has", () => {
   let s3: S3Server;
   let snapkeep: TestRuntime;
   beforeAll(async () => {

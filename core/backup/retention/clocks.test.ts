@@ -84,7 +84,7 @@ it("a clock that is set by days, for a while or for good, and set again, deletes
       );
       for (const [index, kept] of right.entries()) expect(left[index]).toEqual(expect.arrayContaining(kept));
     }),
-    { seed: 25, numRuns: 100 },
+    { numRuns: 100 },
   );
 });
 
@@ -109,7 +109,7 @@ it("the latest and recent snapshots stay regardless of clock changes and downtim
           expect(taken.filter((one) => now - one < (some.daily - 1) * dayMs && !hasItsDay(one))).toEqual([]);
       }
     }),
-    { seed: 26, numRuns: 100 },
+    { numRuns: 100 },
   );
 });
 

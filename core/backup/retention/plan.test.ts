@@ -151,7 +151,7 @@ it("a snapshot stays at least until its certain date, whatever happens later", (
         left = kept;
       }
     }),
-    { seed: 17, numRuns: 150 },
+    { numRuns: 150 },
   );
 });
 
@@ -170,6 +170,6 @@ it("deleting after each snapshot has the same result as deleting once at the end
       }
       expect(left.map(({ id }) => id)).toEqual(keptOf(all, some, atMs));
     }),
-    { seed: 16, numRuns: 150 },
+    { numRuns: 150 },
   );
 });

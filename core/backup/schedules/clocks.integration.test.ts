@@ -81,7 +81,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
         }
       }
     }),
-    { seed: 27, numRuns: 20 },
+    { numRuns: 20 },
   );
   await db.close();
   removeTempFolder(folder);

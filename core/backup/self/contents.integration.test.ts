@@ -15,8 +15,8 @@ import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.t
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The rows and columns of the manual's table. */
@@ -54,8 +54,8 @@ let passedMs = 0;
 const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
 let prod: SingleServer;
 let staging: SingleServer;
-let s3: S3Server | undefined;
-let azure: AzureServer | undefined;
+let s3: S3Server;
+let azure: AzureServer;
 let snapkeep: TestRuntime;
 const watched: Watched[] = [];
 const secrets: string[] = [webhook, values.unplanned];
@@ -64,13 +64,13 @@ beforeAll(async () => {
   [prod, staging, s3, azure] = await Promise.all([
     startConsulServer({ acl: true, dev: true }),
     startConsulServer({ dev: true }),
-    hasS3 ? startS3Server() : undefined,
-    hasAzure ? startAzureServer() : undefined,
+    startS3Server(),
+    startAzureServer(),
   ]);
   const { httpAddress: consulAddress, token } = prod.target();
   const env = { ...quickRestores, CONSUL_BIN: (await findConsul({ fetch: true })).path };
   snapkeep = await startRuntime({ consulAddress, token, clock, env });
-  secrets.push(...[token, s3?.secretAccessKey, azure?.accountKey].flatMap((one) => one ?? []));
+  secrets.push(token ?? "", s3.secretAccessKey, azure.accountKey);
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -85,13 +85,13 @@ async function locations(name: string): Promise<DriverConfig[]> {
   mkdirSync(path.join(fixture, name));
   const folder = { kind: "folder", path: path.join(fixture, name) };
   if (name !== "all") return [driverConfig.parse(folder)];
-  await s3?.createBucket(name);
-  await azure?.createContainer(name);
-  const { endpoint, accessKeyId, secretAccessKey } = s3 ?? {};
+  await s3.createBucket(name);
+  await azure.createContainer(name);
+  const { endpoint, accessKeyId, secretAccessKey } = s3;
   return [
     folder,
-    ...(s3 ? [{ kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey }] : []),
-    ...(azure ? [{ kind: "azure", account: azure.endpoint, container: name, key: azure.accountKey }] : []),
+    { kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey },
+    { kind: "azure", account: azure.endpoint, container: name, key: azure.accountKey },
   ].map((config) => driverConfig.parse(config));
 }
 

@@ -22,7 +22,7 @@ import { startKillableServer } from "#testing/faults/killable-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
@@ -33,7 +33,7 @@ let consul: SingleServer;
 let s3: S3Server;
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
-  if (hasS3) s3 = await startS3Server();
+  s3 = await startS3Server();
 });
 afterAll(async () => {
   s3?.stop();
@@ -107,7 +107,7 @@ const cases = [
   { kind: "bucket", isEncrypted: false, hasSecret: false, needs: "key" },
 ] as const;
 
-describe.runIf(hasS3)("the host is lost, and all that is left is a destination", () => {
+describe("the host is lost, and all that is left is a destination", () => {
   it.each(cases)("a $kind that needs the $needs", async ({ kind, isEncrypted, hasSecret, needs }) => {
     const name = `loss-${needs.replaceAll(" ", "-")}`;
     const destination = await destinations[kind](name);
@@ -157,51 +157,48 @@ describe.runIf(hasS3)("the host is lost, and all that is left is a destination",
 });
 
 // Only root can run a program as another user.
-it.runIf(hasS3 && process.getuid?.() === 0)(
-  "after a kill, another user brings it back from a bucket",
-  async () => {
-    const user = 12_345;
-    const startedBy = ["setpriv", `--reuid=${user}`, `--regid=${user}`, "--clear-groups"];
-    const { config, address, env } = await destinations.bucket("killed");
-    const options = { consulAddress: consul.server.httpAddress, env: secret };
-    const lost = await startKillableServer(options);
-    await lost.execute("copies.saveDestination", { name: "bucket", config });
-    const { id } = await lost.take();
-    await waitFor(
-      "the snapshot and a backup in the bucket",
-      async () => {
-        const [found] = (await lost.execute("copies.destinations", {})).destinations;
-        return found?.counts.good === 1 && found.backup?.lastAt != null ? true : null;
-      },
-      { timeoutMs: 90_000 },
-    );
-    await waitFor("a backup that has the copy", async () => {
-      const names = await s3.versions("killed");
-      return names.some((name) => name.endsWith("000000.tar.gz")) ? true : null;
-    });
-    await lost.kill();
-    lost.removeData();
+it.runIf(process.getuid?.() === 0)("after a kill, another user brings it back from a bucket", async () => {
+  const user = 12_345;
+  const startedBy = ["setpriv", `--reuid=${user}`, `--regid=${user}`, "--clear-groups"];
+  const { config, address, env } = await destinations.bucket("killed");
+  const options = { consulAddress: consul.server.httpAddress, env: secret };
+  const lost = await startKillableServer(options);
+  await lost.execute("copies.saveDestination", { name: "bucket", config });
+  const { id } = await lost.take();
+  await waitFor(
+    "the snapshot and a backup in the bucket",
+    async () => {
+      const [found] = (await lost.execute("copies.destinations", {})).destinations;
+      return found?.counts.good === 1 && found.backup?.lastAt != null ? true : null;
+    },
+    { timeoutMs: 90_000 },
+  );
+  await waitFor("a backup that has the copy", async () => {
+    const names = await s3.versions("killed");
+    return names.some((name) => name.endsWith("000000.tar.gz")) ? true : null;
+  });
+  await lost.kill();
+  lost.removeData();
 
-    const folder = makeTempFolder("snapkeep-other-user-");
-    chownSync(folder, user, user);
-    const dataFolder = path.join(folder, "data");
-    const command = ["backup", "--restore", address];
-    const { ended } = await startRecordsCommand(
-      dataFolder,
-      command,
-      { ...env, ...secret, HOME: folder },
-      startedBy,
-    );
-    expect(await ended).toMatchObject({ code: 0, errors: "" });
-    const after = await startKillableServer({ ...options, dataFolder, startedBy });
-    // If the backup is older than the copy, the first listing finds that.
-    await expect.poll(() => after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
-    expect(await after.take()).toMatchObject({ state: "verified" });
-    expect(await after.execute("audit.verify", {})).toMatchObject({ state: "intact" });
-    await after.stop();
-    removeTempFolder(folder);
-  },
-);
+  const folder = makeTempFolder("snapkeep-other-user-");
+  chownSync(folder, user, user);
+  const dataFolder = path.join(folder, "data");
+  const command = ["backup", "--restore", address];
+  const { ended } = await startRecordsCommand(
+    dataFolder,
+    command,
+    { ...env, ...secret, HOME: folder },
+    startedBy,
+  );
+  expect(await ended).toMatchObject({ code: 0, errors: "" });
+  const after = await startKillableServer({ ...options, dataFolder, startedBy });
+  // If the backup is older than the copy, the first listing finds that.
+  await expect.poll(() => after.snapshotRow(id)).toMatchObject({ id, state: "verified" });
+  expect(await after.take()).toMatchObject({ state: "verified" });
+  expect(await after.execute("audit.verify", {})).toMatchObject({ state: "intact" });
+  await after.stop();
+  removeTempFolder(folder);
+});
 
 describe("backups in a destination", () => {
   let snapkeep: TestRuntime;

@@ -1,3 +1,8 @@
+/**
+ * Only Linux has loopback addresses other than 127.0.0.1.
+ *
+ * @module-tag linux
+ */
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { holdLock, lookUp, newAddress, oldAddress } from "#testing/consul/rebuilt-cluster.ts";

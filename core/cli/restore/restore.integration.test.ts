@@ -170,7 +170,7 @@ describe("nothing is sent", () => {
     expect(alone.errors).toMatch(/Can't connect to \S+: connection refused\. Nothing was sent to Consul\./);
   });
 
-  it("if another name is typed in the terminal; the right one continues", async () => {
+  it("if another name is typed in the terminal; the right one continues", { tags: "linux" }, async () => {
     const type = async (name: string) => {
       const { code, out } = await onTerminal(["restore", "a.snap", "--without-safety", "a test"], name);
       expect(out).toContain("This replaces all data in dc1. Type dc1 to continue: ");

@@ -1,14 +1,8 @@
-import { execFileSync, spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { writeFileSync } from "node:fs";
-import path from "node:path";
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { decrypt, encrypt, encryptedBytes } from "./age.ts";
-
-const hasAge = spawnSync("age", ["--version"]).status === 0;
 
 let identities: string[];
 let recipients: string[];
@@ -65,7 +59,7 @@ describe("an encrypted copy", () => {
         if (!isCut) changed[at] = (changed[at] ?? 0) ^ 1;
         expect(await words(all(decrypt(inPieces(changed, 100_000), identities)))).not.toBe("opened");
       }),
-      { seed: 17, numRuns: 60 },
+      { numRuns: 60 },
     );
   });
 
@@ -74,21 +68,5 @@ describe("an encrypted copy", () => {
     expect(await words(all(decrypt(inPieces(encrypted, 100), [identities[1] ?? ""])))).toContain(
       "no matching key",
     );
-  });
-
-  it.skipIf(!hasAge)("is opened by the stock program, where there is one", async () => {
-    const folder = makeTempFolder("snapkeep-age-");
-    const plain = randomBytes(200_000);
-    const file = path.join(folder, "copy.age");
-    writeFileSync(file, await all(encrypt(inPieces(plain, 50_000), recipients)));
-    writeFileSync(path.join(folder, "key.txt"), identities[1] ?? "");
-    try {
-      const opened = execFileSync("age", ["-d", "-i", path.join(folder, "key.txt"), file], {
-        maxBuffer: 1e7,
-      });
-      expect(opened.equals(plain)).toBe(true);
-    } finally {
-      removeTempFolder(folder);
-    }
   });
 });

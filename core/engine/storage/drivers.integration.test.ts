@@ -10,7 +10,7 @@ import {
 } from "#testing/fixtures/drivers-under-test.ts";
 import type { RemovableDriver } from "./contract.ts";
 
-for (const kind of driversUnderTest) describe.skipIf(!kind.isHere)(kind.title, () => testContract(kind));
+for (const kind of driversUnderTest) describe(kind.title, () => testContract(kind));
 
 function testContract({ suffix, objects, severalParts, start }: DriverUnderTest): void {
   let fixture: DriverFixture;

@@ -1,3 +1,8 @@
+/**
+ * Only Linux has loopback addresses other than 127.0.0.1.
+ *
+ * @module-tag linux
+ */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -12,6 +12,7 @@ import {
   readTree,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
+import { isSoaking } from "#testing/seed.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import type { Selection } from "./contract.ts";
 
@@ -90,7 +91,7 @@ it("any name is restored exactly or listed as left out, and no other key is writ
     expect(await words.undo(plan.id)).toMatchObject({ counts: { undone: items.length, applied: 0 } });
     expect((await readTree(fixture.target, "")).size).toBe(0);
   });
-  await fc.assert(property, { numRuns: 4, endOnFailure: true });
+  await fc.assert(property, { numRuns: 4, endOnFailure: !isSoaking });
 });
 
 it("a prefix with spaces and special characters is used literally", async () => {

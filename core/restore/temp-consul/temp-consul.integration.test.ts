@@ -171,7 +171,7 @@ describe("a valid archive", () => {
 });
 
 describe("the temporary Consul", () => {
-  it.runIf(process.platform === "linux")("listens on loopback alone", async () => {
+  it("listens on loopback alone", { tags: "linux" }, async () => {
     const seen: string[] = [];
     const onPhase = (phase: TempConsulPhase) => {
       if (phase === "comparing") for (const pid of processesOn(parent)) seen.push(...listeningOn(pid));

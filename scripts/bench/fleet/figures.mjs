@@ -26,8 +26,7 @@ async function startReceiver() {
 /** It doesn't wait for the disk, so that the history is added quickly. */
 async function startPostgresql(programs, sandbox) {
   const port = await nextFreePort(8800, "127.0.0.1");
-  if (programs === null || port === null)
-    throw new Trouble("PostgreSQL isn't installed, or has no free port.");
+  if (port === null) throw new Trouble("There is no free port for PostgreSQL.");
   const folder = path.join(sandbox, "fleet-postgresql-server");
   mkdirSync(folder);
   chmodSync(sandbox, 0o755);

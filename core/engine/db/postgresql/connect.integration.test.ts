@@ -5,7 +5,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
-import { askPostgres, hasPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
+import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { withConnection } from "./connect.ts";
@@ -13,7 +13,7 @@ import { examinePostgresql } from "./examine.ts";
 import { holdLease } from "./lease.ts";
 import { openPostgresql } from "./open.ts";
 
-describe.skipIf(!hasPostgres)("PostgreSQL as administrators hand it out", () => {
+describe("PostgreSQL as administrators hand it out", () => {
   let postgres: Postgres;
   let count = 0;
   beforeAll(async () => {

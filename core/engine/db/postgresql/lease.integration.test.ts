@@ -3,16 +3,18 @@ import pg from "pg";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { registerChild } from "#testing/leftovers.ts";
-import { hasPostgres, startPostgres } from "#testing/servers/postgres.ts";
+import { startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 type Message = { kind: "waiting" | "active" | "lost" | "refused" } & Record<string, unknown>;
 
 // Real processes with real timers. lease-guards.integration.test.ts has each condition and the time limits.
-describe.skipIf(!hasPostgres)("several instances on one database", () => {
+describe("several instances on one database", () => {
   let postgres: Awaited<ReturnType<typeof startPostgres>>;
   let records: pg.Client;
+  let program: string;
   beforeAll(async () => {
+    program = await bundledProgram("lease-entry");
     postgres = await startPostgres();
     records = new pg.Client({ connectionString: postgres.url });
     await records.connect();
@@ -26,10 +28,6 @@ describe.skipIf(!hasPostgres)("several instances on one database", () => {
   beforeEach(async () => {
     await records.query(`DROP TABLE IF EXISTS "Lease", "Log"`);
     await records.query(`CREATE TABLE "Log" ("entry" INT PRIMARY KEY, "by" TEXT NOT NULL)`);
-  });
-  let program: string;
-  beforeAll(async () => {
-    program = await bundledProgram("lease-entry");
   });
   afterEach(() => {
     for (const one of instances.splice(0)) one.kill("SIGKILL");

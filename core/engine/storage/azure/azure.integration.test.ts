@@ -5,7 +5,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
-import { type AzureServer, hasAzure, startAzureServer } from "#testing/servers/azure-server.ts";
+import { type AzureServer, startAzureServer } from "#testing/servers/azure-server.ts";
 import { driverConfig, type RemovableDriver } from "../contract.ts";
 import { openDriver } from "../open-driver.ts";
 
@@ -20,7 +20,7 @@ const refusal = (status: number, code: string, headers: Record<string, string> =
   headers: { "Content-Type": "application/xml", "x-ms-error-code": code, ...headers },
 });
 
-describe.skipIf(!hasAzure)("a container of Azure", () => {
+describe("a container of Azure", () => {
   let azure: AzureServer;
   let proxy: FaultProxy;
   const opened: RemovableDriver[] = [];

@@ -86,7 +86,8 @@ describe.skipIf(!hasOwnS3)("a bucket is reached", () => {
     await expect(writeAndRead(config)).rejects.toThrow(/signed by an unknown CA\. Set its CA file/);
   });
 
-  it.skipIf(!hasTemporaryKeys)("with temporary keys", async () => {
+  it("with temporary keys", async ({ skip }) => {
+    skip(!(await hasTemporaryKeys()), "only MinIO gives temporary keys");
     const s3 = await started();
     const keys = await temporaryKeys(s3);
     expect(await writeAndRead({ endpoint: s3.endpoint, ...keys })).toBe("content");

@@ -8,14 +8,14 @@ import {
 } from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { hasS3, type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { putInParts } from "./put-in-parts.ts";
 
 /** The minimum that buckets accept. */
 const partBytes = 5 * 1024 * 1024;
 const hashOf = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex");
 
-describe.skipIf(!hasS3)("an object in parts", () => {
+describe("an object in parts", () => {
   let s3: S3Server;
   let proxy: FaultProxy;
   let client: S3Client;

@@ -1,1 +1,0 @@
-export function findPostgresql(options?: { say?: (text: string) => void }): Promise<string | null>;
