@@ -27,8 +27,10 @@ export type S3Server = {
   /** Puts a small object there for each of the names. */
   fill(bucket: string, names: readonly string[]): Promise<void>;
   put(bucket: string, name: string, content: Buffer): Promise<void>;
-  /** Deletes the archives without a version, which only hides them in a bucket with versions. */
-  hideArchives(bucket: string): Promise<void>;
+  /** Deletes the names with this ending without a version, which only hides them in a bucket with versions. */
+  hide(bucket: string, ending?: string): Promise<void>;
+  /** Deletes the hidden versions, as a lifecycle rule does. */
+  expireHidden(bucket: string): Promise<void>;
   /** Every stored version by name, including hidden ones. */
   versions(bucket: string): Promise<string[]>;
   /** Locks all versions until a time, earlier than before too: by the right to do so. */
@@ -109,10 +111,18 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
       }
     },
     put,
-    async hideArchives(Bucket) {
+    async hide(Bucket, ending = "") {
       const { Contents = [] } = await client.send(new ListObjectsV2Command({ Bucket }));
       for (const { Key } of Contents)
-        if (Key?.endsWith(".snap")) await client.send(new DeleteObjectCommand({ Bucket, Key }));
+        if (Key?.endsWith(ending)) await client.send(new DeleteObjectCommand({ Bucket, Key }));
+    },
+    async expireHidden(Bucket) {
+      const { Versions = [] } = await client.send(new ListObjectVersionsCommand({ Bucket }));
+      for (const { Key, VersionId, IsLatest } of Versions)
+        if (!IsLatest)
+          await client.send(
+            new DeleteObjectCommand({ Bucket, Key, VersionId, BypassGovernanceRetention: true }),
+          );
     },
     versions: async (bucket) => (await versionsIn(bucket)).map(({ Key }) => Key),
     async lockAll(Bucket, until) {

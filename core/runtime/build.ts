@@ -1,3 +1,4 @@
+import { findUnrecordedCopies } from "#core/backup/destinations/index.ts";
 import { explainDamage } from "#core/engine/db/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
@@ -82,6 +83,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   const databaseOrigin = await checkDatabaseOrigin(services);
   await clusters.syncEnvironment(env);
+  if (base.mayBeNew) await findUnrecordedCopies({ ...services, store: stores.copies });
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);

@@ -5,8 +5,11 @@ import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { foreignFailure } from "#core/kernel/foreign-text.ts";
 
-/** The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. */
-export type Found = "good" | "damaged" | "gone" | "undecryptable";
+/**
+ * The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. `hidden`: it is
+ * whole, but its name was deleted or overwritten, so the bucket may soon delete it.
+ */
+export type Found = "good" | "hidden" | "damaged" | "gone" | "undecryptable";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
 export async function readBack(
@@ -16,13 +19,14 @@ export async function readBack(
   const source = await driver.open(objectName, version);
   if (source === null) return "gone";
   try {
-    return (await digestOf(source, driver.signal)) === sha256 ? "good" : "damaged";
+    if ((await digestOf(source, driver.signal)) !== sha256) return "damaged";
   } catch (error) {
     // All other errors concern the destination, not the copy.
     if (isAppError(error) && error.code === "archive_invalid") return "damaged";
     if (isAppError(error) && error.code === "conflict") return "undecryptable";
     throw error;
   }
+  return version !== null && (await driver.versions?.isHidden(objectName, version)) ? "hidden" : "good";
 }
 
 /** @throws AppError if the stream ends early. */

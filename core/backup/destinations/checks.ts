@@ -44,7 +44,7 @@ export function createChecks(deps: {
   }
 
   /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
-  async function noteBad(copy: CopyRecord, found: Exclude<Found, "good"> | AppError): Promise<void> {
+  async function noteBad(copy: CopyRecord, found: keyof typeof findings | AppError): Promise<void> {
     const { state, text, noCopy } =
       typeof found === "string"
         ? findings[found]
@@ -85,7 +85,8 @@ export function createChecks(deps: {
     const good = { state: "good", checkedAt: after(0), text: null, said: null, nextTryAt: null } as const;
     if (found === "good")
       return store.updateIf(copy, { ...good, ...lock, ...(copy.state !== "good" && { attempts: 0 }) });
-    await noteBad(copy, found);
+    if (found === "hidden") await store.updateIf(copy, { state: "waiting", attempts: 0, nextTryAt: null });
+    else await noteBad(copy, found);
     return false;
   }
 
@@ -95,11 +96,13 @@ export function createChecks(deps: {
     check,
     /** Before something else is deleted for its sake. A copy that was read within the last day only has to exist still. */
     async vouch(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
-      const { id, objectName, version } = copy;
-      const start = deletion.isFresh(id)
-        ? await readStart(driver, objectName, 1, version).catch(() => null)
-        : null;
-      return start?.length === 1 || check(destination, driver, copy);
+      const isProven = deletion.isFresh(copy.id) && (await exists(driver, copy).catch(() => false));
+      return isProven || check(destination, driver, copy);
     },
   };
+}
+
+async function exists(driver: Driver, { objectName, version }: CopyRecord): Promise<boolean> {
+  if (version !== null && (await driver.versions?.isHidden(objectName, version))) return false;
+  return (await readStart(driver, objectName, 1, version))?.length === 1;
 }

@@ -1,7 +1,7 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type Driver, encryptedSuffix } from "#core/engine/storage/index.ts";
+import type { Driver } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import { type AppError, fullText, toAppError } from "#core/kernel/errors.ts";
@@ -9,13 +9,12 @@ import { createKeyedQueue } from "#core/kernel/keyed-queue.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createChecks } from "./checks.ts";
 import { createCopyRetention } from "./copy-retention.ts";
-import { copyRow } from "./copy-row.ts";
 import type { Drivers } from "./drivers.ts";
 import { createFromCopies } from "./from-copies.ts";
 import { createListing, type ListingDeps } from "./listing.ts";
 import { createLocks } from "./locks.ts";
-import { objectNameOf } from "./object-name.ts";
 import type { Ownership } from "./ownership.ts";
+import { queueCopies } from "./queue-copies.ts";
 import { createLocalArchiveRemoval } from "./remove-local-archives.ts";
 import { createRepair } from "./repair.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
@@ -57,7 +56,7 @@ export function createCopier(deps: CopierDeps) {
   snapshots.fetchWith(fromCopies);
 
   async function work(destination: DestinationRecord): Promise<void> {
-    await plan(destination);
+    await queueCopies(deps, destination);
     const driver = await drivers.open(destination, stopping.signal).catch(async (error: unknown) => {
       throw await noteUnreachable(destination, toAppError(error));
     });
@@ -65,7 +64,7 @@ export function createCopier(deps: CopierDeps) {
       const canWrite = await isUsable(destination, driver);
       const copy = async () => canWrite && copyWaiting(destination, driver);
       if (!ownership.isRight(destination)) return;
-      await listing.run(destination, driver, () => plan(destination).then(copy));
+      await listing.run(destination, driver, () => queueCopies(deps, destination).then(copy));
       await copy();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
       const isStillUsable = canWrite && !stopping.signal.aborted && (await isUsable(destination, driver));
@@ -82,16 +81,6 @@ export function createCopier(deps: CopierDeps) {
     } finally {
       driver.close();
     }
-  }
-
-  async function plan(destination: DestinationRecord): Promise<void> {
-    const rows: Parameters<CopyStore["create"]>[0] = [];
-    const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
-    for (const { id } of await store.missing(destination)) {
-      const found = await snapshots.get(id);
-      rows.push(copyRow(destination.id, found, `${objectNameOf(found)}${suffix}`));
-    }
-    if (rows.length > 0) await store.create(rows);
   }
 
   /** Latest first. An unreachable destination isn't tried again for every copy. */

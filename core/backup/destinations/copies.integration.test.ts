@@ -287,7 +287,7 @@ describe("a bucket", () => {
     const [copy] = await copies();
     expect((Date.parse(copy?.lockedUntil ?? "") - Date.now()) / dayMs).toBeCloseTo(60, 1);
     // Deletes everything, here and in the bucket.
-    await s3.hideArchives("locked-backups");
+    await s3.hide("locked-backups", ".snap");
     rmSync(snapkeep.archivePath(taken.id));
     await expect(snapkeep.execute("snapshots.archive", { id: taken.id })).rejects.toThrow();
     await snapkeep.runtime.copy();

@@ -5,7 +5,7 @@ import type { CopyRecord, DestinationRecord } from "./store.ts";
 export type FoundStore = ReturnType<typeof createFoundStore>;
 
 const atOnce = 500;
-const compared = ["id", "snapshotId", "objectName", "version", "state"] as const;
+const compared = ["id", "snapshotId", "objectName", "state"] as const;
 export type KnownObject = Pick<CopyRecord, (typeof compared)[number]> & {
   bytes: number;
   copiedAt: string | null;

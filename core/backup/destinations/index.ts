@@ -11,4 +11,5 @@ export { keepingOf } from "./own-rules.ts";
 export { createOwnership } from "./ownership.ts";
 export { createDestinationService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
+export { findUnrecordedCopies } from "./unrecorded-copies.ts";
 export { isOnHold } from "./views.ts";

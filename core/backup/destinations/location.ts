@@ -29,7 +29,10 @@ export async function whyWrong(
   // Only a folder can hide its contents, below a missing mount. A bucket that is empty was emptied.
   if (found === null && destination.kind !== "folder") return null;
   const samples = await store.samples(destination.id);
-  for (const copy of samples) if ((await readBack(driver, copy).catch(() => null)) === "good") return null;
+  for (const copy of samples) {
+    const sample = await readBack(driver, copy).catch(() => null);
+    if (sample === "good" || sample === "hidden") return null;
+  }
   if (found !== null) return { reason: "foreign", text: "The marker file of this location can't be read." };
   const isNew =
     destination.marker === null &&

@@ -126,7 +126,7 @@ describe("a bucket whose locks follow the rules", () => {
     await add({ clusterId, datacenter: "dc1" });
   });
 
-  it("deletes a copy by its version when its lock ends, even if it was hidden", async () => {
+  it("deletes a copy by its version when its lock ends, also if someone has extended it", async () => {
     await add({ rules: { last: 1 } });
     const taken = await snapkeep.take();
     await copies();
@@ -134,7 +134,6 @@ describe("a bucket whose locks follow the rules", () => {
     await snapkeep.take();
     // No rule wants the first any more, and the bucket would refuse.
     expect(await copies()).toMatchObject([{ state: "good" }, { state: "good", text: null }]);
-    await s3.hideArchives(bucket);
     const later = new Date(Date.now() + 40 * dayMs);
     await s3.lockAll(bucket, later);
     nowMs += 2 * dayMs;

@@ -64,7 +64,7 @@ export async function reconcile(
     const file = files.get(row.objectName);
     if (row.id === copyIdOf(destination.id, row.snapshotId)) {
       unknown.delete(row.objectName);
-      if (await correct(deps, driver, row, file)) doubted += 1;
+      if (await correct(deps, row, file)) doubted += 1;
     } else if (file === undefined) removed.push(row.id);
     else if (isUnchanged(file, row)) {
       if (isSecond(file, row)) await found.forget([row.id]);
@@ -135,7 +135,6 @@ const isSecond = ({ name }: Listed, row: KnownObject): boolean =>
 /** Compares the row of a copy with its file. @returns whether the copy was good, and is in doubt now. */
 async function correct(
   { store, clock }: ReconcileDeps,
-  driver: Driver,
   row: KnownObject,
   file: Listed | undefined,
 ): Promise<boolean> {
@@ -147,12 +146,8 @@ async function correct(
   }
   if (file?.isArchived) await store.updateIf(row, { nextTryAt: new Date(clock.nowMs()), text: archivedText });
   if (file !== undefined && hasSize(file, row.bytes)) return false;
-  // In a bucket with versions, a copy stays readable after it was hidden or overwritten.
-  const source =
-    row.version === null ? null : await driver.open(row.objectName, row.version).catch(() => null);
-  if (source === null) await store.updateIf(row, readAgain);
-  source?.destroy();
-  return source === null;
+  await store.updateIf(row, readAgain);
+  return true;
 }
 
 /** The header of an encrypted file has no fixed size. */

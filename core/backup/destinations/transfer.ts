@@ -28,7 +28,7 @@ export async function copyTo(
   const found: Found = await readCopy(driver, { ...copy, version: stored.version });
   if (found === "good") return stored;
   const userMessage =
-    found === "gone"
+    found === "gone" || found === "hidden"
       ? "The file was missing right after it was written."
       : "The copy doesn't match the archive.";
   throw new AppError({ code: "storage_failed", userMessage });
@@ -44,7 +44,7 @@ export async function removeBefore(
   // The unencrypted copy from before encryption was enabled.
   if (objectName.endsWith(encryptedSuffix))
     await removeReplaced(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
-  // A damaged version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
+  // A damaged or hidden version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
     await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
 }

@@ -44,6 +44,13 @@ export function createWorkStore({ prisma, words }: Pick<Database, "prisma" | "wo
         where: { destinationId, state: "waiting", OR: [{ nextTryAt: null }, ...isDue(now)] },
         orderBy: newestFirst,
       }),
+    /** The latest copies of which no file is known. */
+    unwritten: (destinationId: string) =>
+      prisma.copy.findMany({
+        where: { destinationId, state: { in: ["waiting", "copying"] }, copiedAt: null },
+        orderBy: newestFirst,
+        take: atOnce,
+      }),
     /** After an interruption, copies in progress start again. */
     resumeInterrupted: () =>
       prisma.copy.updateMany({ where: { state: "copying" }, data: { state: "waiting" } }),

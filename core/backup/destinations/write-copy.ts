@@ -5,11 +5,12 @@ import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type Stored } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/durations.ts";
-import { type AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
+import { AppError, fullText, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Checks } from "./checks.ts";
 import type { Drivers } from "./drivers.ts";
 import type { FromOtherCopies } from "./from-copies.ts";
+import { hiddenVersionOf } from "./hidden-version.ts";
 import type { Locks } from "./locks.ts";
 import type { Ownership } from "./ownership.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "./store.ts";
@@ -30,6 +31,16 @@ export type CopyWriterDeps = {
   log: Logger;
 };
 type Written = Stored & { objectName?: string; copiedAt: Date };
+/** Passes the bytes of an archive to `put`. */
+type Source = (put: (bytes: Readable) => Promise<void>) => Promise<void>;
+
+const fromVersion =
+  (driver: Driver, name: string, version: string | null): Source =>
+  async (put) => {
+    const bytes = await driver.open(name, version);
+    if (bytes === null) throw new AppError({ code: "storage_failed", userMessage: "The copy is missing." });
+    await put(bytes);
+  };
 
 /** Turns waiting copies into good ones. A file that is already there is read instead of written again. */
 export function createCopyWriter(
@@ -66,19 +77,26 @@ export function createCopyWriter(
     await store.noteFailing(id, now());
   }
 
-  /** A bucket that was restored or replicated has the file, but not its version. */
+  /**
+   * Reads the known version, or else what the name leads to, or else what its deletion has hidden. A bucket that was
+   * restored or replicated has the file, but not its version.
+   */
   async function read(
     driver: Driver,
     copy: CopyRecord,
   ): Promise<{ found: Found | AppError; version: string | null }> {
-    const found = await deletion.readCopy(driver, copy).catch((error: unknown) => {
-      if (copy.attempts + 1 < readsMost || copy.copiedAt === null || driver.signal.aborted) throw error;
-      return toAppError(error);
+    const readVersion = async (version: string | null) => ({
+      version,
+      found: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {
+        if (copy.attempts + 1 < readsMost || copy.copiedAt === null || driver.signal.aborted) throw error;
+        return toAppError(error);
+      }),
     });
-    const { version } = copy;
-    return found === "gone" && version !== null
-      ? read(driver, { ...copy, version: null })
-      : { found, version };
+    const known = await readVersion(copy.version);
+    const current = known.found === "gone" && copy.version !== null ? await readVersion(null) : known;
+    if (current.found !== "gone" || copy.isFound) return current;
+    const hidden = await hiddenVersionOf(driver, copy.objectName);
+    return hidden === null ? current : readVersion(hidden);
   }
 
   /** @returns null if the copy isn't good, and nothing can replace it. */
@@ -91,21 +109,29 @@ export function createCopyWriter(
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && !isRemoteOnly(snapshot);
-    if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, isLocal);
+    const fromArchive: Source = async (put) =>
+      isLocal
+        ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
+        : deps.fromCopies(copy.snapshotId, put, copy.id);
+    if (isLocal && copy.copiedAt === null) return write(destination, driver, copy, fromArchive);
     const { found, version } = await read(driver, copy);
     if (found === "good") {
       const lock = await locks.read(driver, { ...copy, version });
       return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? now(), ...lock };
     }
+    if (found === "hidden") {
+      // Downloads need the version for as long as writing fails.
+      await store.update(copy.id, { version });
+      return write(destination, driver, { ...copy, version }, fromVersion(driver, copy.objectName, version));
+    }
     if (typeof found === "string" && canWrite && (isLocal || (await checks.mayBeElsewhere(copy))))
-      return write(destination, driver, copy, isLocal);
+      return write(destination, driver, copy, fromArchive);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
     else await checks.noteBad({ ...copy, state: "copying" }, found);
     return null;
   }
 
-  /** Writes a copy from the local archive, or else from another copy. */
-  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, isLocal: boolean) {
+  async function write(destination: DestinationRecord, driver: Driver, row: CopyRecord, from: Source) {
     const mustEncrypt = drivers.isEncrypted(destination) && !row.objectName.endsWith(encryptedSuffix);
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.first(destination, copy);
@@ -114,8 +140,7 @@ export function createCopyWriter(
       // If the destination refuses immediately, the source is still open.
       stored = await copyTo(deletion, driver, copy, source, options).finally(() => source.destroy());
     };
-    if (isLocal) await put(await (await snapshots.openArchive(copy.snapshotId)).open());
-    else await deps.fromCopies(copy.snapshotId, put, copy.id);
+    await from(put);
     await removeBefore(deletion, driver, copy, stored);
     const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
     return { ...stored, ...lock, objectName: copy.objectName, copiedAt: now() };

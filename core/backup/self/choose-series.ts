@@ -1,5 +1,5 @@
 import { readMarker } from "#core/backup/destinations/index.ts";
-import { createEncryptingDriver, type Listed, type RemovableDriver } from "#core/engine/storage/index.ts";
+import { createEncryptingDriver } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { createSecretBox } from "#core/kernel/secret-box.ts";
@@ -9,6 +9,7 @@ import type { Landing } from "./land.ts";
 import { NotSigned, type Reading } from "./read-part.ts";
 import { isDiskFull, type ReadDatabase, readDatabase, readFiles, reasonOf, utc } from "./read-series.ts";
 import { changesName, type Series, seriesIn, shortInstallation } from "./series.ts";
+import type { DestinationContents } from "./with-hidden.ts";
 
 /** What the user says about the backup to restore. */
 export type SeriesChoice = {
@@ -36,14 +37,15 @@ const refusal = (userMessage: string): AppError => new AppError({ code: "invalid
  * @throws AppError with an explanation if none can be used.
  */
 export async function chooseSeries(
-  { opened, listed, where }: { opened: RemovableDriver; listed: readonly Listed[]; where: string },
+  { opened, listed, hidden, hiddenFault, where }: DestinationContents & { where: string },
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
   const all = seriesIn(listed);
   if (all.length === 0)
     throw new AppError({
       code: "not_found",
-      userMessage: `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the one of the destination.`,
+      userMessage:
+        `${where} has no backup of Snapkeep's database. Check the folder or prefix: it must be the one of the destination. ${hiddenFault ?? ""}`.trim(),
     });
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
@@ -102,6 +104,8 @@ export async function chooseSeries(
         const lines = [
           `Backups found: ${timesOf(all.filter((one) => isSameOwner(one, series)))}.`,
           ...[...othersLines(all, series), ...passedOver(series), ...faults, ...read.faults, ...files.faults],
+          ...(series.parts.some(({ name }) => hidden.has(name)) ? [wasHiddenText] : []),
+          ...(hiddenFault === null ? [] : [hiddenFault]),
           ...unsignedWarning(series, asked),
         ];
         return { names: [databaseName, ...files.names], backup: { at: read.about.at, lines } };
@@ -111,6 +115,8 @@ export async function chooseSeries(
   };
 }
 
+const wasHiddenText =
+  "This backup had been deleted, so Snapkeep read it from the hidden versions of the bucket.";
 const otherKeyText =
   "isn't signed with the key in SNAPKEEP_SECRET: it was changed, or needs another key. If the key was rotated, set the one of that time. If it is lost, also set SNAPKEEP_KEY_LOST=true.";
 

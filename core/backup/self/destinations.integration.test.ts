@@ -23,6 +23,7 @@ import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRecordsCommand } from "#testing/records-command.ts";
 import { newDataFolder, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { openTestDatabase } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
@@ -58,8 +59,8 @@ const destinations = {
     mkdirSync(disk);
     return { config: { kind: "folder", path: disk }, address: disk, env: {} };
   },
-  async bucket(name: string): Promise<TestDestination> {
-    await s3.createBucket(name);
+  async bucket(name: string, lockDays = 0): Promise<TestDestination> {
+    await s3.createBucket(name, { isLocked: lockDays > 0, lockDays });
     const { endpoint, accessKeyId, secretAccessKey } = s3;
     return {
       config: { kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey },
@@ -155,6 +156,45 @@ describe("the host is lost, and all that is left is a destination", () => {
     await after.remove();
   });
 });
+
+it.each(["untouched", "emptied"])(
+  "a locked bucket that is %s gives back the database and the copies made after it",
+  async (state) => {
+    const destination = await destinations.bucket(state, 7);
+    const snapkeep = await start(newDataFolder());
+    const { id } = await snapkeep.execute("copies.saveDestination", {
+      name: state,
+      config: destination.config,
+    });
+    const kit = path.join(fixture, `${state}-kit`);
+    await encrypt(snapkeep, id, kit);
+    const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
+    passedMs += 60_000;
+    await snapkeep.take();
+    await snapkeep.runtime.copy();
+    await snapkeep.remove();
+    if (state === "emptied") await s3.hide(state);
+
+    const dataFolder = path.join(fixture, `${state}-new`, "data");
+    const done = await restore(dataFolder, destination, ["--recovery-key", kit]);
+    expect(done).toMatchObject({ code: 0, errors: "" });
+    expect(/had been deleted.*hidden versions of 1 snapshot/s.test(done.out)).toBe(state === "emptied");
+    // The copier runs in the background, so only this makes sure that the backup is older than the copy.
+    const database = await openTestDatabase(dataFolder);
+    await database.prisma.copy.deleteMany({ where: { snapshotId: ids[1] ?? "" } });
+    await database.close();
+
+    const after = await start(dataFolder);
+    for (const id of ids)
+      expect(await after.snapshotRow(id)).toMatchObject({ state: "verified", awayAt: expect.any(String) });
+    await after.runtime.copy();
+    await s3.expireHidden(state);
+    for (const id of ids) await after.execute("snapshots.fetch", { id });
+    await expect.poll(() => ids.filter((id) => existsSync(after.archivePath(id)))).toEqual(ids);
+    expect((await after.auditRows()).filter(({ action }) => action === "snapshot.check")).toEqual([]);
+    await after.remove();
+  },
+);
 
 // Only root can run a program as another user.
 it.runIf(process.getuid?.() === 0)("after a kill, another user brings it back from a bucket", async () => {

@@ -4,10 +4,12 @@ import { type DriverConfig, locationWords } from "#core/engine/storage/contract.
 import { type Listed, openDriver, withOwnRegion } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import { countOf } from "#core/kernel/words.ts";
 import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
 import { databaseName, keyName } from "./held.ts";
 import { landDataFolder } from "./land.ts";
 import { restoredKey, restoredNote } from "./restored.ts";
+import { listWithHidden } from "./with-hidden.ts";
 
 export type DestinationRestore = ChosenBackup & {
   dataFolder: string;
@@ -30,9 +32,8 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     targets,
     signal: new AbortController().signal,
   });
-  const listed: Listed[] = [];
-  for await (const one of opened.list()) listed.push(one);
-  const chosen = await chooseSeries({ opened, listed, where }, options);
+  const contents = await listWithHidden(opened);
+  const chosen = await chooseSeries({ ...contents, where }, options);
   const { dataFolder, names, backup } = await landDataFolder(
     { env, withArchives: false },
     async (landing) => {
@@ -42,14 +43,19 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
       return restored;
     },
   );
+  const hiddenCopies = laterCopies([...contents.hidden.values()], new Date(backup.at));
   return {
     ...backup,
+    lines: hiddenCopies === 0 ? backup.lines : [...backup.lines, hiddenCopiesText(hiddenCopies)],
     dataFolder,
     hasKey: names.includes(keyName),
-    laterCopies: laterCopies(listed, new Date(backup.at)),
+    laterCopies: laterCopies(contents.listed, new Date(backup.at)) - hiddenCopies,
   };
 }
 
 /** By the times in their names. */
 const laterCopies = (listed: readonly Listed[], at: Date): number =>
   listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;
+
+const hiddenCopiesText = (count: number): string =>
+  `Warning: the bucket has hidden versions of ${countOf(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;

@@ -48,11 +48,12 @@ export function createIntegrityStore(db: Database) {
         if (found.length > 0) yield found;
       }
     },
-    /** For an archive folder that lacks archives: except for these, snapshots with a good copy exist only there. */
+    /** For an archive folder that lacks archives: except for these, snapshots with a good or unread copy exist only there. */
     leaveToCopies: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
         `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${words.texts("?")})
-          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id" AND "state" = 'good')`,
+          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
+            AND ("state" = 'good' OR ("state" IN ('waiting', 'copying') AND "copiedAt" IS NOT NULL)))`,
         now,
         JSON.stringify(present),
       ),

@@ -109,6 +109,13 @@ export type Driver = {
    * locks.
    */
   readLock?(name: string, version: string | null): Promise<DriverLock | null>;
+  /** Missing for destinations without versions. Deleting or overwriting a name only hides its version. */
+  versions?: {
+    /** Whether the name no longer leads to this version. A lifecycle rule can then delete it at any time. */
+    isHidden(name: string, version: string): Promise<boolean>;
+    /** The last version of each deleted name that begins with `start`. */
+    listHidden(start: string): AsyncIterable<HiddenObject>;
+  };
   /** Checks whether the destination supports all its settings. @throws AppError */
   check?(): Promise<void>;
   close(): void;
@@ -144,3 +151,4 @@ export type DriverLock = { until: Date; isFinal: boolean };
 export type Stored = { version: string | null; lockedUntil: Date | null };
 /** `isArchived`: its storage class can only be read after a request that takes hours. */
 export type Listed = { name: string; bytes: number; changedAt: Date; isArchived?: boolean };
+export type HiddenObject = Listed & { version: string };

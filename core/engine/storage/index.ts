@@ -4,6 +4,7 @@ export type {
   ByteRange,
   Driver,
   GrowingFile,
+  HiddenObject,
   Leftovers,
   Listed,
   RemovableDriver,

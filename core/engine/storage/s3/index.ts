@@ -17,6 +17,7 @@ import { connect } from "./connect.ts";
 import { hasMd5 } from "./content-md5.ts";
 import { explained } from "./explained.ts";
 import { abortOldUploads, removeOldTrials } from "./leftovers.ts";
+import { listHidden } from "./list-hidden.ts";
 import { putInParts } from "./put-in-parts.ts";
 
 type Config = Extract<DriverConfig, { kind: "s3" }>;
@@ -180,6 +181,24 @@ export function createS3Driver(
       } catch (error) {
         throw explained(error, `list ${Bucket}`, config);
       }
+    },
+    versions: {
+      async isHidden(name, version) {
+        try {
+          const current = await versionAt(name);
+          // A service that names no version here gives no reason to doubt the one of `put`.
+          return current === null || (current.version ?? version) !== version;
+        } catch (error) {
+          throw explained(error, `read from ${Bucket}`, config);
+        }
+      },
+      async *listHidden(start) {
+        try {
+          yield* listHidden(client, { Bucket, prefix, signal }, start);
+        } catch (error) {
+          throw explained(error, `list the versions in ${Bucket}`, config);
+        }
+      },
     },
     async lock(name, version, until) {
       if (!hasLocks) return null;
