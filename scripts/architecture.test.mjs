@@ -92,7 +92,7 @@ beforeAll(() => {
   status = ended.status;
   // The packages are linked, so the checker reports their real paths.
   violations = String(ended.stdout)
-    .replace(/\S*\/(?=node_modules\/)/g, "")
+    .replace(/(?<=→ )[^→\n]*\/(?=node_modules\/)/g, "")
     .split("\n");
 }, 120_000);
 
