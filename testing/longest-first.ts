@@ -1,7 +1,7 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
-const longest = ["core/runtime/never-lose"];
+const longest = ["core/runtime/never-lose", "core/restore/full/restore"];
 
 function rankOf({ moduleId }: TestSpecification): number {
   const rank = longest.findIndex((name) => moduleId.endsWith(`/${name}.integration.test.ts`));
