@@ -2,7 +2,7 @@ import { configDefaults, defineConfig } from "vitest/config";
 import { nodeFlags } from "./scripts/lib/node-flags.mjs";
 import { LongestFirst } from "./testing/longest-first.ts";
 
-const integration = "**/*.integration.test.ts";
+const integration = "**/*.integration.test.{ts,mjs}";
 /**
  * Integration tests that also run on PostgreSQL: those that delete archives and copies, and those about what the two
  * databases do differently.

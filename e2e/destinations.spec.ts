@@ -15,6 +15,7 @@ import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 test("a second destination is added, tried out, filled and encrypted", async ({ page }) => {
+  test.skip(process.platform !== "linux", "needs Linux to tell disks apart");
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-copies-"));
   const filesThere = () =>
     readdirSync(folder, { recursive: true }).filter((name) => /\.snap(\.age)?$/.test(String(name)));

@@ -13,6 +13,7 @@ test("one click from the page of dc1 shows where its copies are, and what would 
   browser,
   world: { dc1 },
 }) => {
+  test.skip(process.platform !== "linux", "needs Linux to tell disks apart");
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-where-"));
   const s3 = await startS3Server();
   // Uses its own Snapkeep, without snapshots of other tests.

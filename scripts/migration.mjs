@@ -1,9 +1,10 @@
 // Writes a migration as the difference between two schemas, for SQLite and for PostgreSQL:
-//   npm run db:migration -- <name>                         from the schema in the last commit to the working one
+//   npm run db:migration -- <name>                         from the schema of the last migration to the working one
 //   npm run db:migration -- --check [sqlite|postgresql]    fails if the migrations don't add up to the schema
-import { execFileSync } from "node:child_process";
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { outputOf } from "../testing/programs/commands.mjs";
 import { findProgram } from "../testing/programs/find-program.mjs";
 import { ensurePackages } from "./lib/bootstrap.mjs";
 import { say } from "./lib/say.mjs";
@@ -33,11 +34,28 @@ async function check({ folder, write, shapeOf }) {
   process.exitCode = 1;
 }
 
+/** @param {string[]} args */
+const git = (...args) =>
+  outputOf("git", args).catch((error) => {
+    throw new Trouble(`A migration needs the earlier schema from git. ${error.message}`);
+  });
+
+/** @param {string[]} folders @returns the schema in the commit of the last migration */
+async function migratedSchema(folders) {
+  const uncommitted = await git("status", "--porcelain", "--untracked-files=normal", "--", ...folders);
+  if (uncommitted !== "")
+    throw new Trouble(
+      `${uncommitted}A new migration would repeat these. Delete them, or commit them with their schema.`,
+    );
+  const commit = await git("rev-list", "--max-count=1", "HEAD", "--", ...folders);
+  return git("show", `${commit.trim()}:${schemaPath}`);
+}
+
 async function write(name, databases) {
   // Without it, only one of the two migrations would be written.
   await findProgram("postgresql", { fetch: true, say });
   const stamp = new Date().toISOString().replace(/\D/g, "").slice(0, 14);
-  const before = execFileSync("git", ["show", `HEAD:${schemaPath}`], { encoding: "utf8" });
+  const before = await migratedSchema(databases.map(({ folder }) => folder));
   for (const database of databases) {
     const from = migrationsIn(database.folder).length === 0 ? null : before;
     const sql = await database.write({ from, to: readFileSync(schemaPath, "utf8") });

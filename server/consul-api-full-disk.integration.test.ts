@@ -1,3 +1,8 @@
+/**
+ * Small disks need the namespaces of Linux.
+ *
+ * @module-tag linux
+ */
 import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import path from "node:path";

@@ -33,7 +33,7 @@ export async function startPostgresqlServer({
   mkdirSync(data, { mode: 0o700 });
   writeFileSync(passwordFile, password);
   if (isRoot) for (const one of [folder, data, passwordFile]) chownSync(one, nobody, nobody);
-  const env = { NODE_ENV: "test", PATH: process.env.PATH, TMPDIR: folder };
+  const env = { NODE_ENV: "test", PATH: process.env.PATH, TMPDIR: folder, LC_ALL: "C" };
   const about = ["-U", user, "-A", "scram-sha-256", `--pwfile=${passwordFile}`, "-E", "UTF8", "--locale=C"];
   await run(path.join(programs, "initdb"), ["-D", data, "--no-sync", ...about], {
     env,

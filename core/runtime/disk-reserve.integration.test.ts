@@ -1,3 +1,8 @@
+/**
+ * Small disks need the namespaces of Linux.
+ *
+ * @module-tag linux
+ */
 import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,3 +1,8 @@
+/**
+ * Small disks need the namespaces of Linux.
+ *
+ * @module-tag linux
+ */
 import { cpSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";

@@ -149,8 +149,7 @@ function printClosing({ url, password, folder }) {
     Username    ${bold(username)}
     Password    ${bold(password)}
     Data        ${folder} (deleted when the demo ends)
-
-  Press Ctrl-C to stop the demo.`);
+`);
 }
 
 /**
@@ -223,5 +222,6 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
     );
   const page = consul.consul === undefined ? "/" : "/datacenters/c-environment/dc1";
   printClosing({ url: `${url}${page}`, password, folder: dataFolder });
+  if (!isOnce) say("  Press Ctrl-C to stop the demo.");
   return server;
 }

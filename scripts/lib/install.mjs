@@ -20,7 +20,8 @@ export const prismaEnvironment = {
 };
 
 export const compilerHint =
-  "On Debian or Ubuntu: `apt-get install python3 make g++`; on macOS: `xcode-select --install`.";
+  "On Debian or Ubuntu: `apt-get install python3 make g++`; on Fedora: `dnf install python3 make gcc-c++`; " +
+  "on Alpine: `apk add python3 make g++`; on macOS: `xcode-select --install`.";
 
 /** The missing programs for building better-sqlite3 from source. */
 export function missingCompilerParts() {

@@ -3,8 +3,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isRunning } from "./is-running.mjs";
 import { inRepo } from "./paths.mjs";
 
-const folder = inRepo(".cache", "locks");
-
 function tryToTake(file) {
   try {
     writeFileSync(file, String(process.pid), { flag: "wx" });
@@ -27,7 +25,7 @@ function holderIsGone(file) {
 }
 
 /** Prevents parallel installations or builds in a checkout: the second command waits for the first. */
-export async function withLock(name, onWait, work) {
+export async function withLock(name, onWait, work, folder = inRepo(".cache", "locks")) {
   mkdirSync(folder, { recursive: true });
   const file = `${folder}/${name}`;
   let told = false;

@@ -28,6 +28,8 @@ const memoryBytesMin = 8 * 1024 ** 3;
  * and a folder that the developer has chosen stays.
  */
 function fastestFolder() {
+  // The TMPDIR of macOS is so long that the path of a socket below it would exceed 104 bytes.
+  if (process.platform === "darwin") return "/tmp";
   if (process.platform !== "linux" || process.env.TMPDIR !== undefined) return tmpdir();
   const mounts = readFileSync("/proc/self/mounts", "utf8").split("\n");
   const mount = mounts.findLast((line) => line.includes(` ${memoryFolder} tmpfs rw`));

@@ -5,7 +5,7 @@ import path from "node:path";
 import { outputOf } from "./commands.mjs";
 import { fillFolder } from "./fill-folder.mjs";
 
-const debianKeyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
+export const debianKeyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
 /** The last Debian release that ships a `consul` package (1.8.7). */
 const consulSuite = "bullseye";
 

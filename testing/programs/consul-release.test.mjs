@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -78,8 +78,9 @@ describe.each([
 ])("a download %s", (_, PATH) => {
   beforeEach(() => void vi.stubEnv("PATH", PATH));
 
-  it("leaves only a program that runs, also if two run at once", async () => {
-    await Promise.all([downloadConsul(folder, release, linux), downloadConsul(folder, release, linux)]);
+  it("leaves only a program that runs, also after an interrupted one", async () => {
+    mkdirSync(path.join(folder, ".partial", "left"), { recursive: true });
+    await downloadConsul(folder, release, linux);
     expect(readdirSync(folder)).toEqual(["consul"]);
     expect(execFileSync(path.join(folder, "consul"), { encoding: "utf8" })).toBe("unpacked\n");
   });

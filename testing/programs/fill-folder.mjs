@@ -1,26 +1,27 @@
-import { chmod, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import path from "node:path";
 
 /**
  * Lets `write` fill a temporary folder, and then moves its entries into `folder`. An interrupted download thus never
- * looks like a program, and two commands can download the same one at once.
+ * looks like a program, and the next one removes it.
  *
  * @param {string} folder
  * @param {(partial: string) => Promise<unknown>} write
  */
 export async function fillFolder(folder, write) {
-  await mkdir(folder, { recursive: true });
-  const partial = await mkdtemp(path.join(folder, ".partial-"));
+  const partial = path.join(folder, ".partial");
+  await remove(partial);
+  await mkdir(partial, { recursive: true });
   try {
-    await chmod(partial, 0o755);
     await write(partial);
-    for (const entry of await readdir(partial, { withFileTypes: true })) {
-      const target = path.join(folder, entry.name);
-      // A rename replaces a file, but no folder with contents.
-      if (entry.isDirectory()) await rm(target, { recursive: true, force: true });
-      await rename(path.join(partial, entry.name), target);
+    for (const name of await readdir(partial)) {
+      await remove(path.join(folder, name));
+      await rename(path.join(partial, name), path.join(folder, name));
     }
   } finally {
-    await rm(partial, { recursive: true, force: true });
+    await remove(partial);
   }
 }
+
+/** @param {string} file */
+const remove = (file) => rm(file, { recursive: true, force: true });

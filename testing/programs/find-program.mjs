@@ -1,4 +1,5 @@
 import path from "node:path";
+import { withLock } from "../../scripts/lib/lock.mjs";
 import { findOnPath } from "./commands.mjs";
 import { programs } from "./programs.mjs";
 import { checkout } from "./sources.mjs";
@@ -31,19 +32,31 @@ export async function findProgram(id, options = {}) {
   const program = programs[id];
   const installed = await findInstalled(program, cacheFolder);
   if (installed !== null) return installed;
+  if (!fetch) throw missing(program, []);
+  const onWait = () => say(`Waiting for another command that fetches ${program.name}`);
+  const fetchOnce = async () =>
+    (await findInstalled(program, cacheFolder)) ?? fetchProgram(id, cacheFolder, say);
+  return withLock(id, onWait, fetchOnce, path.join(cacheFolder, "..", "locks")).catch((error) => {
+    throw error instanceof MissingProgram ? error : missing(program, [error.message]);
+  });
+}
+
+/** @param {string} id @param {string} cacheFolder @param {(text: string) => void} say */
+async function fetchProgram(id, cacheFolder, say) {
+  const program = programs[id];
   const failures = [];
-  for (const source of fetch ? sourcesOf(id) : []) {
+  for (const source of sourcesOf(id)) {
     say(`Fetching ${program.name} from ${source.name}`);
-    const failure = await source.fetch(cacheFolder).then(
-      () => "The program is too old, or doesn't run on this host.",
-      (error) => error.message,
-    );
-    // Also after a failure, because another command may have fetched it at the same time.
-    const fetched = await findInstalled(program, cacheFolder);
-    if (fetched !== null) return fetched;
-    failures.push(`\n  Tried ${source.name}. ${failure}`);
+    try {
+      await source.fetch(cacheFolder);
+      const fetched = await findInstalled(program, cacheFolder);
+      if (fetched !== null) return fetched;
+      failures.push(`Tried ${source.name}. The program is too old, or doesn't run on this host.`);
+    } catch (error) {
+      failures.push(`Tried ${source.name}. ${error.message}`);
+    }
   }
-  throw new MissingProgram(`${program.name} is missing. ${howToInstall(program)}${failures.join("")}`);
+  throw missing(program, failures);
 }
 
 /** @type {Map<string, string>} */
@@ -83,14 +96,16 @@ async function findInstalled(program, cacheFolder) {
   }
   if (!chosen) return null;
   throw new MissingProgram(
-    `${program.variable} names ${chosen}, which isn't a working ${program.name}. Correct or unset it.`,
+    `${program.variable} names ${chosen}, which isn't a working ${program.name}. Set it to ${program.pathMeans ?? "its path"}, or unset it.`,
   );
 }
 
-/** @param {Program} program */
-function howToInstall({ packages, otherwise, variable }) {
-  const manager = Object.keys(packages).find((name) => findOnPath([name]) !== null);
+/** @param {Program} program @param {string[]} failures */
+function missing({ name, packages, otherwise, variable, pathMeans = "its path" }, failures) {
+  const manager = Object.keys(packages).find((command) => findOnPath([command]) !== null);
   const advice =
     manager === undefined ? otherwise : `Run \`${installCommands[manager]} ${packages[manager]}\``;
-  return `${advice}, or set ${variable} to its path.`;
+  return new MissingProgram(
+    [`${name} is missing. ${advice}, or set ${variable} to ${pathMeans}.`, ...failures].join("\n  "),
+  );
 }

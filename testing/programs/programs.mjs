@@ -19,6 +19,7 @@ import {
  * @typedef {object} Program
  * @property {string} name
  * @property {string} variable the environment variable with which a user chooses one
+ * @property {string} [pathMeans] if its path isn't the program's file
  * @property {(cache: string) => Promise<(string | null)[]>} paths where it can be, in the order of preference
  * @property {(file: string) => Promise<string | null>} version null if it can't be used
  * @property {import("./sources.mjs").Source[]} sources those that also work in closed networks come first
@@ -44,8 +45,8 @@ export const programs = {
   },
   postgresql: {
     name: "PostgreSQL 15+",
-    // Its path is the folder with `postgres` and `initdb`.
     variable: "POSTGRESQL_BIN",
+    pathMeans: "the folder with postgres and initdb",
     paths: async (cache) => [...(await postgresqlFolders()), path.join(cache, "bin")],
     async version(folder) {
       const version = await versionOf(path.join(folder, "postgres"), "--version", / (\d[\d.]*)/);

@@ -1,9 +1,9 @@
 // Where a missing program can come from.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { copyFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { unpackDebiansConsul, unpackWithApt } from "./apt.mjs";
+import { debianKeyring, unpackDebiansConsul, unpackWithApt } from "./apt.mjs";
 import { findOnPath, outputOf } from "./commands.mjs";
 import { consulRelease, downloadConsul } from "./consul-release.mjs";
 import { fillFolder } from "./fill-folder.mjs";
@@ -19,7 +19,11 @@ export const checkout = fileURLToPath(new URL("../..", import.meta.url));
 const hasApt = () => findOnPath(["apt-get"]) !== null;
 
 /** @type {Source} */
-export const debiansConsul = { name: "Debian's package", isUsable: hasApt, fetch: unpackDebiansConsul };
+export const debiansConsul = {
+  name: "Debian's package",
+  isUsable: () => hasApt() && existsSync(debianKeyring),
+  fetch: unpackDebiansConsul,
+};
 
 /** @type {Source} */
 export const hashicorpsConsul = {

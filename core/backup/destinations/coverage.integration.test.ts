@@ -41,7 +41,9 @@ describe("after the loss of this host", () => {
     return { kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey } as const;
   };
 
-  it("is listed for each datacenter, without copies on the same disk as the archives", async () => {
+  it("is listed for each datacenter, without copies on the same disk as the archives", {
+    tags: "linux",
+  }, async () => {
     const first = await take();
     nowMs += 1_000;
     await snapkeep.execute("copies.saveDestination", {

@@ -21,6 +21,7 @@ function canMount(): boolean {
 
 it.skipIf(!canMount())(
   "the test of a folder that systemd keeps read-only names the line for its unit",
+  { tags: "linux" },
   async () => {
     const dataFolder = newDataFolder();
     const backup = path.join(dataFolder, "backup");

@@ -1,3 +1,8 @@
+/**
+ * Small disks need the namespaces of Linux.
+ *
+ * @module-tag linux
+ */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";

@@ -207,7 +207,7 @@ it("finds the server's archive folder, and never replaces a file that has archiv
   expect(readFileSync(target).equals(complete)).toBe(true);
 });
 
-it("on a full disk it fails with an explanation, and leaves no file", async () => {
+it("on a full disk it fails with an explanation, and leaves no file", { tags: "linux" }, async () => {
   const disk = path.join(folder, "disk");
   mkdirSync(disk);
   const { startedBy } = await makeSmallDisk(disk, 64 * 1024);
@@ -251,7 +251,7 @@ describe("a restore refuses, and leaves nothing", () => {
     ["a file that breaks off", (copy) => truncateSync(copy, statSync(copy).size >> 1)],
     ["a file with a changed byte", (copy) => flipInside(copy)],
     ["what is no backup", (copy) => writeFileSync(copy, "hello ".repeat(1000))],
-    ["a tar of something else", (copy) => execFileSync("tar", ["-cf", copy, "-C", "/etc", "hostname"])],
+    ["a tar of something else", (copy) => execFileSync("tar", ["-cf", copy, "-C", "/etc", "hosts"])],
   ])("%s", async (_name, change) => {
     const copy = path.join(folder, "changed.tar");
     copyFileSync(file, copy);

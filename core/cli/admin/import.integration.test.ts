@@ -256,7 +256,9 @@ describe("exit code 0 means that every archive is safe", () => {
     expect(code).toBe(1);
   });
 
-  it("and a wrapped archive that doesn't fit into the data folder isn't called unreadable", async () => {
+  it("and a wrapped archive that doesn't fit into the data folder isn't called unreadable", {
+    tags: "linux",
+  }, async () => {
     const bytes = 4 * 1024 * 1024;
     const folder = folderOf({ "a.gz": gzipSync(Buffer.concat([bytesOf(0), Buffer.alloc(bytes)])) });
     const run = await startRecordsCommand(dataFolder, ["import", folder], {}, makeFileLimit(bytes).startedBy);
