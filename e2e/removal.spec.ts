@@ -13,9 +13,9 @@ import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 function letPass({ dataFolder }: Snapkeep, ms: number): void {
   const records = new Sqlite(path.join(dataFolder, "snapkeep.db"), { timeout: 10_000 });
   const columns = {
-    Snapshot: ["takenAt", "startedAt", "seenAt"],
+    Snapshot: ["takenAt", "startedAt"],
     SnapshotChange: ["takenAt", "beforeAt"],
-    Removal: ["startedAt", "beforeAt"],
+    Loss: ["startedAt", "grewAt", "snapshotAt", "missingInAt"],
   };
   for (const [table, names] of Object.entries(columns))
     for (const name of names) {
@@ -45,12 +45,12 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
     await fill("search/", 60);
     await takeCompared(page, "three days ago");
     letPass(snapkeep, 3 * dayMs);
-    const full = await takeCompared(page, "before the accident");
+    await takeCompared(page, "before the accident");
     letPass(snapkeep, 3_600_000);
 
     // A third of the keys is no emergency.
     await empty("checkout/");
-    await takeCompared(page, "without a folder");
+    const full = await takeCompared(page, "without a folder");
     letPass(snapkeep, 3_600_000);
     await page.goto("/");
     await expect(headline).toContainText("checkout/");
@@ -58,14 +58,15 @@ test("a deleted folder, then all keys: the alert, the overview, the protected sn
 
     await empty("");
     await takeCompared(page, "empty");
-    letPass(snapkeep, 11 * 60_000);
-    // Snapkeep takes a second snapshot to confirm the loss.
-    await page.goto("/alerts");
-    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 90 of 90 keys.");
-    await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
-    await expect(headline).toContainText("dc1 lost 90 keys, mostly in search/");
     await expect(glyph).toHaveAttribute("data-tone", "bad");
-    // The snapshot from before both deletions is offered.
+    letPass(snapkeep, 11 * 60_000);
+    // The alert waits for a second look.
+    await page.goto("/alerts");
+    await expect(page.getByRole("list", { name: "Open alerts" })).toContainText("has lost 60 of 60 keys.");
+    await page.getByRole("list", { name: "In trouble" }).getByRole("link", { name: /^dc1/ }).click();
+    await expect(headline).toContainText("dc1 lost search/");
+    await expect(glyph).toHaveAttribute("data-tone", "bad");
+    // Each deletion is its own loss, and the snapshot from just before the large one is offered.
     const everything = picked.getByRole("link", { name: "Restore everything…" });
     await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
 

@@ -40,7 +40,7 @@ export const newApprovalId = (): string => randomId("y");
 export const newDestinationId = (): string => randomId("e");
 export const newRetentionId = (): string => randomId("g");
 export const newRetentionRunId = (): string => randomId("gr");
-export const newRemovalId = (): string => randomId("m");
+export const newLossId = (): string => randomId("m");
 export const newPartialRestoreId = (): string => randomId("v");
 export const newRequestId = (): RequestId => randomId("req") as RequestId;
 export const newCorrelationId = (): string => randomId("x");

@@ -35,8 +35,6 @@ export type RuntimeOptions = {
   archiveChecksEveryMs?: number;
   /** How often to check whether a database backup is due; only for tests. */
   backupsEveryMs?: number;
-  /** The delay of the second snapshot that confirms a removal; only for tests. */
-  removalCheckMs?: number;
   /** How often to look for live checks that are due; only for tests. */
   liveChecksEveryMs?: number;
   /** A smaller size for the disk reserve; only for tests. */

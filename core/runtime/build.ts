@@ -1,4 +1,5 @@
 import { explainDamage } from "#core/engine/db/index.ts";
+import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
@@ -82,6 +83,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const chainWatch = createChainWatch({ ...base, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
   const databaseOrigin = await checkDatabaseOrigin(services);
   await clusters.syncEnvironment(env);
+  await upgradeLosses({ ...base, store: services.stores.lossRows });
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);

@@ -33,11 +33,11 @@ const topicsOf: Record<TableName | "AuditAppend", readonly Topic[]> = {
   Drill: ["drills", "snapshots"],
   DrillSchedule: ["drills"],
   Lease: [],
+  Loss: ["datacenters", "snapshots"],
   // Most writes only renew the time of the check, so its writer announces the others.
   LossReport: [],
   Passkey: ["account"],
   Recovery: ["recoveries"],
-  Removal: ["datacenters", "snapshots"],
   Restore: ["restores", "snapshots"],
   RestoreEvent: ["restores"],
   RestorePreflight: ["preflights"],

@@ -63,6 +63,7 @@ export function createLocalPlans({
     store: createRetentionStore(db),
     snapshots,
     fullIn: notFound,
+    lossHolds: notFound,
   });
   const drivers = createDrivers({ box, targets, deletion, isRehearsal: env.isRehearsal });
   const copies = createDestinationService({

@@ -17,7 +17,7 @@ import {
   createLossOperations,
   createLossReports,
   createLossStore,
-  createRemovalStore,
+  upgradeLosses,
 } from "#core/inspect/changes/index.ts";
 import { type Clock, systemClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -77,6 +77,9 @@ export async function openLocal({
   await records.audit.prepare();
   const { archivesFolder, fingerprintKey } = records;
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
+  const lossDeps = { store: createLossStore(db), clusters: records.clusters, clock };
+  if (mayMigrate) await upgradeLosses(lossDeps);
+  const losses = createLossReports({ ...lossDeps, datacenters: () => snapshotDatacenters(db) });
   const operations = named({
     ...createAuditOperations({
       audit: records.audit,
@@ -87,21 +90,13 @@ export async function openLocal({
     ...createChangeOperations({
       summaries: createChangeService({
         store: createChangeStore(db),
-        removals: createRemovalStore(db),
+        losses,
         archives: deletion.archives,
         clock,
       }),
       snapshots: { scopeOf: () => Promise.reject(noSuch("snapshot")) },
     }),
-    ...createLossOperations({
-      losses: createLossReports({
-        store: createLossStore(db),
-        removalStore: createRemovalStore(db),
-        clusters: records.clusters,
-        datacenters: () => snapshotDatacenters(db),
-        clock,
-      }),
-    }),
+    ...createLossOperations({ losses }),
     ...createTokenOperations(records.tokens),
     ...createUserOperations({ access: records.access }),
     ...createEvidenceOperations(records.evidence),

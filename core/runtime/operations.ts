@@ -6,7 +6,7 @@ import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots
 import {
   createChangeOperations,
   createLossOperations,
-  createRemovalOperations,
+  createMarkOperations,
 } from "#core/inspect/changes/index.ts";
 import { createComparisonOperations } from "#core/inspect/comparisons/index.ts";
 import { createContentsOperations } from "#core/inspect/contents/index.ts";
@@ -68,7 +68,7 @@ export function createOperations(deps: OperationDeps) {
     ...createSilenceOperations({ ...deps, onChanged: () => deps.changes.tell(["alerts", "datacenters"]) }),
     ...createContentsOperations(deps),
     ...createChangeOperations(deps),
-    ...createRemovalOperations({ ...deps, onMarked: () => deps.changes.tell(["datacenters"]) }),
+    ...createMarkOperations({ ...deps, store: deps.stores.lossRows }),
     ...createLossOperations(deps),
     ...createComparisonOperations(deps),
     ...createPartialRestoreOperations(deps),

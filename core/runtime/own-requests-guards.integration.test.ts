@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterEach(async () => {
   for (const { id } of await waiting()) await snapkeep.execute("approvals.decline", { id });
   for (const { id } of await silences()) await snapkeep.execute("silences.end", { id });
-  await sql(`DELETE FROM "Removal"`);
+  await sql(`DELETE FROM "Loss"`);
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -63,13 +63,13 @@ describe("a silence of all alerts", () => {
 
 describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (operation) => {
   const lost = (...names: string[]) => JSON.stringify(names.map((name) => ({ name, usual: 100, left: 0 })));
-  const state = async () => (await sql(`SELECT "state" FROM "Removal"`))[0]?.state;
+  const state = async () => (await snapkeep.execute("removals.list", {})).rows[0]?.state;
 
   async function confirmIn(name: ClusterName) {
     await sql(
-      `INSERT INTO "Removal" ("id", "clusterId", "clusterName", "datacenter", "state", "snapshotId", "startedAt", "lostJson", "usualJson")
-        VALUES ('m-1', ?, ?, 'dc1', 'open', 's-1', ?, ?, '{}')`,
-      ...[ids[name], name, new Date().toISOString(), lost("keys")],
+      `INSERT INTO "Loss" ("id", "clusterId", "clusterName", "datacenter", "level", "isSeenTwice", "startedAt", "grewAt", "seenAt", "fallsJson")
+        VALUES ('m-1', ?, ?, 'dc1', 'critical', true, ?, ?, ?, ?)`,
+      ...[ids[name], name, ...Array(3).fill(new Date().toISOString()), lost("keys")],
     );
     return snapkeep.execute(operation, { id: "m-1", reason });
   }
@@ -88,7 +88,7 @@ describe.each(["removals.confirm", "losses.markIntended"] as const)("%s", (opera
 
   it("can't be approved if other records were removed since the request", async () => {
     const { id } = await confirmIn("prod");
-    await sql(`UPDATE "Removal" SET "lostJson" = ?`, lost("keys", "acl"));
+    await sql(`UPDATE "Loss" SET "fallsJson" = ?`, lost("keys", "acl"));
     expect(await refusal(approve(id))).toMatch(/^conflict/);
     expect(await state()).toBe("open");
   });

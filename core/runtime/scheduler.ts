@@ -1,7 +1,7 @@
 import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleClock } from "#core/backup/schedules/index.ts";
-import { createRemovalChecks } from "#core/inspect/changes/index.ts";
+import { createSecondLooks } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operation.ts";
 import { createWatch } from "#core/monitoring/alerts/index.ts";
 import { systemRequest } from "#core/platform/audit/index.ts";
@@ -27,7 +27,6 @@ const judged: readonly Topic[] = [
 /** Runs everything scheduled: snapshots, drills, retention, copies and alerts. */
 export function createScheduler(services: Services, execute: ExecuteByName, options: RuntimeOptions) {
   const { stores, backups, summarizer, losses, restoringDatacenters } = services;
-  const { fullUntil } = services.removals;
 
   const drills = createDrillSchedule({
     ...services,
@@ -50,14 +49,13 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
     restoringDatacenters,
-    fullUntil,
+    searchLosses: losses.search.catchUp,
   });
-  const removalChecks = createRemovalChecks({
+  const secondLooks = createSecondLooks({
     ...services,
-    store: stores.removals,
+    store: stores.lossRows,
     take: (dc) => execute("snapshots.take", as("removal check"), dc, systemRequest()),
     restoringDatacenters,
-    isBack: losses.isBack,
     writtenAt: (dc, since) => services.ownWrites.writtenAt(dc, since, new Date(services.clock.nowMs())),
   });
   const copier = createCopier({
@@ -66,7 +64,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     found: stores.found,
     hasSeveralHosts: options.lease !== undefined,
     remove: (id) => execute("snapshots.delete", as("destination"), { id }, systemRequest()),
-    fullUntil,
   });
   const watch = createWatch({
     ...services,
@@ -107,15 +104,15 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       schedules.start();
       sweep.start();
       void backups.start();
-      removalChecks.start();
+      secondLooks.start();
       losses.checks.start();
     },
     /** Starts no more jobs. */
     async halt(): Promise<void> {
       await schedules.halt();
       await Promise.all(
-        [sweep, watch, drills, copier, backups, summarizer, removalChecks, losses.checks].map((worker) =>
-          worker.stop(),
+        [sweep, watch, drills, copier, backups, summarizer, secondLooks, losses.search, losses.checks].map(
+          (worker) => worker.stop(),
         ),
       );
     },
@@ -123,8 +120,8 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     stop: schedules.stop,
     /** Runs retention now. It runs every ten minutes. */
     sweep: sweep.runRound,
-    /** Takes the second snapshot for a suspected removal now, if it is due. Runs every 15 seconds. */
-    checkRemovals: removalChecks.runRound,
+    /** Takes the snapshots that losses need now, if they are due. Runs every 15 seconds. */
+    checkRemovals: secondLooks.runRound,
     /** Compares new snapshots, and runs the live check of every datacenter now. */
     async checkLive(): Promise<void> {
       await Promise.all([services.health.refresh(), summarizer.work()]);

@@ -21,12 +21,13 @@ import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeService,
   createChangeStore,
+  createCountStore,
   createGrowth,
   createLosses,
+  createLossHolds,
   createLossStore,
-  createRemovalStore,
-  createRemovals,
   createSummaries,
+  createUsualCounts,
 } from "#core/inspect/changes/index.ts";
 import { createComparisonService } from "#core/inspect/comparisons/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
@@ -74,7 +75,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     found: createFoundStore(db),
     alerts: createAlertStore(db),
     partialRestores: createPartialRestoreStore(db),
-    removals: createRemovalStore(db),
+    lossRows: createLossStore(db),
     restores: createRestoreStore(db),
     retention: createRetentionStore(db),
     schedules: createScheduleStore(db),
@@ -92,7 +93,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
       taken: () => snapshots.takenDatacenters(),
       scheduled: async () => (await stores.schedules.list()).filter(({ enabled }) => enabled),
     },
-    removals: () => removals.open(losses.exactLost),
+    removals: () => losses.removalFacts(),
     isWatched: changes.isFollowed,
     onNews: () => changes.tell(["datacenters", "preflights"]),
   });
@@ -106,21 +107,21 @@ export function createServices(base: Base, options: RuntimeOptions) {
   });
   const contents = createContentsService({ ...base, snapshots });
   const shared = { ...base, health, snapshots, contents };
-  const removalCheckMs = options.removalCheckMs ?? 600_000;
 
-  const removals = createRemovals({
-    ...shared,
-    store: stores.removals,
+  const usualCounts = createUsualCounts({
+    contents,
+    store: createCountStore(db),
+    losses: stores.lossRows,
     ownWrites: ownWrites.between,
-    removalCheckMs,
   });
-  snapshots.addChangeGuard(removals.whyNeeded);
+  const { read: lossHolds, whyNeeded } = createLossHolds({ ...base, store: stores.lossRows });
+  snapshots.addChangeGuard(whyNeeded);
   const restoringDatacenters = () => findRestoringDatacenters(stores);
   const losses = createLosses({
     ...shared,
-    store: createLossStore(db),
-    removalStore: stores.removals,
-    removals,
+    store: stores.lossRows,
+    usualCounts,
+    summarize: (): Promise<void> => summarizer.work(),
     datacenters: health.lastKnown,
     restoringDatacenters,
     restoredIn: stores.restores.lastReplacing,
@@ -130,13 +131,13 @@ export function createServices(base: Base, options: RuntimeOptions) {
   const summaries = createChangeService({
     ...shared,
     store: stores.changes,
-    removals: stores.removals,
+    losses,
     archives,
   });
   const summarizer = createSummaries({
     ...shared,
     store: stores.changes,
-    removals,
+    searchLosses: losses.search.snapshots,
     onNew: async (id) => {
       const change = await summaries.get(id);
       if (change === null) return;
@@ -197,20 +198,17 @@ export function createServices(base: Base, options: RuntimeOptions) {
     ...shared,
     store: stores.retention,
     fullIn: async (datacenters) => {
-      const full = await removals.fullIn(datacenters);
-      const needed = await losses.neededIn(datacenters);
-      return (dc) => {
-        const { latest = null, before = [] } = full.get(keyOf(dc)) ?? {};
-        return { latest, before: new Set([...before, ...(needed.get(keyOf(dc)) ?? [])]) };
-      };
+      const full = await usualCounts.latestFull(datacenters, new Date(base.clock.nowMs()));
+      return (dc) => full.get(keyOf(dc)) ?? { latest: null, withoutLoss: null };
     },
+    lossHolds,
   });
   const oldDatabase = createOldDatabase({ ...shared, store: stores.retention });
   const outlook = createOutlook({
     ...shared,
     retention,
     oldDatabase,
-    fullUntil: removals.fullUntil,
+    lossHolds,
     waitingForFirstCopy: stores.copies.waitingForFirst,
     runsUntil: schedules.runsUntil,
   });
@@ -282,7 +280,7 @@ export function createServices(base: Base, options: RuntimeOptions) {
     proxy,
     ownWrites,
     growth: createGrowth({ store: stores.changes, contents }),
-    removals,
+    lossHolds,
     losses,
     restoringDatacenters,
     summaries,
@@ -310,7 +308,6 @@ export function createServices(base: Base, options: RuntimeOptions) {
     silences: createSilences({ ...notifying, facts: facts.recent }),
     datacenters,
     link,
-    removalCheckMs,
     tickets: access.tickets,
   };
 }

@@ -1,4 +1,6 @@
-// Runs the rules for removals and losses over made-up years, and prints how often they are wrong as JSON.
+// Runs the rules for losses over made-up years, and prints how often they are wrong as JSON.
+import { headlineMs } from "#core/inspect/changes/losses/loss.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { simulate } from "#testing/simulation/simulate.ts";
 import { accidents, day, simulatedDatacenters } from "#testing/simulation/simulated-datacenters.ts";
 
@@ -8,8 +10,9 @@ const accidentDays = [1.45, 12.1, 38.7, 44.55];
 
 const ordinary = Object.entries(simulatedDatacenters).map(([name, datacenter]) => {
   const years = seeds.map((seed) => simulate(datacenter, { seed, steps: 365 * day }));
-  // A loss leads for a day at most, which usually touches two dates.
-  const datesOf = (at: number) => [Math.floor(at / day), Math.floor((at + day - 1) / day)];
+  // At most: a loss whose records come back leads for a shorter time.
+  const datesOf = (at: number) =>
+    Array.from({ length: headlineMs / dayMs + 1 }, (_, later) => Math.floor(at / day) + later);
   const amberDays = years.reduce((sum, { losses }) => sum + new Set(losses.flatMap(datesOf)).size, 0);
   const falseAlerts = years.reduce((sum, { alerts }) => sum + alerts.length, 0);
   return { name, years: seeds.length, falseAlerts, amberShare: amberDays / (365 * seeds.length) };

@@ -7,7 +7,7 @@ export const nobodyAsked: Known["ask"] = {
   clusters: { list: async () => [] },
   drills: { newestEnded: async () => null },
   growth: { of: async () => null, largestIn: async () => null },
-  losses: { all: async () => [] },
+  losses: { alerting: async () => [], ofAlert: async () => null },
   oldDatabase: { view: async () => null },
   restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
   backups: async () => [],

@@ -2,9 +2,10 @@ import { createRoutine, routineMs, type Summary } from "#core/inspect/changes/ro
 import {
   type Counted,
   findLost,
-  follow,
+  isLargeFall,
+  type Lost,
+  type Reason,
   referencesAt,
-  type Standing,
   usualDays,
 } from "#core/inspect/changes/rule.ts";
 import { day, type SimulatedDatacenter, stepMs, type World } from "./simulated-datacenters.ts";
@@ -12,11 +13,11 @@ import { day, type SimulatedDatacenter, stepMs, type World } from "./simulated-d
 type State = Pick<World, "keys" | "records">;
 type Options = { seed: number; steps: number; accident?: { at: number; act: (world: World) => void } };
 
-/** The steps at which *Records removed* is raised, and those at which a loss begins to lead the verdict. */
+/** The steps at which a large loss is sent, and those at which any loss begins to lead the verdict. */
 export type Simulated = { alerts: number[]; losses: number[] };
 
 /**
- * Runs the real rules for removals and losses over a made-up datacenter. Losses are found by snapshots, not by the live
+ * Runs the real rules for large losses and routine over a made-up datacenter. Losses are found by snapshots, not by the live
  * check, which also shows records for the minutes until they are written again. Ordinary operation stops at an accident.
  */
 export function simulate(datacenter: SimulatedDatacenter, { seed, steps, accident }: Options): Simulated {
@@ -32,7 +33,7 @@ export function simulate(datacenter: SimulatedDatacenter, { seed, steps, acciden
     },
   };
   const phase = Math.floor(world.random() * datacenter.every);
-  const removals = watchRemovals();
+  const large = watchLargeLosses();
   const isLoss = watchLosses();
   const found: Simulated = { alerts: [], losses: [] };
   let before = copyOf(world);
@@ -42,9 +43,9 @@ export function simulate(datacenter: SimulatedDatacenter, { seed, steps, acciden
       for (const act of due.get(at) ?? []) act();
       datacenter.step(world, at);
     }
-    if (at % datacenter.every !== phase && !removals.isSuspected()) continue;
+    if (at % datacenter.every !== phase && !large.needsSecondLook()) continue;
     const keys = Object.values(world.keys).reduce((sum, count) => sum + count, 0);
-    if (removals.isRaisedBy({ atMs: at * stepMs, counts: { keys, ...world.records } })) found.alerts.push(at);
+    if (large.isRaisedBy({ atMs: at * stepMs, counts: { keys, ...world.records } })) found.alerts.push(at);
     if (isLoss(summaryOf(at, before, world, replaced))) found.losses.push(at);
     [before, replaced] = [copyOf(world), {}];
   }
@@ -62,47 +63,50 @@ function randomOf(seed: number): () => number {
   };
 }
 
-/** A user confirms each removal after half a day. */
-function watchRemovals() {
+/** Nobody marks a loss. What it has left becomes the reference, unless the records are back at the second look. */
+function watchLargeLosses() {
   const history: Counted[] = [];
-  const reasons: { atMs: number; most: Counted["counts"] }[] = [];
-  let removal: Standing | null = null;
+  const reasons: Reason[] = [];
+  let falls: Lost[] = [];
   return {
-    isSuspected: (): boolean => removal?.state === "suspected",
+    needsSecondLook: (): boolean => falls.length > 0,
     isRaisedBy(now: Counted): boolean {
-      const before = removal;
-      if (before === null) {
-        const references = referencesAt(now.atMs, history, reasons);
-        const lost = findLost(now.counts, references, 50);
-        const usual = {
-          ...references.usual,
-          ...Object.fromEntries(lost.map((one) => [one.name, one.usual])),
-        };
-        removal = { state: "suspected", startedMs: now.atMs, lost, usual };
-      } else removal = { ...before, ...follow(before, now, { percent: 50, removalCheckMs: stepMs }) };
-      const isConfirmed = now.atMs - removal.startedMs >= (day / 2) * stepMs;
-      if (isConfirmed) reasons.push({ atMs: now.atMs, most: now.counts });
-      if (isConfirmed || removal.lost.length === 0) removal = null;
-      if (removal === null) history.unshift(now);
+      const lasting = falls.filter(({ name, usual }) => isLargeFall(usual, now.counts[name] ?? 0));
+      if (lasting.length > 0)
+        reasons.push({
+          atMs: now.atMs,
+          most: Object.fromEntries(lasting.map(({ name, left }) => [name, left])),
+        });
+      falls = findLost(now.counts, referencesAt(now.atMs, history, reasons), 50);
+      if (falls.length === 0) history.unshift(now);
       if ((history.at(-1)?.atMs ?? 0) < now.atMs - (usualDays + 2) * day * stepMs) history.pop();
-      return before?.state === "suspected" && removal?.state === "open";
+      return lasting.length > 0;
     },
   };
 }
 
-function watchLosses(): (summary: Summary) => boolean {
+type Counts = Summary["kinds"][number] & { before: number };
+type CountedSummary = Omit<Summary, "kinds"> & { kinds: Counts[] };
+
+const isTurnover = ({ kind, before, removed }: Counts): boolean =>
+  (kind === "node" || kind === "service") && !isLargeFall(before, before - removed);
+
+function watchLosses(): (summary: CountedSummary) => boolean {
   const history: Summary[] = [];
   return (summary) => {
     if (summary.removedFrom.length + summary.kinds.length === 0) return false;
     history.push(summary);
     while (Date.parse(history[0]?.takenAt ?? "") < Date.parse(summary.takenAt) - routineMs) history.shift();
-    return createRoutine(history).lostIn(summary).leads;
+    return createRoutine(history).lostIn({
+      ...summary,
+      kinds: summary.kinds.filter((one) => !isTurnover(one)),
+    }).leads;
   };
 }
 
 const kindOf = { acl: "acl-policy", config: "config-entry", nodes: "node", services: "service" } as const;
 
-function summaryOf(at: number, before: State, now: State, replaced: State["keys"]): Summary {
+function summaryOf(at: number, before: State, now: State, replaced: State["keys"]): CountedSummary {
   const none = { added: 0, changed: 0 };
   const removedFrom = Object.entries(before.keys).map(([text, had]) => {
     const removed = Math.min(had, Math.max(0, had - (now.keys[text] ?? 0)) + (replaced[text] ?? 0));
@@ -111,6 +115,7 @@ function summaryOf(at: number, before: State, now: State, replaced: State["keys"
   const kinds = (["acl", "config", "nodes", "services"] as const).map((name) => ({
     kind: kindOf[name],
     ...none,
+    before: before.records[name],
     removed: before.records[name] - now.records[name],
   }));
   return {

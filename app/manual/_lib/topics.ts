@@ -8,7 +8,7 @@ const alert: Record<AlertView["condition"], string> = {
   "no-leader": "/manual/disaster-recovery#no-leader",
   unreachable: "/manual/troubleshooting#consul-doesnt-respond",
   servers: "/manual/troubleshooting#unhealthy-servers",
-  removal: "/manual/changes#removed-records",
+  removal: "/manual/changes#losses",
   loss: "/manual/changes#losses",
   size: "/manual/changes#growth",
   clock: "/manual/alerts#what-raises-an-alert",

@@ -74,7 +74,8 @@ const edit =
   (ms: number): Step<Fixture> =>
   (r) =>
     r.setDestination("a", { updatedAt: ago(ms), seenAt: ago(ms) });
-const empty: Step<Fixture> = (r) => r.emptied.add("c/dc1");
+const empty: Step<Fixture> = (r) => r.addLoss();
+const notice: Step<Fixture> = (r) => r.addLoss({ snapshotId: "old", level: "notice" });
 const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
 const fail: Step<Fixture> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
 const refuse =
@@ -91,7 +92,8 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     inTurn<Fixture>(
       empty,
       (r) => r.sweep(),
-      (r) => [r.emptied.clear(), r.pass(ms)],
+      (r) => r.db.prisma.loss.deleteMany(),
+      (r) => r.pass(ms),
     );
 
   it.each<Row>([
@@ -101,11 +103,8 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["its lock has just ended", old({ lockedUntil: ago(0) })],
     ["the destination was edited an hour ago", edit(hourMs)],
     ["the destination is new", inTurn(edit(0), (r) => r.setDestination("a", { createdAt: ago(0) }))],
-    ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
-    [
-      "it was taken after many records were removed",
-      inTurn(empty, (r) => Object.assign(r.removal, { fullUntil: daysAgo(30).getTime() - 1 })),
-    ],
+    ["many records of another datacenter are gone", (r) => r.addLoss({ datacenter: "dc2" })],
+    ["it was taken after many records were removed", (r) => r.addLoss({ startedAt: ago(30 * dayMs + 1) })],
     ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
     ["it can't be read, and the destination's own rules wouldn't keep it", inTurn(ownRules, unreadable)],
     ["its datacenter has no snapshots left", (r) => r.db.prisma.snapshot.deleteMany()],
@@ -163,6 +162,8 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ],
     ["the destination is on hold", (r) => r.setDestination("a", { heldFor: "shared" })],
     ["many records of its datacenter are gone", empty],
+    ["a notice keeps it", notice],
+    ["a notice keeps it, and it is damaged", inTurn(damaged, notice)],
     ["the latest attempt failed", fail],
     ["the latest snapshot is stale", (r) => r.addSnapshots({ try: { state: "stale", takenAt: ago(0) } })],
     ["the last check was less than ten minutes ago", lookBefore(10 * minuteMs - 1)],
@@ -344,6 +345,7 @@ describe("before copying, a missing copy", () => {
     ["is created if they keep it", waiting, keepTwo, "waiting"],
     ["is created if there are no such rules", waiting, nothing, "waiting"],
     ["is created again if new rules want it", expired, keepTwo, "waiting"],
+    ["is created again if a loss keeps its snapshot", expired, inTurn(ownRules, notice), "waiting"],
     ["is only created again at the next check", expired, inTurn(keepTwo, justChecked), "expired"],
     ["isn't created again if no rule wants it", expired, ownRules, "expired"],
     ["is planned in encrypted form if the destination got keys", {}, encrypt, "waiting"],

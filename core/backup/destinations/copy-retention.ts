@@ -59,8 +59,14 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     }
     const rules = ownRules(destination);
     if (rules === null || !(isDue(destination) || (await store.nextWaiting(id, now)))) return;
-    for await (const { copies } of store.held(id, clock)) {
-      const { spared, wanted } = copiesToMake(copies, rules, clock.nowMs());
+    for await (const { copies, ...datacenter } of store.held(id, clock)) {
+      const holdOf = await deps.lossHolds(datacenter);
+      const withHolds = copies.map((copy) =>
+        holdOf(datacenter, { id: copy.snapshotId, takenAt: copy.takenAt }) === null
+          ? copy
+          : { ...copy, isNeeded: true },
+      );
+      const { spared, wanted } = copiesToMake(withHolds, rules, clock.nowMs());
       await store.setStates(idsOf(spared), "waiting", "expired");
       await store.setStates(idsOf(wanted), "expired", "waiting");
     }
@@ -100,7 +106,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         );
         if (going.length === 0) break;
         const holdsOf = await holdsIn(datacenter);
-        const free = going.filter((copy) => holdsOf({ ...copy, receivedAt: copy.startedAt }).length === 0);
+        const free = going.filter(
+          (copy) => holdsOf({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0,
+        );
         const next = idsOf(free.sort((a, b) => a.takenAt - b.takenAt).slice(0, atOnce));
         if (!(await removeAll(driver, next, failed))) return;
         if (free.length <= atOnce) break;
@@ -119,6 +127,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function claim(copy: CopyRecord): Promise<boolean> {
     const takenAt = copy.takenAt.getTime();
     const dated = {
+      id: copy.snapshotId,
       takenAt,
       receivedAt: copy.startedAt?.getTime() ?? takenAt,
       seenAt: copy.seenAt?.getTime() ?? takenAt,

@@ -106,6 +106,7 @@ describe("an old local archive with a copy", () => {
     ["the copy was damaged in the day since it was read", inTurn(readCopy, damageCopy, (r) => r.pass(dayMs))],
     ["the copy was deleted after it was read today", inTurn(readCopy, (r) => rmSync(r.copyFile("old@a")))],
     ["it is pinned", pin(true)],
+    ["a warning keeps it", (r) => r.addLoss({ snapshotId: "old", level: "warning" })],
     ["it is in use", (r) => r.snapshots.addChangeGuard(async (id) => (id === "old" ? "In use." : null))],
     ["it was downloaded within the last day", (r) => r.setSnapshot("old", { fetchedAt: daysAgo(1) })],
   ])("stays, and the next one is removed, if %s", async (_, change) => {

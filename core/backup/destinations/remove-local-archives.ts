@@ -1,3 +1,4 @@
+import type { SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
@@ -22,6 +23,7 @@ export function createLocalArchiveRemoval(deps: {
   check: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */
   hasSeveralHosts?: boolean;
+  lossHolds: SharedHoldDeps["lossHolds"];
   clock: Clock;
   log: Logger;
 }) {
@@ -46,6 +48,9 @@ export function createLocalArchiveRemoval(deps: {
       const takenBefore = new Date(giveUpDays === null ? 0 : clock.nowMs() - giveUpDays * dayMs);
       for (const copy of await store.withRemovableArchive(id, takenBefore, dayAgo)) {
         if (driver.signal.aborted) return;
+        // A notice is content with the copy, because it must not fill the archive disk.
+        const holdOf = await deps.lossHolds(copy);
+        if (holdOf(copy, { id: copy.snapshotId, takenAt: copy.takenAt.getTime() }) === "loss") continue;
         if (!(await deps.check(destination, driver, copy))) continue;
         try {
           if (!(await snapshots.leaveTo(copy))) continue;

@@ -86,7 +86,7 @@ it("if there is no space for the next snapshot, the oldest ones that no rule kee
   await snapkeep.runtime.sweep();
   // Twice the size of the next archive, because its index needs space, too.
   expect(await left()).toEqual([oldest, ...ids.slice(3)]);
-  expect(await lastText()).toContain("The archive disk was full.");
+  expect(await lastText()).toContain("The archive disk was full");
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual([oldest, ...ids.slice(3)]);
 });

@@ -1,7 +1,7 @@
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
-import { type Datacenter, keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { Datacenter, Scope } from "#core/kernel/permission.ts";
 import type { OldDatabase } from "./old-database.ts";
 
 /** How long a snapshot is protected while it waits for its first copy. */
@@ -9,15 +9,17 @@ const copyWaitMs = 14 * 24 * 3_600_000;
 
 /**
  * Why a snapshot stays although no rule keeps it: its first copy is missing, the latest attempt failed, it has records
- * that are gone since, or the database may have forgotten why it is needed.
+ * that were lost since, or the database may have forgotten why it is needed. `notice`: the loss is only a notice.
  */
-export type Hold = "copy" | "failure" | "removal" | "old database";
+export type Hold = "copy" | "failure" | "loss" | "notice" | "old database";
 type Attempt = { state: SnapshotState } | null;
-type Dated = Pick<KeptSnapshot, "takenAt" | "receivedAt" | "seenAt">;
+type Dated = Pick<KeptSnapshot, "id" | "takenAt" | "receivedAt" | "seenAt">;
+/** Whether a loss keeps a snapshot and its copies. */
+export type LossHolds = (scope: Scope, snapshot: Pick<Dated, "id" | "takenAt">) => "loss" | "notice" | null;
 
 export type SharedHoldDeps = {
-  /** For datacenters that seem to have lost many records, by `keyOf`: the last time at which they may have had them. */
-  fullUntil: () => Promise<ReadonlyMap<string, number>>;
+  /** Reads the holds of one datacenter, or of all. */
+  lossHolds: (scope?: Scope) => Promise<LossHolds>;
   oldDatabase: Pick<OldDatabase, "read">;
 };
 export type HoldDeps = SharedHoldDeps & {
@@ -35,11 +37,11 @@ export async function sharedHolds(
   attempt: Attempt,
   deps: SharedHoldDeps,
 ): Promise<(one: Dated) => Hold[]> {
-  const fullUntil = (await deps.fullUntil()).get(keyOf(scope)) ?? Number.NEGATIVE_INFINITY;
+  const lossHoldOf = await deps.lossHolds(scope);
   const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
-  return ({ takenAt, receivedAt, seenAt }) => {
-    const holds: Hold[] = [];
-    if (takenAt <= fullUntil) holds.push("removal");
+  return ({ id, takenAt, receivedAt, seenAt }) => {
+    const byLoss = lossHoldOf(scope, { id, takenAt });
+    const holds: Hold[] = byLoss === null ? [] : [byLoss];
     // An archive that is imported later can be from before, too.
     if (seenAt - Math.max(0, receivedAt - takenAt) <= oldUntil) holds.push("old database");
     if (attempt !== null && attempt.state !== "verified") holds.push("failure");
@@ -50,7 +52,7 @@ export async function sharedHolds(
 /** Finds what protects each of these snapshots besides the rules. */
 export async function holdsOf(
   dc: Datacenter,
-  unwanted: readonly (Dated & { id: string })[],
+  unwanted: readonly Dated[],
   attempt: Attempt,
   deps: HoldDeps,
 ): Promise<Map<string, Hold[]>> {
@@ -64,11 +66,12 @@ export async function holdsOf(
 
 /** Explains in a sentence why snapshots aren't deleted, or returns null. */
 export function heldWords(holds: readonly Hold[], attempt: Attempt): string | null {
-  if (holds.includes("removal"))
-    return "Many records of the datacenter are gone. The snapshots from before are kept until the records are back or the removal is confirmed.";
   if (holds.includes("old database"))
     return "Snapkeep's database may be outdated. The snapshots from before are kept until an administrator releases them.";
   if (holds.includes("failure") && attempt !== null)
     return `The latest snapshot ${attempt.state === "failed" ? "failed" : `is ${attempt.state}`}. Nothing is deleted until there is a good snapshot.`;
-  return holds.includes("copy") ? "Some snapshots are kept until they have a copy, for up to 14 days." : null;
+  if (holds.includes("copy")) return "Some snapshots are kept until they have a copy, for up to 14 days.";
+  return holds.includes("loss") || holds.includes("notice")
+    ? "The last snapshot before a loss is kept for 30 days. For a critical loss, they count from its end."
+    : null;
 }

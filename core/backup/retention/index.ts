@@ -1,5 +1,5 @@
 export { assertKeepsSomething } from "./assert-rules.ts";
-export { type SharedHoldDeps, sharedHolds } from "./holds.ts";
+export { type LossHolds, type SharedHoldDeps, sharedHolds } from "./holds.ts";
 export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";

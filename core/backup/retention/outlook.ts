@@ -31,8 +31,8 @@ export function createOutlook(deps: OutlookDeps) {
   async function prepare(datacenters: readonly Held[]) {
     const now = clock.nowMs();
     const until = now + horizonMs;
-    const [fullUntil, old, waiting] = [
-      deps.fullUntil(),
+    const [lossHolds, old, waiting] = [
+      deps.lossHolds(),
       deps.oldDatabase.read(),
       deps.waitingForFirstCopy(null),
     ];
@@ -40,13 +40,13 @@ export function createOutlook(deps: OutlookDeps) {
       retention.candidatesIn(datacenters.filter(({ retention }) => retention?.enabled)),
       deps.runsUntil(new Date(until)),
       snapshots.lastAttempts(datacenters),
-      fullUntil,
+      lossHolds,
       old,
       waiting,
     ]);
     const holdDeps = {
       ...deps,
-      fullUntil: () => fullUntil,
+      lossHolds: () => lossHolds,
       oldDatabase: { read: () => old },
       waitingForFirstCopy: () => waiting,
     };

@@ -61,7 +61,7 @@ it.each<[string, Given[], string]>([
   ["the latest full one", [days(1), days(2, { isFull: true }), days(3, { isFull: true })], "newest full -"],
   [
     "all with records that were removed since",
-    [days(1), days(2, { isBeforeRemoval: true }), days(3, { isBeforeRemoval: true })],
+    [days(1), days(2, { lacksNone: true }), days(3, { lacksNone: true })],
     "newest full full",
   ],
   [

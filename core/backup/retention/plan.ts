@@ -17,8 +17,8 @@ export type Candidate = {
   isScripted?: boolean;
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
-  /** Whether it is needed because records were removed since. */
-  isBeforeRemoval?: boolean;
+  /** Whether it is the latest one that doesn't even lack a few of the usual records. */
+  lacksNone?: boolean;
   /**
    * The current time of the clock that dated it, if that had never been changed. If unset, the clock wasn't changed.
    */
@@ -126,7 +126,7 @@ function keepLatest(counted: readonly Candidate[], keep: Keep): void {
   const proven = counted.find(({ isProven }) => isProven);
   if (proven !== undefined) keep(proven, "proven");
   const full = counted.find(({ isFull }) => isFull);
-  for (const one of counted) if (one === full || one.isBeforeRemoval) keep(one, "full");
+  for (const one of counted) if (one === full || one.lacksNone) keep(one, "full");
 }
 
 /**

@@ -20,6 +20,7 @@ import type {
   saveRetentionInput,
   WhyKept,
 } from "./contract.ts";
+import type { SharedHoldDeps } from "./holds.ts";
 import { graceMs } from "./names.ts";
 import { nowByClockOf, withOwnClocks } from "./own-clocks.ts";
 import { plan, type Reason, type Rules } from "./plan.ts";
@@ -32,14 +33,15 @@ export type RetentionServiceDeps = {
   clusters: ClusterService;
   snapshots: Pick<SnapshotService, "get" | "keptOf" | "datacenters">;
   /**
-   * For each of some datacenters, the latest snapshot with the usual number of records, and those with records that
-   * were removed since.
+   * For each of some datacenters, the latest snapshot with the usual number of records, and the latest one that
+   * doesn't even lack a few. A slow drain is restored from them.
    */
   fullIn: (datacenters: readonly Datacenter[]) => Promise<(dc: Datacenter) => Full>;
+  lossHolds: SharedHoldDeps["lossHolds"];
   managed: Managed;
   clock: SeenClock;
 };
-export type Full = { latest: string | null; before: ReadonlySet<string> };
+export type Full = { latest: string | null; withoutLoss: string | null };
 export type RetentionService = ReturnType<typeof createRetentionService>;
 
 /** A datacenter with snapshots, and its retention rules. */
@@ -69,9 +71,9 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   async function candidatesIn(datacenters: readonly Datacenter[], now = nowOf(clock)) {
     const fullOf = await deps.fullIn(datacenters);
     return async (dc: Datacenter) => {
-      const { latest, before } = fullOf(dc);
+      const { latest, withoutLoss } = fullOf(dc);
       return withOwnClocks(await snapshots.keptOf(dc), now).map((row) =>
-        Object.assign(row, { isFull: row.id === latest, isBeforeRemoval: before.has(row.id) }),
+        Object.assign(row, { isFull: row.id === latest, lacksNone: row.id === withoutLoss }),
       );
     };
   }
@@ -83,6 +85,12 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     const rows = await candidatesOf(dc);
     const reasons = plan(rows, rules, now.wallMs);
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
+  }
+
+  /** The same, and whether a loss keeps each, for answers about what will be deleted. */
+  async function judgeWithLosses(dc: Datacenter, rules: Rules) {
+    const holdOf = await deps.lossHolds(dc);
+    return (await judge(dc, rules)).map((one) => ({ ...one, isHeld: holdOf(dc, one.row) !== null }));
   }
 
   /** Until when a change can be reverted, by the current clock. */
@@ -193,8 +201,10 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             ? own.every((one) => one.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),
       );
-      const judged = (await Promise.all(concerned.map((dc) => judge(dc, rules)))).flat();
-      const going = judged.filter(({ reasons }) => reasons.length === 0).map(({ row }) => row);
+      const judged = (await Promise.all(concerned.map((dc) => judgeWithLosses(dc, rules)))).flat();
+      const going = judged
+        .filter(({ reasons, isHeld }) => reasons.length === 0 && !isHeld)
+        .map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
         year: isReadable({ cron, timeZone }, now)
@@ -215,8 +225,13 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
       if (!held?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
-      const found = (await judge(held, held.retention)).find(({ row }) => row.id === id);
+      const found = (await judgeWithLosses(held, held.retention)).find(({ row }) => row.id === id);
       const reasons = found?.reasons ?? [];
+      if (found?.isHeld) {
+        const others = reasons.filter(({ by }) => by !== "full").map(toView);
+        const text = "Kept because it has records that were lost afterwards.";
+        return { isOn: true, text, reasons: [...others, { by: "full", until: null }] };
+      }
       // Retention never deletes a history entry without an archive.
       const text = found === undefined ? "" : whyWords(reasons);
       return { isOn: true, text, reasons: reasons.map(toView) };

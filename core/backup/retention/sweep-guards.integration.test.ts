@@ -26,12 +26,13 @@ async function fixtureWith(others: Record<string, SnapshotChange>) {
   await fixture.addSnapshots({ ...others, new: { takenAt: daysAgo(1) } });
   const restoring = new Set<string>();
   const deleted: string[] = [];
-  const hooks = { afterDeletion: (): unknown => null };
+  const hooks = { afterDeletion: (): unknown => null, search: (): unknown => null };
   const sweep = createSweep({
     ...fixture,
     // The database promises no order, but usually returns the oldest first.
     retention: { ...retention, judge: async (...given) => (await retention.judge(...given)).reverse() },
     waitingForFirstCopy: fixture.copies.waitingForFirst,
+    searchLosses: async () => void (await hooks.search()),
     restoringDatacenters: async () => new Set(restoring),
     unpin: (id) => snapshots.setPinned(id, false, null, db.prisma),
     async remove(id) {
@@ -52,9 +53,12 @@ async function leftAfter(others: Record<string, SnapshotChange>, change: Step<Fi
 
 const nothing = () => null;
 const restore: Step<Fixture> = (r) => r.restoring.add("c/dc1");
-const empty: Step<Fixture> = (r) => r.emptied.add("c/dc1");
-const emptyAfter = (at: Date) =>
-  inTurn<Fixture>(empty, (r) => Object.assign(r.removal, { fullUntil: at.getTime() }));
+const empty: Step<Fixture> = (r) => r.addLoss();
+const lose =
+  (change: Parameters<Fixture["addLoss"]>[0]): Step<Fixture> =>
+  (r) =>
+    r.addLoss({ snapshotId: "old", ...change });
+const emptyAfter = (startedAt: Date) => lose({ snapshotId: null, startedAt });
 const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
 /** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
 const addLater = (takenAt: Date) =>
@@ -94,7 +98,7 @@ describe("a snapshot that no rule keeps", () => {
     ["nothing protects it", nothing],
     ["the rules were changed an hour ago", changeRules(hourMs)],
     ["another datacenter is being restored", (r) => r.restoring.add("c/dc2")],
-    ["many records of another datacenter are gone", (r) => r.emptied.add("c/dc2")],
+    ["many records of another datacenter are gone", (r) => r.addLoss({ datacenter: "dc2" })],
     ["the latest attempt in another datacenter failed", attempt({ datacenter: "dc2" })],
     ["a good snapshot has followed a failed one", attempt({ takenAt: ago(1.5 * dayMs) })],
     ["it has its first copy", inTurn(wantCopies, (r) => r.addCopies({ "old@a": {} }))],
@@ -102,6 +106,13 @@ describe("a snapshot that no rule keeps", () => {
     ["it was taken after many records were removed", emptyAfter(ago(2 * dayMs + 1))],
     ["it was taken after the database was found to be outdated", addLater(ago(-1))],
     ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
+    ["a warning followed it 30 days ago", lose({ level: "warning", seenAt: daysAgo(30) })],
+    ["its critical loss ended 30 days ago", lose({ endedAt: daysAgo(30), seenAt: daysAgo(30) })],
+    ["a loss keeps a later snapshot", lose({ snapshotId: "new" })],
+    [
+      "a removal of an earlier version has ended",
+      lose({ snapshotId: "new", keepsUpTo: ago(0), endedAt: ago(0) }),
+    ],
     ["its pin has expired", pinUntil(ago(0))],
     [
       "the rules of another datacenter are broken",
@@ -160,7 +171,19 @@ describe("a snapshot that no rule keeps", () => {
       inTurn(wantCopies, empty, (r) => r.addCopies({ "old@a": {} })),
     ],
     ["it is the latest one with all records", (r) => Object.assign(r.full, { latest: "old" })],
-    ["it has records that were removed since", (r) => Object.assign(r.full, { before: new Set(["old"]) })],
+    ["it is the latest one that lacks none", (r) => Object.assign(r.full, { withoutLoss: "old" })],
+    ["a small loss followed it 29 days ago", lose({ level: "small", seenAt: daysAgo(29) })],
+    ["its critical loss has been open for a year", lose({ seenAt: daysAgo(365) })],
+    ["its critical loss ended 29 days ago", lose({ endedAt: daysAgo(29), seenAt: daysAgo(29) })],
+    [
+      "a loss followed it, and the clock jumped ahead",
+      inTurn(lose({ level: "notice" }), (r) => r.setClock(99 * dayMs)),
+    ],
+    ["a removal of an earlier version kept it", lose({ snapshotId: "new", keepsUpTo: daysAgo(1) })],
+    [
+      "only the search of the latest snapshot finds its loss",
+      (r) => Object.assign(r.hooks, { search: () => lose({})(r) }),
+    ],
     ["it is the latest one whose restore is proven", (r) => r.setSnapshot("old", { drillState: "passed" })],
     ["its pin hasn't expired", pinUntil(ago(-1))],
     [
@@ -224,6 +247,7 @@ describe("on a full disk", () => {
   // Each archive has 10 bytes, and Snapkeep frees up space for two.
   const three = { a: { takenAt: daysAgo(5) }, b: { takenAt: daysAgo(4) }, c: { takenAt: daysAgo(3) } };
   const full = freeBytes(10);
+  const notice = lose({ snapshotId: "a", level: "notice" });
   const overQuota = attempt({ failureCode: "storage_full" });
   const copied: Step<Fixture> = (r) => r.addCopies({ "b@a": {} });
   /** The free space is then that of another disk. */
@@ -267,6 +291,19 @@ describe("on a full disk", () => {
       inTurn(wantCopies, (r) => r.sweep.runRound(), overQuota),
     ],
     ["many records were removed after the first", ["b"], inTurn(emptyAfter(daysAgo(5)), fail, full)],
+    ["a notice keeps the first, and ten more archives fit", ["b", "c"], inTurn(notice, freeBytes(100))],
+    ["a notice keeps the first, and fewer fit", ["b", "c", "a"], inTurn(notice, freeBytes(99))],
+    ["a notice keeps the first, and a quota is exceeded", ["a", "b"], inTurn(notice, overQuota)],
+    [
+      "a notice and a warning keep the first",
+      ["b", "c"],
+      inTurn(notice, lose({ snapshotId: "a", level: "warning" }), full),
+    ],
+    [
+      "the loss after the first was over before its second look",
+      ["b", "c", "a"],
+      inTurn(lose({ snapshotId: "a", isSeenTwice: false, endedAt: ago(0) }), full),
+    ],
     ["the database may be outdated", [], inTurn(outdate, fail, full)],
     ["many records are gone", [], inTurn(empty, full)],
     ["many records are gone, and snapshots wait for copies", [], inTurn(empty, wantCopies, fail, full)],
@@ -305,7 +342,7 @@ describe("the run history", () => {
     ["nothing if the rules keep all", (r) => r.putRules({ last: 3 }), []],
     ["nothing during a restore", inTurn(restore, fail), []],
     ["nothing after a stop", inTurn(fail, (r) => r.sweep.stop()), []],
-    ["a removal first", inTurn(empty, fail), why(/^Many records/)],
+    ["a loss", empty, why(/^The last snapshot before a loss/)],
     ["a failure", fail, why(/^The latest snapshot failed/)],
     ["a stale snapshot", (r) => r.setSnapshot("new", { state: "stale" }), why(/snapshot is stale/)],
     ["a missing copy", wantCopies, why(/until they have a copy/)],

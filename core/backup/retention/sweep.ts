@@ -22,12 +22,14 @@ const runsKeptMs = 400 * 24 * 3_600_000;
 export type SweepDeps = HoldDeps & {
   store: RetentionStore;
   retention: Pick<RetentionService, "beginsAt" | "judge" | "datacenters">;
-  snapshots: Pick<SnapshotService, "missingBytes" | "newestAttempt" | "pinsThatEnded">;
+  snapshots: Pick<SnapshotService, "missingBytes" | "missingReserve" | "newestAttempt" | "pinsThatEnded">;
   /** Run the operations as Snapkeep itself, with their audit entries. */
   remove: (id: string, request: RequestContext) => Promise<unknown>;
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
   /** Datacenters with a running restore, by `keyOf`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
+  /** Searches the new snapshots of a datacenter for losses. */
+  searchLosses: (dc: Held) => Promise<void>;
   log: Logger;
 };
 
@@ -58,9 +60,16 @@ export function createSweep(deps: SweepDeps) {
       rounds.push(round);
       await sweep(round, []);
     }
+    await keepReserve(rounds);
     await freeDiskSpace(rounds);
     for (const { held, swept } of rounds) await note(held, swept, now);
     await store.removeRunsBefore(longAgo(clock, runsKeptMs));
+  }
+
+  /** Notices give up their snapshots before the disk is full, so that they never make a new one fail. */
+  async function keepReserve(rounds: readonly Round[]): Promise<void> {
+    let missing = await snapshots.missingReserve();
+    for (const round of rounds) if (missing > 0) missing -= await sweep(round, ["notice"], missing);
   }
 
   /**
@@ -73,7 +82,11 @@ export function createSweep(deps: SweepDeps) {
     const hasFailed = attempts.some((one) => one?.failureCode === "storage_full" && one.takenAt > relievedAt);
     let missing = await snapshots.missingBytes(hasFailed);
     if (missing <= 0) return;
-    const endings: readonly (readonly Hold[])[] = [["copy"], ["copy", "failure"]];
+    const endings: readonly (readonly Hold[])[] = [
+      ["notice"],
+      ["notice", "copy"],
+      ["notice", "copy", "failure"],
+    ];
     for (const ended of endings)
       for (const round of rounds) if (missing > 0) missing -= await sweep(round, ended, missing);
     relievedAt = new Date(clock.nowMs());
@@ -108,6 +121,8 @@ export function createSweep(deps: SweepDeps) {
       const unwanted = judged.flatMap(({ row, reasons }) =>
         reasons.length === 0 && !left.has(row.id) ? [row] : [],
       );
+      // The snapshot that has displaced one of these may lack its records.
+      if (unwanted.length > 0) await deps.searchLosses(held);
       const attempt = await snapshots.newestAttempt(held);
       const holds = await holdsOf(held, unwanted, attempt, deps);
       const going = unwanted.filter(
@@ -165,7 +180,7 @@ export function createSweep(deps: SweepDeps) {
 }
 
 const diskSpaceWords =
-  "The archive disk was full. Snapshots that no rule keeps were deleted early, so that the next one fits.";
+  "The archive disk was full or nearly so. Snapshots that no rule keeps were deleted early, so that the next one fits.";
 
 function leftWords(reasons: readonly string[]): string | null {
   const [first] = reasons;

@@ -13,15 +13,17 @@ const lowBytes = 1e9;
 export function createDiskSpace({
   archives,
   mountCheck,
-  largestOfLatest,
+  latestSizes,
   log,
 }: {
   archives: ArchiveStore;
   mountCheck: MountCheck;
-  /** The size of the largest archive among the latest ones. */
-  largestOfLatest: () => Promise<number>;
+  /** The size of each datacenter's latest archive. */
+  latestSizes: () => Promise<number[]>;
   log: Logger;
 }) {
+  const largestOfLatest = async () => Math.max(0, ...(await latestSizes()));
+
   return {
     /**
      * How many bytes must be freed for the next archive, or 0.
@@ -34,6 +36,12 @@ export function createDiskSpace({
       // The archive also has an index and can be larger than the last one.
       if (isFull) return 2 * largest - freeBytes;
       return hasFailed ? 2 * largest : 0;
+    },
+    /** How many bytes must be freed for ten more archives of each datacenter, or 0. */
+    async missingReserve(): Promise<number> {
+      const freeBytes = (await mountCheck.isThere()) ? await archives.freeBytes() : null;
+      const nextRound = (await latestSizes()).reduce((sum, size) => sum + size, 0);
+      return freeBytes === null ? 0 : Math.max(0, nextRound * roundsAhead - freeBytes);
     },
     /** Refuses an upload before its first byte: it would fill the disk, and make snapshots fail in the meantime. */
     async assertFits(bytes: number): Promise<void> {

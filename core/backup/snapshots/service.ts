@@ -68,7 +68,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     stoppedText: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
   });
   const mountCheck = createMountCheck({ ...deps, store, mayBeNew: deps.mayBeNew });
-  const diskSpace = createDiskSpace({ archives, mountCheck, largestOfLatest: store.largestOfLatest, log });
+  const diskSpace = createDiskSpace({ archives, mountCheck, latestSizes: store.latestSizes, log });
   const integrity = createIntegrity({
     ...deps,
     archives,
@@ -159,6 +159,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     unlisted: createUnlistedCounter({ store, archives, clock }),
     storeFault: diskSpace.fault,
     missingBytes: diskSpace.missingBytes,
+    missingReserve: diskSpace.missingReserve,
 
     /** The free space on the archive disk, or null if unknown. */
     freeBytes: () => archives.freeBytes(),

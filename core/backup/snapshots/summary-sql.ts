@@ -42,9 +42,9 @@ export const namedDatacentersSql = ([from, to]: Span): Sql => ({
   params: [from, to],
 });
 
-export const largestOfLatestSql = `${withDatacenters} SELECT max((SELECT "archiveBytes" FROM "Snapshot" AS "s"
+export const latestSizesSql = `${withDatacenters} SELECT (SELECT "archiveBytes" FROM "Snapshot" AS "s"
     WHERE "s"."clusterId" = "dc"."id" AND "s"."datacenter" = "dc"."datacenter" AND "s"."state" IN ('verified', 'stale')
-    ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1)) AS "bytes" FROM "dc" WHERE "datacenter" IS NOT NULL`;
+    ORDER BY "s"."takenAt" DESC, "s"."id" DESC LIMIT 1) AS "bytes" FROM "dc" WHERE "datacenter" IS NOT NULL`;
 
 /** Equal parts of a period as JSON, for `countsSql` and `newestSizesSql`. */
 export function partsOf([from, to]: Span, parts: number): string {

@@ -8,7 +8,7 @@ import {
   type Counts,
   countsSql,
   datacentersSql,
-  largestOfLatestSql,
+  latestSizesSql,
   namedDatacentersSql,
   newestSizesSql,
   partsOf,
@@ -58,10 +58,10 @@ export function createSummaryStore(db: Database) {
       // The later answer wins, if a snapshot has ended in between.
       return [...new Map([...running, ...latest].map((row) => [row.id, row])).values()];
     },
-    /** The size of the largest of the datacenters' latest archives. */
-    async largestOfLatest(): Promise<number> {
-      const [found] = await ask<{ bytes: number | bigint | null }>({ text: largestOfLatestSql, params: [] });
-      return Number(found?.bytes ?? 0);
+    /** The size of each datacenter's latest archive. */
+    async latestSizes(): Promise<number[]> {
+      const found = await ask<{ bytes: number | bigint | null }>({ text: latestSizesSql, params: [] });
+      return found.map(({ bytes }) => Number(bytes ?? 0));
     },
     takenDatacenters: () => ask<Datacenter>({ text: takenDatacentersSql, params: [] }),
     /**

@@ -5,7 +5,7 @@ import type { CopyState, DatabaseChoice, HeldFor } from "#core/backup/destinatio
 import type { RunState } from "#core/backup/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/backup/snapshots/names.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
-import type { removalStates } from "#core/inspect/changes/names.ts";
+import type { lossLevels } from "#core/inspect/changes/names.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import type { RequestContext } from "#core/kernel/operation.ts";
 import type { ConditionName } from "#core/monitoring/alerts/find-conditions.ts";
@@ -69,7 +69,7 @@ it("the schema and the features have the same lists", () => {
   expectTypeOf<ColumnTypes["Drill"]["state"]>().toEqualTypeOf<DrillState>();
   expectTypeOf<ColumnTypes["Drill"]["phase"]>().toEqualTypeOf<DrillPhase>();
   expectTypeOf<ColumnTypes["Recovery"]["state"]>().toEqualTypeOf<PartialRestoreState>();
-  expectTypeOf<ColumnTypes["Removal"]["state"]>().toEqualTypeOf<(typeof removalStates)[number]>();
+  expectTypeOf<ColumnTypes["Loss"]["level"]>().toEqualTypeOf<(typeof lossLevels)[number]>();
   expectTypeOf<ColumnTypes["Restore"]>().toEqualTypeOf<{
     state: RestoreState;
     phase: RestorePhase;

@@ -120,6 +120,8 @@ it("compares again when a snapshot comes between two others, when that one is da
   expect((await snapkeep.execute("contents.summary", { id: between })).keys).toBe(31);
   expect((await snapkeep.snapshotRow(between))?.state).toBe("corrupt");
   expect(await beforeLast()).toBe(first);
+  for (const { id } of (await snapkeep.execute("removals.list", {})).rows)
+    await snapkeep.execute("removals.confirm", { id, reason: "frees the snapshot" });
   await snapkeep.execute("snapshots.delete", { id: first });
   expect(await beforeLast()).toBe(first);
   expect((await changeOf(last))?.removed).toBeGreaterThanOrEqual(30);

@@ -1,24 +1,22 @@
 import { beforeAll, expect, it } from "vitest";
 import type { RecordCounts } from "#core/engine/archive/changes/index.ts";
-import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import { daysAgo, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { withRetention } from "#testing/fixtures/retention-fixture.ts";
-import { createRemovalStore } from "./removal-store.ts";
-import { createRemovals } from "./removals.ts";
+import { createCountStore } from "./count-store.ts";
+import { createLossStore } from "./losses/store.ts";
+import { createUsualCounts, type UsualCounts } from "./usual-counts.ts";
 
 /** A snapshot by its age in days. Its ID ends in that age. */
 type Taken = { counts: RecordCounts; isDeleted?: true; isUpload?: true; removalId?: string };
 type Row = {
   taken: Record<number, Taken>;
-  removal?: Partial<Prisma.RemovalCreateManyInput>;
-  /** The ages of the latest full snapshot, and of those that stay because of records that are gone. */
-  kept: [latest: number, ...before: number[]];
+  /** The ages of the latest full snapshot, and of the latest one that doesn't even lack a few. */
+  kept: [latest: number, withoutLoss?: number];
 };
 
 const keys = (count: number): Taken => ({ counts: { keys: count } });
 const usual = { 9: keys(100), 5: keys(100) };
-const confirmed = { state: "confirmed", confirmedAt: daysAgo(40) } as const;
 
 const rows: Record<string, Row> = {
   "nothing is missing": { taken: { ...usual, 0: keys(90) }, kept: [0] },
@@ -34,8 +32,8 @@ const rows: Record<string, Row> = {
     taken: { ...usual, 2: { ...keys(50), isUpload: true }, 0: keys(50) },
     kept: [5],
   },
-  "it was as low only during a removal": {
-    taken: { ...usual, 2: { ...keys(50), removalId: "m" }, 0: keys(50) },
+  "it was as low only during a loss whose records are back": {
+    taken: { ...usual, 2: { ...keys(50), removalId: "m-back" }, 0: keys(50) },
     kept: [5],
   },
   "a folder is empty that wasn't watched for a while": {
@@ -47,41 +45,22 @@ const rows: Record<string, Row> = {
     kept: [9],
   },
   "the latest snapshot is deleted": { taken: { ...usual, 0: { ...keys(100), isDeleted: true } }, kept: [5] },
-  "a removal is open": { taken: { ...usual, 0: keys(100) }, removal: { state: "open" }, kept: [0, 9] },
-  "the clock was set back before a removal": {
-    taken: { ...usual, 0: keys(100) },
-    removal: { state: "open", beforeAt: daysAgo(7) },
-    kept: [0, 9],
-  },
-  "a removal is over": { taken: { ...usual, 0: keys(100) }, removal: { state: "over" }, kept: [0] },
-  "a removal was confirmed 29 days ago": {
-    taken: { ...usual, 0: keys(100) },
-    removal: { ...confirmed, confirmedSeen: daysAgo(29) },
-    kept: [0, 9],
-  },
-  "a removal was confirmed 31 days ago": {
-    taken: { ...usual, 0: keys(100) },
-    removal: { ...confirmed, confirmedSeen: daysAgo(31) },
+  "it is as low since a loss that is still open": {
+    taken: { ...usual, 2: { ...keys(50), removalId: "m-open" }, 0: keys(50) },
     kept: [0],
-  },
-  "an earlier version confirmed a removal of this month": {
-    taken: { ...usual, 0: keys(100) },
-    removal: confirmed,
-    kept: [0, 9],
   },
 };
 
 const newFixture = prepareDeletionFixtures();
 const toDatacenter = (datacenter: string) => ({ clusterId: "c", datacenter });
-let removals: ReturnType<typeof createRemovals>;
-let found: Awaited<ReturnType<typeof removals.fullIn>>;
+let found: Awaited<ReturnType<UsualCounts["latestFull"]>>;
 
 // Each row is a datacenter, and all are read at once, as for the forecast.
 beforeAll(async () => {
   const fixture = withRetention(await newFixture());
   const { prisma } = fixture.db;
   await fixture.addCluster("c");
-  for (const [name, { taken, removal }] of Object.entries(rows)) {
+  for (const [name, { taken }] of Object.entries(rows)) {
     const dc = toDatacenter(name);
     for (const [age, { counts, isDeleted, isUpload, removalId = null }] of Object.entries(taken)) {
       const [id, takenAt] = [`${name} ${age}`, daysAgo(Number(age))];
@@ -90,35 +69,24 @@ beforeAll(async () => {
       const counted = { countsJson: JSON.stringify(counts), isTaken: !isUpload, removalId };
       await prisma.snapshotChange.create({ data: { id, ...dc, takenAt, ...lists, ...counted } });
     }
-    const own = { id: name, ...dc, clusterName: "prod", snapshotId: "s", fullSnapshotId: `${name} 9` };
-    const open = { state: "open", startedAt: daysAgo(8), lostJson: "[]", usualJson: "{}" } as const;
-    if (removal !== undefined) await prisma.removal.create({ data: { ...own, ...open, ...removal } });
   }
+  await fixture.addLoss({ id: "m-open" });
+  await fixture.addLoss({ id: "m-back", endedAt: daysAgo(1) });
   const restored = { id: "restore", snapshotId: "it was as low only before the month 5", at: daysAgo(6) };
   const unused = () => Promise.reject(new Error("Stored counts are enough."));
-  removals = createRemovals({
-    ...fixture,
-    store: createRemovalStore(fixture.db),
-    clusters: { get: unused, list: fixture.clusters.list },
+  const { latestFull } = createUsualCounts({
+    store: createCountStore(fixture.db),
+    losses: createLossStore(fixture.db),
     contents: { openWhole: unused },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
       undone: [],
     }),
-    removalCheckMs: 0,
   });
-  found = await removals.fullIn(Object.keys(rows).map(toDatacenter));
+  found = await latestFull(Object.keys(rows).map(toDatacenter), daysAgo(0));
 });
 
 it.each(Object.entries(rows))("retention keeps the full snapshots if %s", (name, { kept }) => {
-  const [latest, ...before] = kept.map((age) => `${name} ${age}`);
-  expect(found.get(keyOf(toDatacenter(name)))).toEqual({ latest, before });
-});
-
-it.each([
-  ["a removal is open", daysAgo(8).getTime() - 1],
-  ["the clock was set back before a removal", daysAgo(7).getTime()],
-  ["a removal is over", undefined],
-])("retention knows until when snapshots may have the removed records if %s", async (name, untilMs) => {
-  expect((await removals.fullUntil()).get(keyOf(toDatacenter(name)))).toBe(untilMs);
+  const [latest, withoutLoss = latest] = kept.map((age) => `${name} ${age}`);
+  expect(found.get(keyOf(toDatacenter(name)))).toEqual({ latest, withoutLoss });
 });

@@ -7,11 +7,11 @@ const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 const onlyMissing = z.literal(true);
 const restorableKind = z.enum(lossKinds).exclude(["kv", "node", "service"]);
 
-/** A selection for the plan of a partial restore. It changes nothing that exists. */
+/** A selection for the plan of a partial restore. It only changes a config entry that has lost a part. */
 const missingSelection = z.union([
   z.object({ keyId: z.string(), onlyMissing }),
   z.object({ prefix: z.string(), onlyMissing }),
-  z.object({ kind: restorableKind, identity: z.string(), onlyMissing }),
+  z.object({ kind: restorableKind, identity: z.string(), onlyMissing: z.boolean() }),
   z.object({ kind: restorableKind, onlyMissing }),
 ]);
 
@@ -30,7 +30,7 @@ export const missingPart = z.object({
 });
 export type MissingPart = z.infer<typeof missingPart>;
 
-/** Records that were removed at about the same time, not as a routine, and are still missing. */
+/** The records that one accident removed, as far as they are still missing. */
 export const loss = z.object({
   id: z.string(),
   clusterId: z.string(),
@@ -43,17 +43,20 @@ export const loss = z.object({
   folder: z.string().nullable(),
   /** The last snapshot that has all of it. */
   snapshot: heldBy,
+  /** False if that snapshot was deleted or is damaged. */
+  isRestorable: z.boolean(),
   /** The selections of all parts. With `snapshot`, they are the input of a partial restore's plan. */
   selections: z.array(missingSelection),
   /** When Snapkeep first saw that they are missing. */
   firstSeenAt: z.string(),
   /** The first snapshot without them. null: they were removed after the latest snapshot. */
   missingIn: heldBy.nullable(),
-  /** Whether it is large enough for the verdict and the alert: ten records, or an ACL policy, role or config entry. */
+  severity: z.enum(["notice", "warning", "critical"]),
+  /** Whether it makes the headline. A notice does so for three days, if it has ten records or more. */
   leads: z.boolean(),
-  /** It leads, and it is in a watched folder or a large part of the datacenter. */
+  /** It is in a watched folder, or a large part of the datacenter. */
   isCritical: z.boolean(),
-  /** The suspected or open removal that it belongs to. Such a loss doesn't end after a day. */
+  /** Its ID in `/removals` if it is large. */
   removalId: z.string().nullable(),
 });
 export type Loss = z.infer<typeof loss>;
@@ -75,9 +78,9 @@ export const liveState = z.object({
   clusterId: z.string(),
   datacenter: z.string(),
   check: liveCheck,
-  /** Critical ones first, then those that lead, then the newest. A failed check leaves them as they were last seen. */
+  /** The most severe first, then the newest. A failed check leaves them as they were last seen. */
   losses: z.array(loss),
-  /** A suspected or open removal, unless its keys are back. Where a loss has its ID, that loss has the exact counts. */
+  /** The latest large loss, as `/removals` shows it. */
   removal: removal.nullable(),
 });
 export type LiveState = z.infer<typeof liveState>;

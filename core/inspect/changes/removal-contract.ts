@@ -3,17 +3,20 @@ import { removalKinds, removalStates } from "./names.ts";
 
 const heldBy = z.object({ snapshotId: z.string(), takenAt: z.string() });
 
-/** A large part of a datacenter's records was removed. */
+/** A view of a loss of a large part of a datacenter's records. */
 export const removal = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),
   datacenter: z.string(),
   state: z.enum(removalStates),
-  /** The first snapshot without them, and the time of the one before it. They were removed in between. */
+  /**
+   * The first snapshot without them, and the time of the last one with them. Until such a snapshot is taken, `first` has
+   * an empty ID and the time of the live check.
+   */
   first: heldBy,
   beforeAt: z.string().nullable(),
-  /** `left`: the number in the latest snapshot. `folder` is only set for watched folders. */
+  /** `left`: the number that the loss has left. `folder` is only set for watched folders. */
   lost: z.array(
     z.object({
       what: z.enum(removalKinds),

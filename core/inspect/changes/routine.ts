@@ -24,11 +24,11 @@ export type Unusual = {
 export const routineMs = 7 * dayMs;
 const timesLeast = 3;
 
-/** From how many records of a type on a loss leads the verdict. */
-export const leadsFrom = (kind: LossKind): number =>
+/** From how many records of a type on a change stands out. */
+const leadsFrom = (kind: LossKind): number =>
   kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
 
-export const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
+const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
   parts.reduce((sum, { count }) => sum + count, 0) >= leadsFrom("kv") ||
   parts.some(({ kind, count }) => count >= leadsFrom(kind));
 

@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { type ChangeBar, type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
-import { isRemovalId } from "./removal-view.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { parseKinds } from "./stored-kinds.ts";
 import { totalsOf } from "./summaries.ts";
@@ -26,7 +25,8 @@ export function toChange(row: ChangeRecord, kept: ReadonlySet<string>): Snapshot
     kinds,
     mostlyIn: toPaths(row.mostlyInJson),
     removedFrom: toPaths(row.removedFromJson),
-    removalId: isRemovalId(row.removalId) ? row.removalId : null,
+    // The column can also name a restore that explains the missing records.
+    removalId: row.removalId?.startsWith("m-") ? row.removalId : null,
     isComparable: row.beforeId !== null && kept.has(row.beforeId) && kept.has(row.id),
   };
 }

@@ -4,7 +4,6 @@ import { dayMs, hourMs } from "#core/kernel/durations.ts";
 import {
   type Counted,
   findLost,
-  follow,
   hasUsual,
   isCertainlyFull,
   type Reason,
@@ -26,7 +25,7 @@ function lostWith(keys: number, history: Counted[], reasons: Reason[] = [], perc
   return findLost({ keys, nodes: 20 }, referencesAt(now, history, reasons), percent);
 }
 
-describe("a removal", () => {
+describe("a large fall", () => {
   const month = hourly(40, () => 100);
   it.each([
     ["less than half is left", 49, [{ name: "keys", usual: 100, left: 49 }]],
@@ -89,11 +88,13 @@ describe("a removal", () => {
     expect(lost.map(({ name }) => name)).toEqual(["acl"]);
   });
 
-  it("needs nine tenths gone in the first two days", () => {
+  it("is measured by all snapshots in the first two days", () => {
     const day = hourly(1, () => 100);
-    expect(lostWith(10, day)).toHaveLength(1);
-    expect(lostWith(11, day)).toEqual([]);
-    expect(lostWith(0, day.slice(0, 2))).toEqual([]);
+    expect(lostWith(49, day)).toHaveLength(1);
+    expect(lostWith(50, day)).toEqual([]);
+    // The first snapshot was taken before the applications moved in.
+    expect(lostWith(3, hourly(1, (ago) => (ago > 1 ? 0 : 100)).slice(0, 2))).toHaveLength(1);
+    expect(findLost({ nodes: 1 }, referencesAt(now, day, []), 50)).toEqual([]);
     expect(lostWith(0, [])).toEqual([]);
   });
 
@@ -121,30 +122,6 @@ describe("a removal", () => {
     }
     // A confirmation from a month ago doesn't cover keys added since.
     expect(lostWith(30, month, [{ atMs: now - 30 * dayMs, most: { keys: 0 } }])).toHaveLength(1);
-  });
-});
-
-describe("after a removal", () => {
-  const rule = { percent: 50, removalCheckMs: 600_000 };
-  const lost = [{ name: "keys", usual: 100, left: 0 }];
-  const suspected = { state: "suspected", startedMs: now, lost, usual: { keys: 100, nodes: 20 } } as const;
-  const then = (minutes: number, keys: number, nodes = 20): Counted => ({
-    atMs: now + minutes * 60_000,
-    counts: { keys, nodes },
-  });
-
-  it("a second snapshot ten minutes later has to agree", () => {
-    expect(follow(suspected, then(5, 0), rule)).toEqual({ state: "suspected", lost });
-    expect(follow(suspected, then(10, 0), rule)).toEqual({ state: "open", lost });
-    expect(follow(suspected, then(10, 60), rule).lost).toEqual([]);
-  });
-
-  it("it ends when nine tenths are back, and includes further losses until then", () => {
-    const open = { ...suspected, state: "open" } as const;
-    expect(follow(open, then(60, 89), rule).lost).toEqual([{ name: "keys", usual: 100, left: 89 }]);
-    expect(follow(open, then(60, 90), rule).lost).toEqual([]);
-    expect(follow(open, then(60, 0, 4), rule).lost.map(({ name }) => name)).toEqual(["keys", "nodes"]);
-    expect(follow(open, then(60, 100, 4), rule).lost.map(({ name }) => name)).toEqual(["nodes"]);
   });
 });
 

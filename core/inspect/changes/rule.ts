@@ -73,7 +73,7 @@ export function hasUsual(counts: RecordCounts, usual: RecordCounts, lost?: reado
 
 /** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
 const todayMs = dayMs;
-/** Nothing is usual yet in the first two days of a datacenter. */
+/** In the first two days of a datacenter, all its snapshots count, and it is unknown how far its fleet scales. */
 const newMs = 2 * dayMs;
 /** Records that existed for a shorter time, such as a burst of leases, can go without an alert. */
 const recentMs = 3 * hourMs;
@@ -92,7 +92,7 @@ export const isCertainlyFull = (counts: RecordCounts, sample: RecordCounts): boo
 /** A snapshot by Snapkeep, with its counts. */
 export type Counted = { atMs: number; counts: RecordCounts };
 
-/** Explains lower counts from a time on: a user confirmed them, or Snapkeep restored or rolled back data. */
+/** Explains lower counts from a time on: a known loss left them, or Snapkeep restored or rolled back data. */
 export type Reason = {
   atMs: number;
   /** The new maximum of the usual counts. */
@@ -103,7 +103,7 @@ export type Reason = {
 
 /**
  * Finds what a snapshot is compared with.
- * @param history earlier snapshots, newest first, without those of a removal
+ * @param history earlier snapshots, newest first, without those that lack records which came back
  */
 export function referencesAt(
   nowMs: number,
@@ -124,16 +124,23 @@ function usualAt(nowMs: number, history: readonly Counted[], reasons: readonly R
   const { since, until } = usualPeriod(new Date(nowMs));
   const before = history.filter(({ atMs }) => atMs <= until.getTime());
   const [newest] = before;
-  if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) return {};
+  if (newest === undefined || (history.at(-1)?.atMs ?? nowMs) > nowMs - newMs) {
+    const lowest = Object.entries(lowestOf(history.map(({ counts }) => counts)));
+    return lower(
+      Object.fromEntries(lowest.filter(([name]) => !scaling.includes(name))),
+      history[0]?.atMs ?? nowMs,
+      reasons,
+    );
+  }
   const month = before.filter(({ atMs }) => atMs >= since.getTime());
   const usual = lowestOf((month.length > 0 ? month : [newest]).map(({ counts }) => counts));
   return lower(usual, newest.atMs, reasons);
 }
 
-/** The lowest counts since the newest snapshot that is at least three hours old. */
+/** The lowest counts since the newest snapshot that is at least three hours old. Without one, the last counts. */
 function recentAt(nowMs: number, history: readonly Counted[], reasons: readonly Reason[]): RecordCounts {
   const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
-  const since = history.slice(0, first + 1);
+  const since = history.slice(0, Math.max(0, first) + 1);
   return lower(lowestOf(since.map(({ counts }) => counts)), since.at(-1)?.atMs ?? nowMs, reasons);
 }
 
@@ -150,30 +157,6 @@ function lower(counts: RecordCounts, sinceMs: number, reasons: readonly Reason[]
   return lowered;
 }
 
-export type Standing = {
-  state: "suspected" | "open";
-  startedMs: number;
-  lost: readonly Lost[];
-  usual: RecordCounts;
-};
-
-/**
- * Updates a removal with the next snapshot. The first one only raises a suspicion, because a job that deletes
- * everything and writes it again within minutes is harmless. The usual counts stay those from the start of the removal.
- * @returns `lost` is empty if the removal is over
- */
-export function follow(
-  { state, startedMs, lost, usual }: Standing,
-  { atMs, counts }: Counted,
-  { percent, removalCheckMs }: { percent: number; removalCheckMs: number },
-): Pick<Standing, "lost" | "state"> {
-  const found = findLost(counts, { usual }, percent);
-  if (state === "suspected")
-    return { lost: found, state: atMs - startedMs >= removalCheckMs ? "open" : "suspected" };
-  const stillLost = lost.flatMap(({ name, usual }) => {
-    const left = counts[name];
-    const isKnown = left !== undefined && found.every((one) => one.name !== name);
-    return isKnown && !isFull(left, usual) ? [{ name, usual, left }] : [];
-  });
-  return { lost: [...found, ...stillLost], state };
-}
+/** Whether at least ten records are gone, and less than a share of them is left. */
+export const isLargeFall = (had: number, left: number, percent = 50): boolean =>
+  had - left >= fewerLeast && left * 100 < had * percent;

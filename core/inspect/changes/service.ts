@@ -5,9 +5,8 @@ import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import { type Reach, touches } from "#core/platform/access/contract.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import { createKeyFinder } from "./find-keys.ts";
+import type { LossReports } from "./losses/reports.ts";
 import { createMissingKeys } from "./missing-keys.ts";
-import type { RemovalStore } from "./removal-store.ts";
-import { viewOf } from "./removal-view.ts";
 import { toBars, toChange } from "./rows.ts";
 import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
@@ -19,11 +18,11 @@ const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_0
 /** Returns the changes between snapshots that `summaries.ts` found. */
 export function createChangeService(deps: {
   store: ChangeStore;
-  removals: RemovalStore;
+  losses: Pick<LossReports, "openRemoval">;
   archives: ArchiveStore;
   clock: Clock;
 }) {
-  const { store, removals, clock } = deps;
+  const { store, losses, clock } = deps;
   const findMissing = createMissingKeys(deps);
   const findKeys = createKeyFinder(deps);
 
@@ -46,8 +45,7 @@ export function createChangeService(deps: {
       const filter = { clusterId, datacenter, reach, since: sinceOf(input.since, clock.nowMs()) };
       const found = await store.page(filter, readTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(found, limit, ({ takenAt }) => takenAt);
-      const [standing] = await removals.standing(filter);
-      const removal = standing === undefined ? null : await viewOf(standing, removals);
+      const removal = await losses.openRemoval(filter);
       const page = { rows: await toChanges(rows), nextCursor, waiting: await store.waiting(filter), removal };
       const nothing = { missing: null, bars: [] };
       if (clusterId === undefined || datacenter === undefined || cursor !== undefined)

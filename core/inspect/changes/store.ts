@@ -1,11 +1,11 @@
-import type { Prisma, Removal, SnapshotChange } from "#core/engine/db/generated/client.ts";
+import type { Loss, Prisma, SnapshotChange } from "#core/engine/db/generated/client.ts";
 import type { Database, SqlWords, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
 import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
 import { type Reach, withinReach } from "#core/platform/access/contract.ts";
 
 export type ChangeRecord = SnapshotChange;
-export type RemovalRecord = Removal;
+export type LossRecord = Loss;
 export type ChangeStore = ReturnType<typeof createChangeStore>;
 export type Waiting = Pick<ChangeRecord, "id" | "clusterId" | "datacenter" | "takenAt">;
 

@@ -11,9 +11,9 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
 import { dayMs } from "#core/kernel/durations.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Removals } from "./removals.ts";
 import { usualPeriod } from "./rule.ts";
 import type { ChangeStore, Waiting } from "./store.ts";
 import { toKindsJson } from "./stored-kinds.ts";
@@ -33,7 +33,8 @@ export type SummariesDeps = {
   contents: Pick<ContentsService, "openWhole">;
   snapshots: Pick<SnapshotService, "get" | "setRecordChanges">;
   clusters: Pick<ClusterService, "get" | "list">;
-  removals: Pick<Removals, "judge">;
+  /** Searches the new snapshots of a datacenter for losses. */
+  searchLosses: (dc: Datacenter) => Promise<void>;
   /** Called for every new snapshot by Snapkeep after it was compared. */
   onNew: (id: string) => Promise<void>;
   /** How much can be read per day to create missing indexes. */
@@ -44,7 +45,7 @@ export type SummariesDeps = {
 
 /** Compares every good snapshot with the previous one, wherever it came from, newest first and one at a time. */
 export function createSummaries(deps: SummariesDeps) {
-  const { db, store, contents, snapshots, clusters, removals, bytesPerDay, clock, log } = deps;
+  const { db, store, contents, snapshots, clusters, bytesPerDay, clock, log } = deps;
   const stopping = new AbortController();
   /** Snapshots whose index could not be had, and when to try again. */
   const unreadable = new Map<string, number>();
@@ -72,17 +73,16 @@ export function createSummaries(deps: SummariesDeps) {
     const after = await open(snapshot.id);
     const before = earlier === null ? null : await open(earlier.id);
     if (after === null) return false;
-    // After a restore of Snapkeep, the earlier index is gone. Its counts in the database are enough to judge.
+    // After a restore of Snapkeep, the earlier index is gone. The counts still say what is usual.
     const isCompared = before !== null || earlier === null;
     const { kinds, mostlyIn, removedFrom } = isCompared ? await summarizeChanges(before, after) : unknown;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
     const counts = await countRecords(after, cluster?.watchedFolders);
     const isTaken = mode !== "file" && state === "verified";
-    const isJudged = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
-    const isNew = isJudged && (await store.find(snapshot.id)) === null;
+    const isLatest = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
+    const isNew = isLatest && (await store.find(snapshot.id)) === null;
     if (!isCompared && !isNew) return false;
-    const verdict = isJudged ? await removals.judge({ ...snapshot, counts }) : null;
     const row = {
       ...snapshot,
       countsJson: JSON.stringify(counts),
@@ -96,7 +96,7 @@ export function createSummaries(deps: SummariesDeps) {
     };
     const totals = { ...totalsOf(kinds), isFirst: before === null };
     await db.transaction(async (tx) => {
-      await store.put(verdict === null ? row : { ...row, removalId: await verdict(tx) }, tx);
+      await store.put(row, tx);
       if (!isCompared) return;
       await snapshots.setRecordChanges(snapshot.id, totals, tx);
       await store.compareNextAgain(snapshot, tx);
@@ -138,6 +138,10 @@ export function createSummaries(deps: SummariesDeps) {
         const againAtMs = clock.monotonicMs() + againMs;
         if (!isDone) unreadable.set(snapshot.id, nextMakingMs > nowMs ? nextMakingMs : againAtMs);
       }
+      for (const dc of new Map(due.slice(0, atOnce).map((one) => [keyOf(one), one])).values())
+        await deps.searchLosses(dc).catch((error: unknown) => {
+          log.warn({ err: error, datacenter: dc.datacenter }, "snapshots could not be searched for losses");
+        });
     }
   }
 

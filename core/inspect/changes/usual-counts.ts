@@ -1,9 +1,19 @@
 import { countRecords, type RecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { RemovalStore } from "./removal-store.ts";
-import { toLost } from "./removal-view.ts";
-import { hasUsual, isCertainlyFull, type Lost, type Reason, referencesAt, usualPeriod } from "./rule.ts";
+import type { CountedSnapshot, CountStore } from "./count-store.ts";
+import { reasonOf } from "./losses/loss.ts";
+import type { LossStore } from "./losses/store.ts";
+import {
+  hasUsual,
+  isCertainlyFull,
+  isFull,
+  type Lost,
+  type Reason,
+  referencesAt,
+  usualPeriod,
+} from "./rule.ts";
 
 /** Snapkeep's own writes into a datacenter, which explain missing records. */
 export type OwnWrites = {
@@ -13,9 +23,12 @@ export type OwnWrites = {
   undone: readonly { at: Date; removed: RecordCounts }[];
 };
 
+export type UsualCounts = ReturnType<typeof createUsualCounts>;
+
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
-  store: RemovalStore;
+  store: CountStore;
+  losses: Pick<LossStore, "lowering">;
   contents: Pick<ContentsService, "openWhole">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
@@ -37,13 +50,10 @@ export function createUsualCounts(deps: {
     const recent = await store.history(dc, span);
     const older = await store.latestUntil(dc, since);
     const history = [...recent, ...older];
-    const confirmed = await store.confirmedSince(dc, since);
+    const losses = await deps.losses.lowering(dc, since);
     const reasons: Reason[] = [
       ...undone.map(({ at, removed }) => ({ atMs: at.getTime(), fewer: removed })),
-      ...confirmed.map((row) => ({
-        atMs: row.confirmedAt?.getTime() ?? 0,
-        most: Object.fromEntries(toLost(row).map(({ name, left }) => [name, left])),
-      })),
+      ...losses.map(reasonOf),
     ];
     if (restored === null) return { history, reasons, explained: reasons, restoreId: null };
     const atMs = restored.at.getTime();
@@ -65,6 +75,18 @@ export function createUsualCounts(deps: {
     return null;
   }
 
+  /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
+  async function findBefore(dc: Datacenter, falls: readonly Lost[], until: Date) {
+    let full: CountedSnapshot | null = null;
+    for await (const one of store.kept(dc)) {
+      if (one.atMs > until.getTime()) continue;
+      if (full !== null && full.atMs - one.atMs > dayMs) break;
+      if (falls.every(({ name, usual }) => (one.counts[name] ?? usual) >= usual)) return one;
+      if (falls.every(({ name, usual }) => isFull(one.counts[name] ?? usual, usual))) full ??= one;
+    }
+    return full;
+  }
+
   /**
    * By `keyOf`: the latest good snapshot of each datacenter with the usual records, and the latest one that doesn't
    * even lack a few. Usually both are the latest of all, and one older snapshot proves it without reading a month.
@@ -82,5 +104,5 @@ export function createUsualCounts(deps: {
     return found;
   }
 
-  return { usualBefore, findFull, latestFull };
+  return { countsOf, usualBefore, findBefore, latestFull };
 }

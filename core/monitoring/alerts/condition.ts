@@ -22,7 +22,7 @@ export type Known = SystemStatus & {
     clusters: Pick<ClusterService, "list">;
     growth: Pick<Growth, "largestIn" | "of">;
     drills: Pick<DrillStore, "newestEnded">;
-    losses: Pick<Losses, "all">;
+    losses: Pick<Losses, "alerting" | "ofAlert">;
     oldDatabase: Pick<OldDatabase, "view">;
     restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */
@@ -85,5 +85,9 @@ export type ConditionKind = {
   seenWith?: Permission;
   /** It affects all clusters, so the permission for any of them is enough. */
   isShared?: true;
+  /** For how long after its start channels get reminders. Default: until it ends. */
+  remindsForMs?: number;
+  /** The sentence that channels get with its end. null: nothing is resolved, so they get no message. */
+  whyEnded?: (key: string, known: Known) => Promise<string | null>;
   find: (known: Known) => readonly Found[] | Promise<readonly Found[]>;
 };

@@ -55,13 +55,6 @@ function facts(change: Partial<DatacenterStatus> = {}): DatacenterStatus {
     ...change,
   };
 }
-const removal = {
-  id: "m-1",
-  lost: "1,204 of 1,204 keys",
-  after: ago(2),
-  before: ago(1),
-  lastFull: { id: "s-1", takenAt: ago(2) },
-};
 const fail = (_condition: string, error: unknown): never => {
   throw error;
 };
@@ -205,9 +198,9 @@ describe("a datacenter", () => {
       ["notice clock: A snapshot of dc1 in prod has a timestamp in the future: 2031-03-03 03:00 UTC."],
     ],
     [
-      "that has lost most of its records",
-      { removal, sizes: [2e7, 2e9, 2.1e9, 1.9e9, 2e9] },
-      ["critical removal: dc1 in prod has lost 1,204 of 1,204 keys."],
+      "that is much smaller than usual, which is left to the alerts of losses",
+      { sizes: [2e7, 2e9, 2.1e9, 1.9e9, 2e9] },
+      [],
     ],
     [
       "that is ten times as large as usual",

@@ -4,7 +4,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
-import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
+import { conditionOf, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import { staleText } from "#core/restore/new-servers/index.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
@@ -24,7 +24,7 @@ import {
 } from "./condition-words.ts";
 import { copyProblems } from "./copy-problems.ts";
 import { exposures } from "./exposures.ts";
-import { findLosses } from "./loss-alerts.ts";
+import { lossAlerts } from "./loss-alerts.ts";
 import { changeHref, proofDaysMost } from "./names.ts";
 import { sizeProblems } from "./size-problems.ts";
 
@@ -134,26 +134,8 @@ export const conditions = {
       };
     }),
   },
-  removal: {
-    label: "Records removed",
-    worst: "critical",
-    find: inEach(({ clusterId, datacenter, removal }, name) => {
-      if (removal === null) return null;
-      const { lost, after, before, lastFull } = removal;
-      const when = after === null ? `before ${utc(before)}` : `between ${utc(after)} and ${utc(before)}`;
-      const way =
-        lastFull === null
-          ? "No snapshot that has them is left."
-          : `The snapshot of ${utc(lastFull.takenAt)} is the last one that has them.`;
-      return {
-        severity: "critical",
-        title: `${name} has lost ${lost}.`,
-        detail: `They were removed ${when}. ${way} Retention keeps the snapshots from before until the records are back or you mark the removal as intended.`,
-        action: link("Open", datacenterHref({ clusterId, datacenter })),
-      };
-    }),
-  },
-  loss: { label: "Records missing", worst: "critical", find: findLosses },
+  removal: { label: "Records removed", ...lossAlerts("removal") },
+  loss: { label: "Records missing", ...lossAlerts("loss") },
   size: { label: "Unusual size", find: sizeProblems },
   clock: {
     label: "Snapshot dated in the future",

@@ -9,6 +9,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { conditionOf } from "#core/platform/clusters/names.ts";
 import { createConsulServices } from "./consul-service.ts";
 import type { Deliveries } from "./deliveries.ts";
+import { lossUrgentMs } from "./loss-alerts.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { DatacenterStatus } from "./system-status.ts";
 
@@ -100,8 +101,12 @@ function faultOf(its: readonly DatacenterStatus[], nowMs: number): string | null
   });
   const said =
     late.length === 0 ? [] : [`Objective missed: ${late.map(({ datacenter }) => datacenter).join(", ")}.`];
-  // A removal can stay open for days, and must not hide whether the other datacenters are backed up.
-  if (its.every(({ removal }) => removal !== null))
+  // A large loss can stay open for weeks. It must hide neither the other datacenters nor a dead Snapkeep.
+  if (
+    its.every(
+      ({ removal }) => removal !== null && Math.abs(nowMs - Date.parse(removal.before)) < lossUrgentMs,
+    )
+  )
     said.push(...its.map(({ datacenter, removal }) => `${datacenter} has lost ${removal?.lost}.`));
   return said.length === 0 ? null : said.join(" ");
 }

@@ -8,12 +8,12 @@ export const changeHref = (id: string): string => `/schedules#${id}`;
 /** How long a drill or a restore proves that a datacenter can be restored. */
 export const proofDaysMost = 35;
 
-/** Teams delete records on purpose every day, so a channel only gets this alert if its settings name it. */
-const onRequest: readonly string[] = ["loss"];
-
-/** Whether a channel gets an alert. @param only the alerts that it names. Without any, it gets the usual ones. */
+/**
+ * Whether a channel gets an alert. A large loss is only sent as `removal`, so `loss` includes it.
+ * @param only the alerts that it names. Without any, it gets all.
+ */
 export const isChosen = (only: readonly string[], condition: string): boolean =>
-  only.length === 0 ? !onRequest.includes(condition) : only.includes(condition);
+  only.length === 0 || only.includes(condition) || (condition === "removal" && only.includes("loss"));
 
 /** A silence always ends, so that a forgotten one can't replace a channel's settings. */
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;

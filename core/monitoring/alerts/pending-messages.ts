@@ -17,8 +17,11 @@ function concerns(
   { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
-  if (severities.indexOf(alert.severity) < severities.indexOf(leastSeverity)) return false;
-  if (!isChosen(JSON.parse(onlyJson) as string[], alert.condition)) return false;
+  const only = JSON.parse(onlyJson) as string[];
+  // The notices of losses used to be warnings, and a channel that names losses has asked for them.
+  const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
+  if (!isNamedLoss && severities.indexOf(alert.severity) < severities.indexOf(leastSeverity)) return false;
+  if (!isChosen(only, alert.condition)) return false;
   if (clusterId === null) return true;
   return alert.clusterId === clusterId && (datacenter === null || alert.datacenter === datacenter);
 }
@@ -50,10 +53,14 @@ export function pendingMessages(
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
+  const isUrgent = ({ condition, since }: AlertRecord): boolean => {
+    const { remindsForMs } = kindOf(condition);
+    return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
+  };
   const wanted = open.filter((alert) => concerns(channel, alert));
   const groups = [
     { kind: "raised" as const, alarms: wanted.filter((alert) => toldAt(alert) === undefined) },
-    { kind: "repeated" as const, alarms: wanted.filter((alert) => isDue(toldAt(alert))) },
+    { kind: "repeated" as const, alarms: wanted.filter((alert) => isDue(toldAt(alert)) && isUrgent(alert)) },
     { kind: "resolved" as const, alarms: ended.filter((alert) => toldAt(alert) !== undefined) },
   ];
   return groups.filter(({ alarms: alerts }) => alerts.length > 0);

@@ -7,7 +7,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import type { ConditionAction, Known } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
-import { type Condition, type FoundConditions, findConditions } from "./find-conditions.ts";
+import { type Condition, type FoundConditions, findConditions, kindOf } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
 import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
@@ -58,12 +58,12 @@ export function createWatch(deps: WatchDeps) {
     const beganMs = performance.now();
     const facts = await deps.facts();
     const now = new Date(clock.nowMs());
-    const found = await findConditions(
-      { ...facts, ask: deps.ask, nowMs: now.getTime() },
-      (condition, error) => log.warn({ err: error, condition }, failure),
+    const known = { ...facts, ask: deps.ask, nowMs: now.getTime() };
+    const found = await findConditions(known, (condition, error) =>
+      log.warn({ err: error, condition }, failure),
     );
     await store.transaction(async (tx) => {
-      const { open, ended } = await note(found, now, tx);
+      const { open, ended } = await note(found, known, tx);
       // The end of an alert is never held back: a channel that got its start would keep the incident open.
       const alerts = { open: await withoutSilenced(open, tx), ended };
       for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
@@ -82,7 +82,8 @@ export function createWatch(deps: WatchDeps) {
   }
 
   /** Opens new alerts and ends old ones. */
-  async function note({ conditions, isAsBefore }: FoundConditions, now: Date, tx: Tx) {
+  async function note({ conditions, isAsBefore }: FoundConditions, all: Known, tx: Tx) {
+    const now = new Date(all.nowMs);
     const open = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
     const still: AlertRecord[] = [];
     for (const condition of conditions) {
@@ -103,8 +104,11 @@ export function createWatch(deps: WatchDeps) {
         still.push(alert);
         continue;
       }
+      const why = await kindOf(alert.condition).whyEnded?.(alert.key, all);
+      const row = await store.updateAlert(alert.id, { endedAt: now, detail: why ?? alert.detail }, tx);
+      if (why === null) continue;
       log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
-      ended.push(await store.updateAlert(alert.id, { endedAt: now }, tx));
+      ended.push(row);
     }
     return { open: still, ended };
   }

@@ -35,13 +35,15 @@ export const restoreAll = (snapshotId: string): DatacenterAction => ({
   snapshotId,
 });
 
-/** A full restore comes first if nodes, services or tokens are lost, because they are signs of more than a deletion. */
+/** The smallest restore that helps comes first. Only a full one writes nodes and services. */
 export function restoreActions({
   parts,
   selections,
   count,
+  isRestorable,
   snapshot: { snapshotId },
 }: Loss): DatacenterAction[] {
+  if (!isRestorable) return [];
   const planned = parts.filter((part) => part.selections.length > 0);
   if (selections.length === 0 || count > plannedKeysMax) return [restoreAll(snapshotId)];
   const part = {
@@ -50,8 +52,7 @@ export function restoreActions({
     snapshotId,
     selections,
   } as const;
-  const isMore = parts.some(({ kind }) => kind === "node" || kind === "service" || kind === "acl-token");
-  return isMore ? [restoreAll(snapshotId), part] : [part];
+  return planned.length < parts.length ? [part, restoreAll(snapshotId)] : [part];
 }
 
 export function intendedAction(one: Loss | Removal): DatacenterAction {

@@ -39,8 +39,8 @@ function quorumWords(quorum: Quorum | null): Words {
 
 function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situation): Words {
   const detail = check.problem ?? "";
-  // Small losses aren't added to a large one, so that the count is that of the headline.
-  const counted = losses.some(({ leads }) => leads) ? losses.filter(({ leads }) => leads) : losses;
+  // Other losses aren't added to the one that leads, so that the count is that of the headline.
+  const counted = losses[0]?.leads ? losses.slice(0, 1) : losses;
   const parts = counted.flatMap((loss) => loss.parts);
   if (parts.length > 0) {
     const isOne = counted.length === 1 && counted[0]?.count === 1;
@@ -52,8 +52,9 @@ function checkWords({ live: { check, losses, removal }, lastGood, nowMs }: Situa
       : `${isOne ? "was" : "were"} missing when last seen`;
     const isBad = removal !== null || losses.some((loss) => loss.isCritical);
     const tone = isBad ? "bad" : losses.some((loss) => loss.leads) ? "warning" : "neutral";
-    const small = losses.length - counted.length;
-    const more = small === 0 ? "" : `The timeline also has ${countOf(small, "small loss", "small losses")}.`;
+    const others = losses.length - counted.length;
+    const more =
+      others === 0 ? "" : `The timeline also has ${countOf(others, "other loss", "other losses")}.`;
     return { tone, title: `${lossWords(parts)} ${verb}`, detail: sentences(detail, more) };
   }
   if (removal !== null)

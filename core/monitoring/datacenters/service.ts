@@ -27,7 +27,8 @@ function rowOf(known: Known): DatacenterRow {
 
 function pageOf(known: Known): DatacenterPage {
   const { live, lastGood, health, quorum } = known;
-  const whole = leadingLoss(live)?.snapshot ?? live.removal?.lastFull;
+  const loss = leadingLoss(live);
+  const whole = loss?.isRestorable ? loss.snapshot : live.removal?.lastFull;
   const pickedId = whole?.snapshotId ?? lastGood?.id ?? null;
   return { ...rowOf(known), now: nowOf(known), steps: stepsOf(health, quorum), pickedId };
 }

@@ -22,5 +22,5 @@ export type Situation = {
 
 /** The loss that the verdict is about. */
 export function leadingLoss({ losses, removal }: Situation["live"]): Loss | undefined {
-  return losses.find((one) => (removal === null ? one.leads : one.removalId === removal.id));
+  return losses.find((one) => (removal === null ? one.leads : one.isCritical));
 }

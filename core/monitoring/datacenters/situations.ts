@@ -60,7 +60,7 @@ export function createSituations(deps: SituationDeps) {
       lastGoodOf(wanted),
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
-      only === undefined ? losses.all() : losses.of(only).then((one) => [one]),
+      only === undefined ? losses.all("notice") : losses.of(only).then((one) => [one]),
       deps.alerts.open(viewer),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter }) => {

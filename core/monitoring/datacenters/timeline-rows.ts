@@ -60,7 +60,7 @@ export function lossRow(loss: Loss): TimelineRow {
       id: loss.id,
       kind: "loss",
       title,
-      snapshotId: loss.snapshot.snapshotId,
+      snapshotId: loss.isRestorable ? loss.snapshot.snapshotId : null,
       action: intendedAction(loss),
     },
     // A loss lies between the snapshot with it and the first one without it, whenever it was noticed.

@@ -157,7 +157,10 @@ export function createTimeline({ store, losses, goodAmong, clock }: Deps) {
     const since = sinceOf(input.since, clock.nowMs());
     const open = (await losses.of(input)).losses;
     // The period always reaches back to the snapshots that the page offers.
-    const offered = [...(latest === null ? [] : [latest]), ...open.map(({ snapshot }) => snapshot)];
+    const offered = [
+      ...(latest === null ? [] : [latest]),
+      ...open.filter(({ leads }) => leads).map(({ snapshot }) => snapshot),
+    ];
     const fromMs = Math.max(
       0,
       Math.min(since.getTime(), ...offered.map(({ takenAt }) => Date.parse(takenAt))),

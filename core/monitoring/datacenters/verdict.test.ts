@@ -74,6 +74,8 @@ const lossOf = (...parts: MissingPart[]): Loss => ({
     selections: parts.flatMap((part) => part.selections),
   },
   ...{ missingIn: null, leads: true, isCritical: false, removalId: null },
+  severity: "notice",
+  isRestorable: true,
 });
 const removal = {
   id: "m-1",
@@ -143,7 +145,7 @@ it("ignores small losses, notices, and a saved alert whose cause has ended", () 
   );
 });
 
-it("offers the plan of a loss, and a full restore first if nodes are lost", () => {
+it("offers the plan of a loss, and after it a full restore if nodes are lost", () => {
   const of = (...parts: MissingPart[]) => verdictOf(live({ losses: [lossOf(...parts)] }));
   expect(of(keys, policy).actions).toEqual([
     {
@@ -155,11 +157,17 @@ it("offers the plan of a loss, and a full restore first if nodes are lost", () =
   ]);
   const nodes: MissingPart = { ...policy, kind: "node", count: 12, selections: [] };
   expect(of(keys, nodes).actions.map(({ label }) => label)).toEqual([
-    "Restore everything…",
     "Restore 30 keys…",
+    "Restore everything…",
   ]);
   expect(of(keys, { ...keys, count: 2 }).headline).toBe("dc1 lost 32 keys, mostly in payments/routes/");
   expect(of({ ...keys, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
+});
+
+it("offers no restore from a snapshot that is gone", () => {
+  const { sentence, actions } = verdictOf(live({ losses: [{ ...lossOf(keys), isRestorable: false }] }));
+  expect(sentence).toContain("was deleted or is damaged");
+  expect(actions.map(({ kind }) => kind)).toEqual(["intended"]);
 });
 
 it("names a rejected ACL token, and is never green with one", () => {

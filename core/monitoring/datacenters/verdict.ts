@@ -65,10 +65,12 @@ function lossFound(loss: Loss, all: Situation): Omit<Found, "tone"> {
     headline: say(`${all.name} lost `, lossPhrase(loss)),
     sentence: sentences(
       `Snapkeep noticed it ${seenMs < minuteMs ? "less than a minute" : ageWords(seenMs)} ago.`,
-      `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`,
+      loss.isRestorable
+        ? `The snapshot of ${time(loss.snapshot.takenAt, all)} has the ${what}.`
+        : "The last snapshot that had the records was deleted or is damaged.",
       others === 0 ? "" : `The timeline has ${countOf(others, "more loss", "more losses")}.`,
     ),
-    actions: restoreActions(loss),
+    actions: loss.isRestorable ? restoreActions(loss) : [intendedAction(loss)],
   };
 }
 
@@ -85,7 +87,7 @@ function removalFound(removal: Removal, all: Situation): Omit<Found, "tone"> {
   };
 }
 
-/** A suspected removal counts, too: only its alert waits for a second snapshot. */
+/** A large loss counts at once. Only its alert waits for a second look. */
 const removal: Rule = (all) => {
   if (all.live.removal === null) return null;
   const loss = leadingLoss(all.live);

@@ -21,6 +21,8 @@ export async function gatherAlerts(
         const intended = marks
           .filter((one) => one.clusterId === clusterId && one.datacenter === datacenter)
           .filter(({ at }) => at >= since && at <= (endedAt ?? always.until))
+          // Several losses can be open at once. Only the keys of earlier versions don't name theirs.
+          .filter(({ targetId }) => alert.key.endsWith(`/${targetId}`) || /\/(loss|removal)$/.test(alert.key))
           .map(({ actorName, reason }) => ({ byName: actorName, reason: reason ?? "" }));
         losses.push({ ...toListed(alert), intended });
       } else if (alert.severity === "critical") {

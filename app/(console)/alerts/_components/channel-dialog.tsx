@@ -166,21 +166,22 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
   const names = all.map(({ name }) => name);
   const chosen = names.filter((name) => isChosen(only, name));
   return (
-    <Fold
-      look="section"
-      title={only.length === 0 ? "The usual alerts" : `${only.length} of ${all.length} alerts`}
-    >
+    <Fold look="section" title={only.length === 0 ? "All alerts" : `${only.length} of ${all.length} alerts`}>
       <fieldset className={css.two} aria-label="Alerts">
         {all.map(({ name, label }) => (
           <Checkbox
             key={name}
             label={label}
+            description={
+              name === "loss" && only.includes(name) ? "Counts its notices as warnings." : undefined
+            }
             checked={chosen.includes(name)}
+            disabled={name === "removal" && chosen.includes("loss")}
             onChange={(event) => {
               const next = event.currentTarget.checked
                 ? [...chosen, name]
                 : chosen.filter((one) => one !== name);
-              onChange(names.every((one) => next.includes(one) === isChosen([], one)) ? [] : next);
+              onChange(next.length === names.length ? [] : next);
             }}
           />
         ))}

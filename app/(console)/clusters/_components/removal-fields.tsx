@@ -26,7 +26,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
         description={
           removalPercent === 0
             ? "Off. Enter a percentage to turn it on."
-            : `Alerts when less than ${removalPercent}% of the usual keys, nodes, services, ACL records or config entries are left. 0 turns it off.`
+            : `A loss is critical when less than ${removalPercent}% of the usual keys, nodes, services, ACL records or config entries are left. 0 turns it off.`
         }
         w="100%"
         value={removalPercent}
@@ -40,7 +40,7 @@ export function RemovalFields({ clusterId, draft, onChange, errors }: Props) {
       <Textarea
         ref={folders}
         label="Watched folders"
-        description="Keys in these folders are counted separately, too. One per line, at most 20."
+        description="The loss of any key in these folders is critical. One per line, at most 20."
         value={watchedFolders}
         error={errors.watchedFolders}
         rows={Math.min(6, Math.max(1, watchedFolders.split("\n").length))}

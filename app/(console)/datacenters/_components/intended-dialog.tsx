@@ -18,7 +18,7 @@ type Props = {
 };
 
 /** Ends the warning about records that were removed on purpose. */
-export function IntendedDialog({ action: { id, count, what, isRemoval }, dc, ...common }: Props) {
+export function IntendedDialog({ action: { id, count, what }, dc, ...common }: Props) {
   const [reason, setReason] = useState("");
   const mark = useAction(markIntended, ({ waiting }) => {
     common.onClose();
@@ -27,18 +27,16 @@ export function IntendedDialog({ action: { id, count, what, isRemoval }, dc, ...
   return (
     <ActionDialog
       {...common}
-      title={`Mark the removal in ${datacenterLabel(dc)} as intended`}
+      title={`Mark the loss in ${datacenterLabel(dc)} as intended`}
       act={mark}
       verb="Mark as intended"
-      failed="Could not mark the removal as intended."
+      failed="Could not mark the loss as intended."
       blocked={missingReason(reason)}
       onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
     >
       <p className="t2">
         You confirm that the removal of {what} was on purpose. Snapkeep stops warning about it, and changes
-        nothing in Consul.
-        {isRemoval &&
-          " Retention deletes old snapshots again. The last one from before the removal is kept for 30 more days."}
+        nothing in Consul. The last snapshot with these records is kept for up to 30 more days.
       </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>

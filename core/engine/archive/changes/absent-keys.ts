@@ -14,7 +14,7 @@ const namesShown = 20;
 const defaultNamespace = /^(default)?\/(default)?$/;
 const replacement = Buffer.from("\ufffd");
 
-type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean, modifyIndex: number) => void;
+type OnKey = (keys: Buffer, start: number, end: number, isLock: boolean) => void;
 
 /** Leaves out the keys of Enterprise's other namespaces and partitions, which a list of names doesn't show. */
 async function eachKey({ kv }: ContentsIndex, keyPath: KeyPath, onKey: OnKey): Promise<void> {
@@ -22,16 +22,10 @@ async function eachKey({ kv }: ContentsIndex, keyPath: KeyPath, onKey: OnKey): P
   for await (const { block, start, end } of kv.slices(
     keyPath.isFolder ? keysBelow(bytes) : keyAlone(bytes),
   )) {
-    const { locks, modifyIndexes, namespaces } = block.marks();
+    const { locks, namespaces } = block.marks();
     for (let at = start; at < end; at += 1) {
       if (namespaces.size > 0 && !defaultNamespace.test(namespaces.get(at) ?? "/")) continue;
-      onKey(
-        block.keys,
-        block.ends[at] ?? 0,
-        block.ends[at + 1] ?? 0,
-        locks[at] === 1,
-        modifyIndexes[at] ?? 0,
-      );
+      onKey(block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0, locks[at] === 1);
     }
   }
 }
@@ -48,17 +42,25 @@ function asListed(key: Uint8Array): Buffer {
   return Buffer.concat(parts);
 }
 
-export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
-  if (names.has(keys, start, end)) return true;
+function isText(keys: Uint8Array, start: number, end: number): boolean {
   let at = start;
   while (at < end && (keys[at] ?? 0) < 0x80) at += 1;
-  return at < end && !isUtf8(keys.subarray(at, end)) && names.has(asListed(keys.subarray(start, end)));
+  return at === end || isUtf8(keys.subarray(at, end));
 }
+
+export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
+  if (names.has(keys, start, end)) return true;
+  return !isText(keys, start, end) && names.has(asListed(keys.subarray(start, end)));
+}
+
+/** Adds a key under the name that Consul lists. @returns false if the set had it already */
+const addKey = (names: NameSet, keys: Buffer, start: number, end: number): boolean =>
+  isText(keys, start, end) ? names.add(keys, start, end) : names.add(asListed(keys.subarray(start, end)));
 
 /** The names of a snapshot's keys in a folder, or of one key. */
 export async function keyNamesIn(index: ContentsIndex, keyPath: KeyPath): Promise<NameSet> {
   const names = createNameSet();
-  await eachKey(index, keyPath, (keys, start, end) => void names.add(keys, start, end));
+  await eachKey(index, keyPath, (keys, start, end) => void addKey(names, keys, start, end));
   return names;
 }
 
@@ -72,18 +74,27 @@ export async function countNewerKeys(index: ContentsIndex, names: NameSet): Prom
   return Math.max(0, names.size() - shared);
 }
 
-/** `present`: the names that exist. `counted`: absent keys that were counted already, and that don't count again. */
-export type KeyNames = { present: NameSet; counted: NameSet };
+/** How many more names there are than keys in a snapshot, or fewer if it is negative. Its locks don't count. */
+export async function countKeyGrowth(index: ContentsIndex, names: NameSet): Promise<number> {
+  let growth = names.size();
+  await eachKey(index, rootFolder, (keys, start, end, isLock) => {
+    if (!isLock || hasKey(names, keys, start, end)) growth -= 1;
+  });
+  return growth;
+}
+
+/** `counted`: absent keys that were counted already, and that don't count again. */
+export type KeyNames = { isAbsent: (keys: Buffer, start: number, end: number) => boolean; counted: NameSet };
 
 /** The folders or keys that cover the absent keys of a folder, like `removedFrom` of a summary. Locks don't count. */
 export async function findAbsentPaths(
   index: ContentsIndex,
   folder: KeyPath,
-  { present, counted }: KeyNames,
+  { isAbsent, counted }: KeyNames,
 ): Promise<PathChanges[]> {
   const tally = createPathTally();
   await eachKey(index, folder, (keys, start, end, isLock) => {
-    if (!isLock && !hasKey(present, keys, start, end) && !counted.has(keys, start, end))
+    if (!isLock && isAbsent(keys, start, end) && !hasKey(counted, keys, start, end))
       tally.add("removed", keys, start, end);
   });
   return tally.top(20, 1);
@@ -93,15 +104,14 @@ export async function findAbsentPaths(
 export async function countAbsentKeys(
   index: ContentsIndex,
   keyPath: KeyPath,
-  { present, counted }: KeyNames,
+  { isAbsent, counted }: KeyNames,
 ) {
-  const found = { count: 0, of: 0, names: [] as string[], modifyIndex: 0 };
-  await eachKey(index, keyPath, (keys, start, end, isLock, modifyIndex) => {
+  const found = { count: 0, of: 0, names: [] as string[] };
+  await eachKey(index, keyPath, (keys, start, end, isLock) => {
     if (isLock) return;
     found.of += 1;
-    if (hasKey(present, keys, start, end) || !counted.add(keys, start, end)) return;
+    if (!isAbsent(keys, start, end) || !addKey(counted, keys, start, end)) return;
     found.count += 1;
-    found.modifyIndex = Math.max(found.modifyIndex, modifyIndex);
     if (found.names.length < namesShown) found.names.push(keys.toString("utf8", start, end));
   });
   return found;

@@ -1,8 +1,10 @@
 export {
   countAbsentKeys,
+  countKeyGrowth,
   countNewerKeys,
   findAbsentPaths,
   hasKey,
+  type KeyNames,
   keyNamesIn,
   rootFolder,
 } from "./absent-keys.ts";
@@ -10,6 +12,6 @@ export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-k
 export * from "./contract.ts";
 export { countRecords, folderName } from "./counts.ts";
 export { type Earlier, type FoundMissing, findMissingKeys } from "./missing-keys.ts";
-export { createNameSet, type NameSet } from "./name-set.ts";
+export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { isLasting, recordsOf } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";

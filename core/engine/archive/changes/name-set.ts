@@ -2,6 +2,8 @@ import { isLongKey, shortKey } from "../contents-index/short-key.ts";
 
 export type NameSet = ReturnType<typeof createNameSet>;
 
+export const hashBytes = 8;
+
 /** The hash of the name that was read last. Two numbers in variables cost less than a pair for each name. */
 let high = 0;
 let low = 0;
@@ -29,7 +31,8 @@ function hash(bytes: Uint8Array, start: number, end: number): void {
 
 /**
  * A set of names in any order, as hashes of 63 bits: 16 MB for a million names, however long they are. If two names had
- * the same hash, a missing one would count as present, never the reverse.
+ * the same hash, a missing one would count as present, never the reverse. Losses store these hashes, so `hash` must
+ * never change.
  */
 export function createNameSet() {
   let slots = new Int32Array(2 * 16);
@@ -58,15 +61,46 @@ export function createNameSet() {
     for (let at = 0; at < old.length; at += 2) if (old[at + 1] !== 0) put(old[at] ?? 0, old[at + 1] ?? 0);
   }
 
+  function addHash(a: number, b: number): boolean {
+    if (!put(a, b)) return false;
+    size += 1;
+    sum = (sum + (a >>> 0) * 2 ** 16 + (b >>> 16)) % 2 ** 48;
+    if (size * 8 > slots.length * 3) grow();
+    return true;
+  }
+
   return {
     /** @returns false if the set had it already */
     add(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
       hash(bytes, start, end);
-      if (!put(high, low)) return false;
-      size += 1;
-      sum = (sum + (high >>> 0) * 2 ** 16 + (low >>> 16)) % 2 ** 48;
-      if (size * 8 > slots.length * 3) grow();
-      return true;
+      return addHash(high, low);
+    },
+    addHashes(hashes: Buffer): void {
+      // They come in the order of another set's slots, and would pile up in a smaller table.
+      while (size * 8 + hashes.length > slots.length * 3) grow();
+      for (let at = 0; at < hashes.length; at += hashBytes)
+        addHash(hashes.readInt32LE(at), hashes.readInt32LE(at + 4));
+    },
+    /** The names in a form that can be stored. */
+    hashes(): Buffer {
+      const hashes = Buffer.alloc(size * hashBytes);
+      for (let at = 0, to = 0; at < slots.length; at += 2) {
+        if (slots[at + 1] === 0) continue;
+        to = hashes.writeInt32LE(slots[at] ?? 0, to);
+        to = hashes.writeInt32LE(slots[at + 1] ?? 0, to);
+      }
+      return hashes;
+    },
+    /** Those of the hashes that the set doesn't have. */
+    lacking(hashes: Buffer): Buffer {
+      const left = Buffer.alloc(hashes.length);
+      let to = 0;
+      for (let at = 0; at < hashes.length; at += hashBytes) {
+        const a = hashes.readInt32LE(at);
+        const b = hashes.readInt32LE(at + 4);
+        if (slots[slotOf(a, b) + 1] === 0) to = left.writeInt32LE(b, left.writeInt32LE(a, to));
+      }
+      return left.subarray(0, to);
     },
     has(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
       hash(bytes, start, end);

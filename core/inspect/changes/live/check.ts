@@ -1,36 +1,35 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { troubleOf } from "#core/platform/clusters/names.ts";
 import type { LiveCheck } from "../contract.ts";
-import { createJudge, type JudgeDeps, openIndex, type Update, unreadableIndex } from "../losses/judge.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
-import { createSources, type Source, type SourceDeps } from "../losses/sources.ts";
+import type { Search } from "../losses/search.ts";
+import { type IndexDeps, openIndex, unreadableIndex } from "../losses/sight.ts";
+import type { LossStore, Taken } from "../losses/store.ts";
 import { kindWords } from "../names.ts";
-import type { RemovalStore } from "../removal-store.ts";
 import { findWanted, type Wanted } from "./lists.ts";
 import { type Listings, readNames } from "./read-names.ts";
 
-export type CheckDeps = JudgeDeps &
-  SourceDeps & { removalStore: RemovalStore; clusters: Pick<ClusterService, "client" | "get"> };
+export type CheckDeps = IndexDeps & {
+  store: LossStore;
+  search: Search;
+  clusters: Pick<ClusterService, "client" | "get">;
+  clock: SeenClock;
+};
 export type CheckedDatacenter = Datacenter & Pick<DatacenterHealth, "state">;
 
 /** What the process remembers of a datacenter from one check to the next. */
 export type Memory = {
-  /** The snapshots to compare with. `key` changes when they have to be found again. */
-  basis: {
-    key: string;
-    latestId: string;
-    sources: readonly Source[];
-    wanted: Wanted;
-    records: number;
-  } | null;
+  /** The lists to read while this snapshot is the latest. */
+  basis: { latestId: string; wanted: Wanted; records: number } | null;
   listings: Listings;
   /** The latest snapshot at the time when Consul last confirmed the listings. null: the last check failed. */
   listedAfter: string | null;
-  /** What the stored pieces were found from. */
+  /** The digests of the lists that were last searched for losses. null: they have to be searched again. */
   judged: string | null;
 };
 export const emptyMemory = (): Memory => ({
@@ -40,10 +39,9 @@ export const emptyMemory = (): Memory => ({
   judged: null,
 });
 
-/** `snapshots`: compares without asking Consul. `restored`: Snapkeep has just written to the datacenter. */
-export type Occasion = "snapshots" | "due" | "watched" | "restored";
-/** `check`: null if Consul wasn't asked. `update`: null if nothing can have changed. */
-export type Outcome = { check: Omit<LiveCheck, "checkedAt"> | null; update: Update | null };
+/** `restored`: Snapkeep has just written to the datacenter. */
+export type Occasion = "due" | "watched" | "restored";
+export type Outcome = Omit<LiveCheck, "checkedAt">;
 
 const fine = { keys: null, problem: null, notChecked: [] };
 
@@ -57,63 +55,62 @@ export function liveNamesOf({ basis, listings, listedAfter }: Memory): LiveNames
 
 /** Checks one datacenter once. */
 export function createCheck(deps: CheckDeps, signal: AbortSignal) {
-  const { store, removalStore, clusters, clock } = deps;
-  const findSources = createSources(deps);
-  const judge = createJudge(deps, signal);
+  const { store, search, clusters, clock } = deps;
 
-  async function* indexesOf(latestId: string, sources: readonly Source[]): AsyncGenerator<ContentsIndex> {
-    const idOf = ({ snapshot }: Source) => snapshot.snapshotId;
-    const base = sources.filter(({ missingIn }) => missingIn === null).map(idOf);
-    for (const id of new Set([...base, latestId, ...sources.map(idOf)])) {
+  /** The snapshots of open losses can have types that the latest one lacks. */
+  async function* indexesOf(dc: Datacenter, latest: Taken): AsyncGenerator<ContentsIndex> {
+    const base = await search.baseAfter(dc, latest, new Date(clock.nowMs()));
+    const losses = (await store.open(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
+    for (const id of new Set([
+      (base ?? latest).id,
+      latest.id,
+      ...losses.flatMap((loss) => loss.snapshotId ?? []),
+    ])) {
       const index = await openIndex(deps, id);
       if (index !== null) yield index;
-      else if (id === latestId) throw unreadableIndex();
+      else if (id === latest.id) throw unreadableIndex();
     }
   }
 
-  async function basisOf(dc: Datacenter, cluster: ClusterView, known: Memory["basis"]) {
-    const now = new Date(clock.nowMs());
-    const latest = await store.takenUntil(dc, now);
-    if (latest === null) return null;
-    const { clusterId, datacenter } = dc;
-    const standing = await removalStore.standing({ clusterId, datacenter, reach: null });
-    const removal = cluster.removalPercent === 0 ? null : (standing[0] ?? null);
-    const facts = [latest.id, await store.takenCount(dc), cluster.liveCheck, removal?.id, removal?.lostJson];
-    const key = JSON.stringify(facts);
-    if (known?.key === key) return known;
-    const sources = await findSources(dc, latest, removal, now);
-    return { key, latestId: latest.id, sources, ...(await findWanted(indexesOf(latest.id, sources))) };
-  }
-
-  /** @throws AppError if Consul or the latest snapshot can't be read */
-  return async (dc: CheckedDatacenter, memory: Memory, occasion: Occasion): Promise<Outcome> => {
-    const cluster = await clusters.get(dc.clusterId);
-    const basis = await basisOf(dc, cluster, occasion === "restored" ? null : memory.basis);
-    if (basis !== memory.basis) memory.judged = null;
-    memory.basis = basis;
-    if (basis === null) return { check: { ...fine, state: "waiting" }, update: null };
-    if (!cluster.liveCheck) Object.assign(memory, { listings: new Map(), listedAfter: null });
-    const asks = cluster.liveCheck && occasion !== "snapshots";
-    if (asks) {
-      if (troubleOf(dc) !== null) throw inTrouble(dc);
-      memory.listings = await readNames({
-        ...{ datacenter: dc.datacenter, wanted: basis.wanted, before: memory.listings, signal },
-        client: await clusters.client(dc.clusterId),
-        needsNames: occasion === "watched" || !memory.judged,
-        asksLeader: occasion === "restored",
-      });
-      memory.listedAfter = basis.latestId;
+  /**
+   * @param isRestored whether a restore has begun since the check did. It may have changed the lists while they were read.
+   * @throws AppError if Consul or the latest snapshot can't be read
+   */
+  return async (
+    dc: CheckedDatacenter,
+    memory: Memory,
+    occasion: Occasion,
+    isRestored: () => boolean,
+  ): Promise<Outcome> => {
+    const latest = await store.takenUntil(dc, clock.seenMs());
+    if (latest === null) return { ...fine, state: "waiting" };
+    if (memory.basis?.latestId !== latest.id) memory.basis = null;
+    if (memory.basis === null) await search.catchUp(dc);
+    if (!(await clusters.get(dc.clusterId)).liveCheck) {
+      Object.assign(memory, emptyMemory());
+      return { ...fine, state: "off" };
     }
-    const seen = asks ? [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join() : "";
-    const isJudged = memory.judged !== null && (memory.judged === seen || !asks);
-    const update = isJudged ? null : await judge(dc, basis, cluster.liveCheck ? liveNamesOf(memory) : null);
-    if (!isJudged) memory.judged = seen;
-    if (!asks) return { check: cluster.liveCheck ? null : { ...fine, state: "off" }, update };
+    if (memory.basis === null) {
+      memory.judged = null;
+      memory.basis = { latestId: latest.id, ...(await findWanted(indexesOf(dc, latest))) };
+    }
+    const { basis } = memory;
+    if (troubleOf(dc) !== null) throw inTrouble(dc);
+    memory.listings = await readNames({
+      ...{ datacenter: dc.datacenter, wanted: basis.wanted, before: memory.listings, signal },
+      client: await clusters.client(dc.clusterId),
+      needsNames: occasion === "watched" || !memory.judged,
+      asksLeader: occasion === "restored",
+    });
+    memory.listedAfter = latest.id;
+    const seen = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
+    if (memory.judged !== seen && !isRestored())
+      memory.judged = (await search.live(dc, latest, memory.listings)).isSettled ? seen : null;
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
-    if (notChecked.length === 0) return { check: { ...fine, keys, state: "checked" }, update };
+    if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
     const problem = `The ACL token may not read all ${kindWords(notChecked)}, so they are only compared from snapshot to snapshot. Give it the policy from the manual, or turn off the live check for this cluster.`;
-    return { check: { state: "partial", keys, problem, notChecked }, update };
+    return { state: "partial", keys, problem, notChecked };
   };
 }
 

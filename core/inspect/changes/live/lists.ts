@@ -2,7 +2,7 @@ import { createNameSet, type NameSet, recordsOf } from "#core/engine/archive/cha
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { jsonItems, type ListedResource, readJsonTexts } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { namedRecords, namesOf, type RecordKind } from "../losses/record-names.ts";
+import { namedRecords, presentNames, type RecordKind } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
 
 /**
@@ -85,18 +85,22 @@ export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<
   return names;
 }
 
+/** @returns how many records the list has */
 export async function readRecordNames(
   kind: RecordKind,
   body: AsyncIterable<Buffer>,
   names: NameSet,
-): Promise<void> {
+): Promise<number> {
+  let count = 0;
   // The services are one object with a field for each name.
   for await (const item of jsonItems(kind === "service" ? asList(body) : body, itemBytesMax)) {
     const fields: object = JSON.parse(item);
     const found =
-      kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : namesOf(kind, fields);
+      kind === "service" ? Object.keys(fields).map((name) => name.toLowerCase()) : presentNames(kind, fields);
     for (const name of found) names.add(Buffer.from(name));
+    count += kind === "service" ? found.length : 1;
   }
+  return count;
 }
 
 async function* asList(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

@@ -82,14 +82,15 @@ async function readRecords(
 ): Promise<Listed | null> {
   const names = createNameSet();
   let index = 0;
+  let count = 0;
   for (const path of paths) {
     const list = await openStaleList(client, path, request);
     if (list.body === null) throw notConsul();
-    await readRecordNames(kind, list.body, names);
+    count += await readRecordNames(kind, list.body, names);
     if (list.isFiltered) return null;
     index = list.index;
   }
-  return toListed(index, names);
+  return { ...toListed(index, names), count };
 }
 
 const notConsul = () =>

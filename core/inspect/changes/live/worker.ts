@@ -21,7 +21,7 @@ export type LiveDeps = CheckDeps & {
   datacenters: () => readonly CheckedDatacenter[];
   /** Datacenters that Snapkeep is writing to, by `keyOf`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
-  /** The losses or the state of a check have changed. */
+  /** The state of a check has changed. */
   onNews: () => void;
   /** How often to look for checks that are due. */
   everyMs?: number | undefined;
@@ -57,50 +57,43 @@ export function createLiveChecks(deps: LiveDeps) {
     return found;
   }
 
-  /** A check that failed still compares the snapshots, which can show a loss, too. */
-  async function checkOrFail(dc: CheckedDatacenter, memory: Memory, occasion: Occasion): Promise<Outcome> {
+  async function checkOrFail(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<Outcome> {
+    const { memory } = one;
     try {
-      return await check(dc, memory, occasion);
+      return await check(dc, memory, occasion, () => restoring.has(keyOf(dc)) || one.news === "restored");
     } catch (error) {
       if (!isAppError(error) && !stopping.signal.aborted)
         log.warn({ err: error, ...dc }, "live check failed");
       memory.listedAfter = null;
       const problem = isAppError(error) ? sentence(error.userMessage) : "Snapkeep's log says why.";
-      const { update } = await check(dc, memory, "snapshots").catch(() => ({ update: null }));
       const notChecked = [...(memory.basis?.wanted.keys() ?? listedKinds)];
-      return { check: { state: "failed", keys: null, problem, notChecked }, update };
+      return { state: "failed", keys: null, problem, notChecked };
     }
   }
 
   async function run(dc: CheckedDatacenter, one: Known, occasion: Occasion): Promise<void> {
     const startedMs = clock.monotonicMs();
-    const outcome = await checkOrFail(dc, one.memory, occasion);
+    const outcome = await checkOrFail(dc, one, occasion);
     const nowMs = clock.monotonicMs();
-    if (occasion !== "snapshots")
-      one.pace = afterCheck(one.pace, nowMs, {
-        tookMs: nowMs - startedMs,
-        records: Math.max(one.memory.basis?.records ?? 0, outcome.check?.keys ?? 0),
-        outcome: outcome.check?.state === "failed" ? "failed" : "done",
-      });
-    // A restore that began in the meantime may have changed the lists while they were read.
-    if (stopping.signal.aborted || restoring.has(keyOf(dc)) || one.news === "restored")
-      one.memory.judged = null;
-    else await save(dc, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
+    one.pace = afterCheck(one.pace, nowMs, {
+      tookMs: nowMs - startedMs,
+      records: Math.max(one.memory.basis?.records ?? 0, outcome.keys ?? 0),
+      outcome: outcome.state === "failed" ? "failed" : "done",
+    });
+    if (!stopping.signal.aborted)
+      await save(dc, outcome, Math.max(0, nextMs(one.pace) - clock.monotonicMs()));
   }
 
-  async function save(dc: Datacenter, { check: result, update }: Outcome, nextInMs: number): Promise<void> {
+  async function save(dc: Datacenter, result: Outcome, nextInMs: number): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
-      const before = await store.report(dc, tx);
-      const isRead = result?.state === "checked" || result?.state === "partial";
-      const checkedAt = isRead ? new Date(nowMs).toISOString() : (before.check?.checkedAt ?? null);
+      const before = await store.check(dc, tx);
+      const isRead = result.state === "checked" || result.state === "partial";
+      const checkedAt = isRead ? new Date(nowMs).toISOString() : (before?.checkedAt ?? null);
       const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
-      const stored = result === null ? before.check : { ...result, checkedAt, validUntil };
-      const found = update === null ? before.found : update(before.found);
-      const hasChanged =
-        JSON.stringify([shown(before.check, nowMs), before.found]) !==
-        JSON.stringify([shown(stored, nowMs), found]);
-      if (hasChanged || isRead) await store.put({ ...before, check: stored, found }, tx);
+      const stored = { ...result, checkedAt, validUntil };
+      const hasChanged = JSON.stringify(shown(before, nowMs)) !== JSON.stringify(shown(stored, nowMs));
+      if (hasChanged || isRead) await store.putCheck(dc, stored, tx);
       return hasChanged;
     });
     if (isNews) deps.onNews();
@@ -143,7 +136,7 @@ export function createLiveChecks(deps: LiveDeps) {
     if (news === "restored") return news;
     const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
     if (isRested || isDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
-    return news;
+    return null;
   }
 
   /** Open pages and restores come first, then the datacenters that have waited longest. */

@@ -1,9 +1,8 @@
 import { countNewerKeys, rootFolder } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { ComingBack, Loss } from "../contract.ts";
+import type { ComingBack, Loss, MissingPart } from "../contract.ts";
 import { lossKinds } from "../names.ts";
-import { type CountedPart, createPartFinder, joinPaths, type LiveNames } from "./missing-parts.ts";
-import { byKindAndSize } from "./to-losses.ts";
+import { byKindAndSize, createPartFinder, joinPaths, type LiveNames } from "./missing-parts.ts";
 
 type Sides = { picked: ContentsIndex; latest: ContentsIndex; live: LiveNames };
 
@@ -17,8 +16,8 @@ export async function findComingBack(
   losses: readonly Loss[],
 ): Promise<ComingBack> {
   const finder = createPartFinder(live, latest);
-  const of = (lossId: string | null, parts: readonly CountedPart[]) =>
-    parts.map(({ modifyIndex: _, ...part }) => ({ ...part, lossId })).sort(byKindAndSize);
+  const of = (lossId: string | null, parts: readonly MissingPart[]) =>
+    parts.map((part) => ({ ...part, lossId })).sort(byKindAndSize);
   const parts: ComingBack["parts"] = [];
   for (const { id, snapshot, parts: lost } of losses) {
     const found = await finder.keys(

@@ -1,97 +1,118 @@
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
-import type { Clock } from "#core/kernel/clock.ts";
-import { dayMs } from "#core/kernel/durations.ts";
-import { AppError } from "#core/kernel/errors.ts";
-import type { Datacenter } from "#core/kernel/permission.ts";
-import { lossKinds } from "../names.ts";
-import type { Removals } from "../removals.ts";
-import { createRoutine, isLeading, routineMs } from "../routine.ts";
-import { findPieces } from "./find-pieces.ts";
-import type { LiveNames } from "./missing-parts.ts";
-import { type Found, followPieces, hasEnded, type NewPiece } from "./pieces.ts";
-import { countedAs, historyOf, type Source } from "./sources.ts";
+import { findLost, type Lost, type Reason, referencesAt } from "../rule.ts";
+import type { UsualCounts } from "../usual-counts.ts";
+import { findAbsent } from "./find-absent.ts";
+import { absentWithin, type Followed, type Look, levelNow } from "./look.ts";
+import { continues, explains, isNotice, newLoss, rankOf } from "./loss.ts";
+import { sizeOf, together, toParts } from "./missing.ts";
 import type { LossStore } from "./store.ts";
+import { unusualOf } from "./unusual.ts";
 
-export type JudgeDeps = {
-  store: LossStore;
-  contents: Pick<ContentsService, "openWhole">;
-  removals: Pick<Removals, "wouldRaise">;
-  clock: Clock;
-};
-type Basis = { latestId: string; sources: readonly Source[] };
-/** Updates what was stored. It runs in the transaction, so that a user's mark from the meantime stays. */
-export type Update = (before: Found | null) => Found;
+export type JudgeDeps = { store: LossStore; usualCounts: UsualCounts };
 
-export const openIndex = (
-  { contents }: Pick<JudgeDeps, "contents">,
-  id: string,
-  making: AbortSignal | null = null,
-): Promise<ContentsIndex | null> => contents.openWhole(id, making).catch(() => null);
-
-export const unreadableIndex = (): AppError =>
-  new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
-
-/** Finds what a datacenter has lost. */
-export function createJudge(deps: JudgeDeps, signal: AbortSignal) {
-  const { store, removals, clock } = deps;
-
-  /** @param keysLeft with none, the loss of the last keys is large, also before any number is usual */
-  async function withSizes(dc: Datacenter, pieces: NewPiece[], keysLeft: number): Promise<NewPiece[]> {
-    const recent = pieces.filter(({ missingIn }) => missingIn === null);
-    const fewer: Record<string, number> = {};
-    for (const { kind, count } of recent) {
-      const name = countedAs(kind);
-      if (name !== null) fewer[name] = (fewer[name] ?? 0) + count;
-    }
-    const large = isLeading(recent) ? await removals.wouldRaise(dc, fewer) : [];
-    const lastKeys = keysLeft === 0 ? pieces.find(({ kind }) => kind === "kv") : undefined;
-    const isLarge = (piece: NewPiece) =>
-      piece.afterId === lastKeys?.afterId ||
-      (recent.includes(piece) && large.includes(countedAs(piece.kind) ?? ""));
-    return pieces.map((piece) => (isLarge(piece) ? { ...piece, isLarge: true } : piece));
+/** Finds the losses that a look shows for the first time. */
+export function createJudge({ store, usualCounts }: JudgeDeps) {
+  /** The types of which a large part is gone. `restoreId`: a restore by Snapkeep explains such a fall. */
+  async function fallsIn(look: Look) {
+    const until = new Date(look.at.getTime() + 1);
+    const { history, reasons, explained, restoreId } = await usualCounts.usualBefore(
+      look,
+      until,
+      look.counts,
+    );
+    const earlier = history.filter(({ id }) => id !== look.snapshotId);
+    const referencesWith = (all: readonly Reason[]) => referencesAt(look.at.getTime(), earlier, all);
+    const references = referencesWith(explained);
+    const isExplained =
+      restoreId !== null && findLost(look.counts, referencesWith(reasons), look.percent).length > 0;
+    return {
+      falls: findLost(look.counts, references, look.percent),
+      restoreId: isExplained ? restoreId : null,
+    };
   }
 
-  /**
-   * @param live null: the live check is off
-   * @throws AppError if the index of the latest snapshot can't be read
-   */
-  return async (dc: Datacenter, { latestId, sources }: Basis, live: LiveNames | null): Promise<Update> => {
-    const latest = await openIndex(deps, latestId);
-    if (latest === null) throw unreadableIndex();
-    const nowMs = clock.nowMs();
-    // A restore of Snapkeep brings back no indexes, and an open loss can't end without that of its snapshot.
-    const open = (await store.report(dc)).found?.pieces.filter((piece) => !hasEnded(piece, nowMs)) ?? [];
-    const makingOf = (id: string) =>
-      open.some(({ snapshot }) => snapshot.snapshotId === id) ? signal : null;
-    let routine: ReturnType<typeof createRoutine> | undefined;
-    const { pieces: found, unread } = await findPieces({
-      sources,
-      latest,
-      live: live ?? new Map(),
-      open: async (id) => (id === latestId ? latest : openIndex(deps, id, makingOf(id))),
-      lostIn: async (removed, takenAt = new Date(nowMs + 1).toISOString()) => {
-        routine ??= createRoutine(await historyOf(store, dc, new Date(nowMs - dayMs - routineMs)));
-        return routine.lostIn({ ...removed, takenAt });
-      },
-    });
-    if (unread.includes(latestId)) throw unreadableIndex();
-    const keysLeft = live?.get("kv")?.size() ?? latest.kinds().find(({ kind }) => kind === "kv")?.count ?? 0;
-    const pieces = await withSizes(dc, found, keysLeft);
-    const removal = sources.find(({ removalId, afterId }) => removalId !== null && !unread.includes(afterId));
-    return (before) => {
-      // What an earlier check saw is newer than the snapshot, so a failed check changes nothing about it.
-      const seen = live !== null && before?.latestId === latestId ? before.liveKinds : [];
-      const isAsBefore = (kind: NewPiece["kind"]) => seen.includes(kind) && live?.has(kind) !== true;
-      const old = before?.pieces ?? [];
-      const kept = old.filter(({ kind, afterId }) => isAsBefore(kind) || unread.includes(afterId));
-      const current = pieces.filter(({ kind }) => !isAsBefore(kind));
-      return {
-        latestId,
-        removalId: isAsBefore("kv") ? (before?.removalId ?? null) : (removal?.removalId ?? null),
-        liveKinds: lossKinds.filter((kind) => seen.includes(kind) || live?.has(kind)),
-        pieces: [...kept, ...followPieces(old, current, nowMs)],
-      };
+  /** No single removal was large, but their sum is. The loss has all that is gone since the last full snapshot. */
+  async function drainOf(falls: Lost[], look: Look): Promise<Followed> {
+    const full = await usualCounts.findBefore(look, falls, look.at);
+    const loss = { ...begin(look, full && { id: full.id, takenAt: new Date(full.atMs) }), falls };
+    const index = await look.open(loss.snapshotId);
+    const missing = index && (await absentWithin(await findAbsent(index, look.sight), loss, look));
+    return {
+      ...loss,
+      level: "critical",
+      missing,
+      parts: missing === null ? [] : await toParts(missing, index),
     };
+  }
+
+  /** @param known the losses so far, newest first. @returns them with the new ones */
+  return async (
+    look: Look,
+    known: readonly Followed[],
+  ): Promise<{ losses: Followed[]; restoreId: string | null }> => {
+    const { base } = look;
+    // After a restore, the base can have what a loss of another snapshot lacks.
+    const theirs = known.flatMap(({ missing, snapshotId }) =>
+      missing === null ? [] : { ...missing, shortfalls: snapshotId === base?.id ? missing.shortfalls : [] },
+    );
+    const absent = base && (await findAbsent(base.index, look.sight, together(theirs)));
+    let losses = [...known];
+    const isQuiet = !absent?.keyPaths.length && !absent?.records.length && !absent?.shortfalls.length;
+    if (look.snapshotId === null && isQuiet) return { losses, restoreId: null };
+    const { falls, restoreId } = await fallsIn(look);
+    const unexplained = new Set(falls);
+    /** Gives a loss the falls that it alone explains. */
+    const withFalls = (loss: Followed): Followed => {
+      const own = [...unexplained].filter(
+        (fall) =>
+          loss.falls.every(({ name }) => name !== fall.name) && explains(loss.parts, fall, look.percent),
+      );
+      for (const fall of own) unexplained.delete(fall);
+      const exact = own.map((fall) => ({ ...fall, usual: base?.counts[fall.name] ?? fall.usual }));
+      return own.length === 0 ? loss : grown({ ...loss, falls: [...loss.falls, ...exact] }, look);
+    };
+    const missing = absent && (await unusualOf(absent, falls, look, store));
+    if (base !== null && missing !== null && sizeOf(missing) > 0) {
+      const next = withFalls(
+        grown({ ...begin(look, base), missing, parts: await toParts(missing, base.index) }, look),
+      );
+      const running = losses.find((loss) => loss.missing !== null && continues(loss, next));
+      losses = [
+        running === undefined ? next : await join(running, next, look),
+        ...losses.filter((loss) => loss !== running),
+      ];
+    }
+    // The live check can't count everything, so a snapshot can show that its loss is large.
+    losses = losses.map((loss) =>
+      loss.snapshotId === base?.id && loss.missing !== null ? withFalls(loss) : loss,
+    );
+    if (unexplained.size > 0) losses.unshift(await drainOf([...unexplained], look));
+    return { losses, restoreId };
   };
+}
+
+const begin = (look: Look, snapshot: { id: string; takenAt: Date } | null): Followed => ({
+  ...newLoss(look, look),
+  snapshotId: snapshot?.id ?? null,
+  snapshotAt: snapshot?.takenAt ?? null,
+  counts: look.counts,
+  missing: null,
+});
+
+/** A loss that has become worse than a notice needs a second look of its own. */
+function grown(loss: Followed, look: Look): Followed {
+  const level = levelNow(loss);
+  const next = { ...loss, grewAt: look.at, seenAt: look.seenAt, counts: look.counts };
+  if (rankOf(level) <= rankOf(loss.level)) return next;
+  return isNotice(loss) || !loss.isSeenTwice
+    ? { ...next, level, startedAt: look.at, isSeenTwice: false }
+    : { ...next, level };
+}
+
+async function join(loss: Followed, next: Followed, look: Look): Promise<Followed> {
+  const missing = together([loss, next].flatMap((one) => one.missing ?? []));
+  const falls = [
+    ...loss.falls.map((fall) => ({ ...fall, left: look.counts[fall.name] ?? fall.left })),
+    ...next.falls.filter((fall) => loss.falls.every(({ name }) => name !== fall.name)),
+  ];
+  return grown({ ...loss, missing, falls, parts: await toParts(missing, look.base?.index ?? null) }, look);
 }

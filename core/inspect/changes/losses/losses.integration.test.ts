@@ -1,101 +1,31 @@
 import { rmSync } from "node:fs";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { callConsul, fetchArchive } from "#testing/consul-http.ts";
-import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { deleteTree, partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
-import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
-import { refusal } from "#testing/refusal.ts";
+import { fetchArchive } from "#testing/consul-http.ts";
 import {
-  clusterId,
-  startRuntime,
-  type TestRuntime,
-  type TestRuntimeOptions,
-  userWith,
-} from "#testing/runtime.ts";
+  alerts,
+  call,
+  check,
+  consul,
+  counts,
+  fill,
+  first,
+  prepareLossFixture,
+  proxy,
+  remove,
+  restore,
+  save,
+  snapkeep,
+  startAgain,
+  stored,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
+import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { clusterId, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Loss } from "../contract.ts";
 
-const begin = Date.parse("2027-03-01T12:00:00Z");
-
-let consul: SingleServer;
-let proxy: FaultProxy;
-let snapkeep: TestRuntime;
-let passedMs: number;
-let first: string;
-
-const call = <T>(method: "PUT" | "DELETE", path: string, body?: unknown) =>
-  callConsul<T>(consul.target(), method, `/v1/${path}`, body);
-const fill = (folder: string, count: number) =>
-  writeKeys(
-    consul.target(),
-    Array.from({ length: count }, (_, at) => ({ key: `${folder}${at}`, value: "x" })),
-  );
-const remove = (prefix: string) => deleteTree(consul.target(), prefix);
-async function take(afterMs = hourMs): Promise<string> {
-  passedMs += afterMs;
-  const { id } = await snapkeep.take();
-  await snapkeep.runtime.summarize();
-  return id;
-}
-async function stored() {
-  const [state] = (await snapkeep.execute("losses.list", { clusterId, datacenter: "dc1" })).datacenters;
-  if (state === undefined) throw new Error("dc1 is not listed");
-  return state;
-}
-async function check(afterMs = minuteMs) {
-  passedMs += afterMs;
-  await snapkeep.runtime.checkLive();
-  return stored();
-}
-const counts = async (afterMs?: number) => (await check(afterMs)).losses.map(({ count }) => count);
-/** Plans a loss as it is, and applies the plan. @returns how many records the plan creates */
-async function restore(loss: Loss | undefined): Promise<number> {
-  const partialRestore = partialRestoreWords(() => snapkeep, loss?.snapshot.snapshotId ?? "");
-  const { id, counts } = await partialRestore.plan(loss?.selections ?? []);
-  expect((await partialRestore.apply(id)).state).toBe("applied");
-  return counts.create;
-}
-async function alerts() {
-  await snapkeep.runtime.watch();
-  return (await snapkeep.execute("alerts.list", {})).alarms.filter(({ endedAt }) => endedAt === null);
-}
-const start = async (more: Partial<TestRuntimeOptions> = {}) => {
-  const clock = { nowMs: () => begin + passedMs, monotonicMs: () => performance.now() + passedMs };
-  const { token } = consul.target();
-  snapkeep = await startRuntime({ consulAddress: proxy.address, token, env: quickRestores, clock, ...more });
-};
-async function startAgain(more: Partial<TestRuntimeOptions> = {}): Promise<void> {
-  await snapkeep.stop();
-  await start({ dataFolder: snapkeep.dataFolder, ...more });
-}
-const save = (change: object) =>
-  snapkeep.execute("clusters.update", {
-    id: clusterId,
-    name: "default",
-    addresses: [proxy.address],
-    ...change,
-  });
-
-beforeAll(async () => {
-  consul = await startConsulServer({ dev: true, acl: true });
-  proxy = await startFaultProxy({ target: consul.server.httpAddress });
-});
-beforeEach(async () => {
-  await proxy.clear();
-  await remove("");
-  await Promise.all([fill("app/", 100), fill("payments/routes/eu/", 30), fill("payments/routes/us/", 30)]);
-  await fill("payments/limits/", 20);
-  passedMs = 0;
-  await start();
-  first = await take();
-});
-afterEach(() => snapkeep?.remove());
-afterAll(async () => {
-  await proxy?.stop();
-  await consul?.stop();
-});
+prepareLossFixture();
 
 it("shows a folder that was deleted after the snapshot, until its plan is applied", async () => {
   const { ID } = await call<{ ID: string }>("PUT", "session/create", { Behavior: "delete" });
@@ -116,8 +46,9 @@ it("shows a folder that was deleted after the snapshot, until its plan is applie
       selections: [{ prefix: "payments/routes/", onlyMissing: true }],
     },
   ]);
+  await check(2 * minuteMs);
   expect(await alerts()).toMatchObject([
-    { condition: "loss", severity: "warning", title: "dc1 in default is missing 60 keys." },
+    { condition: "loss", severity: "notice", title: "dc1 in default is missing 60 keys." },
   ]);
 
   // A new snapshot, retention and a restart change nothing about it.
@@ -154,7 +85,7 @@ it("calls the loss of the last keys critical, also in a datacenter's first hours
   await check();
   await remove("");
   const expected = [
-    { count: 160, isCritical: true, removalId: null },
+    { count: 160, isCritical: true },
     { count: 20, isCritical: false },
   ];
   expect((await check()).losses).toMatchObject(expected);
@@ -192,26 +123,28 @@ it("lists keys only if their index has moved, and not at all when the check is o
 
   await save({ liveCheck: false });
   await remove("payments/routes/");
-  expect([await check(), listings()]).toMatchObject([{ check: { state: "off" }, losses: [] }, before + 1]);
+  expect([await check(), listings()]).toMatchObject([
+    { check: { state: "off" }, losses: [{ count: 20 }] },
+    before + 1,
+  ]);
   await take();
-  expect([await counts(), listings()]).toEqual([[80], before + 1]);
+  expect([await counts(), listings()]).toEqual([[60, 20], before + 1]);
 });
 
 it("makes one loss of a folder that was emptied in steps, and another of a later deletion", async () => {
   await remove("payments/routes/eu/1");
   await check();
-  const second = await take(minuteMs);
   await remove("payments/routes/");
   await check();
   await remove("payments/limits/");
   const { losses } = await check(30 * minuteMs);
   expect(losses).toMatchObject([
-    { count: 20, snapshot: { snapshotId: second } },
+    { count: 20, snapshot: { snapshotId: first } },
     { count: 60, snapshot: { snapshotId: first }, parts: [{ count: 60, of: 60 }] },
   ]);
   expect(await restore(losses[1])).toBe(60);
   expect(await counts()).toEqual([20]);
-  expect(await counts(dayMs)).toEqual([]);
+  expect((await check(3 * dayMs)).losses).toMatchObject([{ count: 20, leads: false }]);
 });
 
 it("learns what is routine, and still sees a larger removal there", async () => {
@@ -244,13 +177,13 @@ it("ends a loss that is marked as intended, but not what goes later", async () =
   expect(await counts()).toEqual([30]);
 });
 
-it("shows a suspected removal at once with exact counts, and ends both with one mark", async () => {
+it("shows a large loss at once, also as a removal, and ends it with one mark", async () => {
   await fill("later/", 5);
   const full = await take(4 * hourMs);
   await remove("");
-  expect((await check()).losses).toMatchObject([{ count: 185, isCritical: true, removalId: null }]);
+  expect((await check()).losses).toMatchObject([{ count: 185, isCritical: true }]);
   await take(minuteMs);
-  const { losses, removal } = await check();
+  const { losses, removal } = await stored();
   expect(removal).toMatchObject({ state: "suspected" });
   expect(losses).toMatchObject([{ count: 185, snapshot: { snapshotId: full }, removalId: removal?.id }]);
   expect(await counts(2 * dayMs)).toEqual([185]);
@@ -270,6 +203,7 @@ it("sees that the keys of a removal are back, and takes a snapshot of them", asy
   expect(await restore((await check()).losses[0])).toBe(180);
   expect(await check()).toMatchObject({ losses: [], removal: null });
   await snapkeep.runtime.checkRemovals();
+  expect(await snapkeep.listRows()).toHaveLength(4);
   await snapkeep.waitForSnapshot((await snapkeep.listRows())[0]?.id ?? "");
   await check();
   expect((await snapkeep.execute("removals.list", {})).rows).toMatchObject([{ state: "over" }]);
@@ -285,10 +219,13 @@ it("finds other records by their names, also after they got new IDs", async () =
   await call("PUT", "catalog/deregister", { Node: "Old" });
   const [loss] = (await check()).losses;
   expect(loss?.parts.map(({ kind, names }) => `${kind} ${names}`)).toEqual([
-    ...["acl-policy web", "config-entry service-defaults/web", "node old", "service db"],
+    "acl-policy web",
+    "config-entry service-defaults/web",
   ]);
-  expect([loss?.leads, await restore(loss)]).toEqual([true, 2]);
-  expect((await check()).losses).toMatchObject([{ count: 2, leads: false, selections: [] }]);
+  expect(loss?.severity).toBe("warning");
+  await call("PUT", "acl/policy", { Name: "web" });
+  expect(await restore((await check()).losses[0])).toBe(1);
+  expect(await counts()).toEqual([]);
 });
 
 it("doesn't take a restore of an older snapshot for a loss", async () => {

@@ -2,6 +2,8 @@ import {
   countAbsentKeys,
   createNameSet,
   findAbsentPaths,
+  hasKey,
+  type KeyNames,
   type KeyPath,
   keyNamesIn,
   type NameSet,
@@ -14,20 +16,17 @@ import {
 } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/group-by.ts";
 import type { MissingPart } from "../contract.ts";
-import type { LossKind } from "../names.ts";
+import { type LossKind, lossKinds } from "../names.ts";
 import { folderOf } from "../routine.ts";
 import { namedRecords, type RecordKind, recordNamesIn } from "./record-names.ts";
 
 /** The names that Consul listed, by record type. */
 export type LiveNames = ReadonlyMap<LossKind, NameSet>;
-export type PartFinder = ReturnType<typeof createPartFinder>;
-/** `modifyIndex`: of the key that was written last. */
-export type CountedPart = MissingPart & { modifyIndex: number };
 
 /** A plan takes 200 selections, and prefixes of 2,000 characters. */
 const identitiesMax = 20;
 const prefixCharsMax = 2_000;
-const namesShown = 20;
+export const namesShown = 20;
 const onlyMissing = true as const;
 
 /**
@@ -38,28 +37,23 @@ export function createPartFinder(live: LiveNames, latest: ContentsIndex) {
   const counted = createNameSet();
   const countedRecords = new Set<string>();
   const records = new Map<LossKind, NameSet>(live);
-  const keysAt = async (keyPath: KeyPath) => ({
-    present: live.get("kv") ?? (await keyNamesIn(latest, keyPath)),
-    counted,
-  });
+  async function keysAt(keyPath: KeyPath): Promise<KeyNames> {
+    const present = live.get("kv") ?? (await keyNamesIn(latest, keyPath));
+    return { isAbsent: (keys, start, end) => !hasKey(present, keys, start, end), counted };
+  }
 
   return {
     /** The folders or keys below a folder that lack something. */
     keyPaths: async (index: ContentsIndex, folder: KeyPath) =>
       findAbsentPaths(index, folder, await keysAt(folder)),
 
-    async keys(index: ContentsIndex, keyPaths: readonly KeyPath[]): Promise<CountedPart[]> {
-      const parts: CountedPart[] = [];
-      for (const keyPath of keyPaths) {
-        const found = await countAbsentKeys(index, keyPath, await keysAt(keyPath));
-        const selection = keyPath.isFolder ? { prefix: keyPath.text } : { keyId: keyPath.keyId };
-        if (found.count > 0)
-          parts.push({ kind: "kv", place: keyPath, ...found, selections: [{ ...selection, onlyMissing }] });
-      }
+    async keys(index: ContentsIndex, keyPaths: readonly KeyPath[]): Promise<MissingPart[]> {
+      const parts: MissingPart[] = [];
+      for (const keyPath of keyPaths) parts.push(...(await keyPart(index, keyPath, await keysAt(keyPath))));
       return parts;
     },
 
-    async records(index: ContentsIndex, kind: RecordKind): Promise<CountedPart[]> {
+    async records(index: ContentsIndex, kind: RecordKind): Promise<MissingPart[]> {
       const identities: string[] = [];
       const shown = new Set<string>();
       let of = 0;
@@ -75,21 +69,34 @@ export function createPartFinder(live: LiveNames, latest: ContentsIndex) {
       }
       if (identities.length === 0) return [];
       const selections = selectionsOf(kind, identities);
-      return [
-        { kind, place: null, count: identities.length, of, names: [...shown], selections, modifyIndex: 0 },
-      ];
+      return [{ kind, place: null, count: identities.length, of, names: [...shown], selections }];
     },
   };
 }
 
-function selectionsOf(kind: RecordKind, identities: readonly string[]): MissingPart["selections"] {
+/** The absent keys of a folder or one key, or nothing. */
+export async function keyPart(
+  index: ContentsIndex,
+  keyPath: KeyPath,
+  names: KeyNames,
+): Promise<MissingPart[]> {
+  const found = await countAbsentKeys(index, keyPath, names);
+  if (found.count === 0) return [];
+  const selection = keyPath.isFolder ? { prefix: keyPath.text } : { keyId: keyPath.keyId };
+  return [{ kind: "kv", place: keyPath, ...found, selections: [{ ...selection, onlyMissing }] }];
+}
+
+export const byKindAndSize = (a: MissingPart, b: MissingPart): number =>
+  lossKinds.indexOf(a.kind) - lossKinds.indexOf(b.kind) || b.count - a.count;
+
+export function selectionsOf(kind: RecordKind, identities: readonly string[]): MissingPart["selections"] {
   if (kind === "node" || kind === "service") return [];
   if (identities.length > identitiesMax) return [{ kind, onlyMissing }];
   return identities.map((identity) => ({ kind, identity, onlyMissing }));
 }
 
 /** Whether a folder or key includes another one. Parts without keys include each other. */
-export function includes(outer: KeyPath | null, inner: KeyPath | null): boolean {
+function includes(outer: KeyPath | null, inner: KeyPath | null): boolean {
   if (outer === null || inner === null) return outer === inner;
   return outer.isFolder ? inner.text.startsWith(outer.text) : outer.keyId === inner.keyId;
 }

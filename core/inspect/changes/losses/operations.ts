@@ -1,9 +1,9 @@
 import { operation } from "#core/engine/db/index.ts";
 import { touches } from "#core/platform/access/contract.ts";
-import { lossesAnswer, lossesInput } from "../contract.ts";
+import { lossesAnswer, lossesInput, removalsInput, removalsPage } from "../contract.ts";
 import type { LossReports } from "./reports.ts";
 
-export function createLossOperations({ losses }: { losses: Pick<LossReports, "all"> }) {
+export function createLossOperations({ losses }: { losses: Pick<LossReports, "all" | "removals"> }) {
   return {
     "losses.list": operation({
       api: ["GET /losses", "List what is missing in each datacenter now"],
@@ -21,6 +21,16 @@ export function createLossOperations({ losses }: { losses: Pick<LossReports, "al
             touches(reach, one),
         ),
       }),
+    }),
+    "removals.list": operation({
+      api: ["GET /removals", "List the losses of a large part of a datacenter's records"],
+      input: removalsInput,
+      output: removalsPage,
+      permission: "snapshot.read",
+      audit: "none",
+      auditAction: "removal.list",
+      target: () => ({ kind: "removal", id: null, label: "removals" }),
+      run: (context, input) => losses.removals(input, context.reach),
     }),
   };
 }

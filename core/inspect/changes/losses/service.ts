@@ -1,21 +1,18 @@
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { hasKey } from "#core/engine/archive/changes/index.ts";
 import { ContentsIndexError } from "#core/engine/archive/contents-index/index.ts";
-import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { Datacenter } from "#core/kernel/permission.ts";
 import type { ComingBack } from "../contract.ts";
 import { liveNamesOf } from "../live/check.ts";
 import { createLiveChecks, type LiveDeps } from "../live/worker.ts";
 import type { Summary } from "../routine.ts";
 import { findComingBack } from "./coming-back.ts";
-import { openIndex } from "./judge.ts";
 import { createLossReports, type ReportDeps } from "./reports.ts";
-import { historyOf } from "./sources.ts";
+import { createSearch, type SearchDeps } from "./search.ts";
+import { openIndex } from "./sight.ts";
 
 export type Losses = ReturnType<typeof createLosses>;
 
-type Deps = LiveDeps &
-  ReportDeps & { clusters: Pick<ClusterService, "exists">; snapshots: Pick<SnapshotService, "lastGood"> };
+type Deps = Omit<LiveDeps, "search"> & ReportDeps & SearchDeps;
 
 /** Open pages repeat their requests. */
 const answersMax = 20;
@@ -24,17 +21,19 @@ const answersMax = 20;
 export function createLosses(deps: Deps) {
   const { store, clock } = deps;
   const reports = createLossReports(deps);
-  const checks = createLiveChecks(deps);
+  const search = createSearch(deps);
+  const checks = createLiveChecks({ ...deps, search });
   const answers = new Map<string, Promise<ComingBack | null>>();
 
   return {
     ...reports,
     checks,
+    search,
     watch: checks.watch,
 
     /** The summaries from which `createRoutine` learns. */
     history: (dc: Datacenter, since: Date, until?: Date): Promise<Summary[]> =>
-      historyOf(store, dc, since, until),
+      store.history(dc, since, until),
 
     /** Whether a key existed at the last check. null: there are no live names. */
     hasKey(dc: Datacenter, key: Uint8Array): boolean | null {
@@ -44,7 +43,7 @@ export function createLosses(deps: Deps) {
 
     /** What a snapshot has and the datacenter lacks. null: an index can't be read, or there is nothing to compare with. */
     async comingBack(dc: Datacenter, snapshotId: string): Promise<ComingBack | null> {
-      const latestId = (await store.takenUntil(dc, new Date(clock.nowMs())))?.id;
+      const latestId = (await store.takenUntil(dc, clock.seenMs()))?.id;
       if (latestId === undefined) return null;
       const memory = checks.memoryOf(dc);
       const live = liveNamesOf(memory.listedAfter === latestId ? memory : { ...memory, listings: new Map() });
@@ -75,29 +74,6 @@ export function createLosses(deps: Deps) {
       });
       if (found === null) answers.delete(key);
       return found;
-    },
-
-    /**
-     * By `keyOf`, the snapshots that retention has to keep: a loss that leads is restored from them, or a newer one
-     * hasn't been searched for losses yet.
-     */
-    async neededIn(datacenters: readonly Datacenter[]): Promise<Map<string, string[]>> {
-      // Read first, because a check in between replaces a report with the losses that it finds.
-      const stored = await (datacenters.length > 1
-        ? store.reports()
-        : Promise.all(datacenters.map((dc) => store.report(dc))));
-      const latest = await deps.snapshots.lastGood(datacenters);
-      const asked = new Set(datacenters.map(keyOf));
-      const needed = new Map<string, string[]>();
-      for (const { found, ...dc } of stored.filter((report) => asked.has(keyOf(report)))) {
-        const judged = found === null || found.latestId === latest.get(keyOf(dc))?.id ? [] : [found.latestId];
-        if (judged.length === 0 && !found?.pieces.length) continue;
-        // Snapshots outlive their cluster.
-        if (!(await deps.clusters.exists(dc.clusterId))) continue;
-        const leading = (await reports.of(dc)).losses.filter(({ leads }) => leads);
-        needed.set(keyOf(dc), [...leading.map(({ snapshot }) => snapshot.snapshotId), ...judged]);
-      }
-      return needed;
     },
   };
 }

@@ -1,85 +1,151 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Datacenter } from "#core/kernel/permission.ts";
-import type { LiveCheck } from "../contract.ts";
-import type { Summary } from "../routine.ts";
-import { parseKinds } from "../stored-kinds.ts";
-import type { Found } from "./pieces.ts";
+import { behind, type TimeCursor } from "#core/kernel/time-pages.ts";
+import { type Reach, withinReach } from "#core/platform/access/contract.ts";
+import { type LossLevel, lossLevels } from "../names.ts";
+import type { LossRecord } from "../store.ts";
+import type { Followed } from "./look.ts";
+import { endedAt, rankOf, type StoredLoss } from "./loss.ts";
+import { parseMissing, toMissingJson } from "./missing.ts";
+import { createSearchStore } from "./search-store.ts";
 
+export type { StoredCheck, Taken } from "./search-store.ts";
 export type LossStore = ReturnType<typeof createLossStore>;
-/** `validUntil`: the next check is overdue from then on. */
-export type StoredCheck = LiveCheck & { validUntil: string };
-export type Report = Datacenter & { check: StoredCheck | null; found: Found | null };
-export type Taken = { id: string; takenAt: Date };
+export type LossFilter = { [name in keyof Datacenter]?: string | undefined } & { reach?: Reach };
 
-/** Imported and stale snapshots can have records that the datacenter lost long ago, or never had. */
-const taken = { state: "verified", NOT: { mode: "file" } } as const;
-const newestFirst = [{ takenAt: "desc" as const }, { id: "desc" as const }];
-const idAndTime = { id: true, takenAt: true } as const;
+const newestFirst = [{ startedAt: "desc" as const }, { id: "desc" as const }];
+/** The exact records can take megabytes, and only the judge needs them. */
+const listed = { orderBy: newestFirst, omit: { missingJson: true } } as const;
+const large = { fallsJson: { not: "[]" } };
+const marked = { markedBy: { not: null } };
+const openAndCritical = { endedAt: null, level: "critical" } as const;
 
-const toReport = (row: Datacenter & { checkJson: string; foundJson: string }): Report => ({
-  clusterId: row.clusterId,
-  datacenter: row.datacenter,
-  check: JSON.parse(row.checkJson) as Report["check"],
-  found: JSON.parse(row.foundJson) as Report["found"],
+const within = ({ clusterId, datacenter, reach = null }: LossFilter) => ({
+  AND: [
+    clusterId === undefined ? {} : { clusterId },
+    datacenter === undefined ? {} : { datacenter },
+    withinReach(reach),
+  ],
 });
 
-export function createLossStore({ prisma, transaction }: Database) {
-  const at = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const toLoss = ({
+  partsJson,
+  fallsJson,
+  countsJson,
+  ...row
+}: Omit<LossRecord, "missingJson">): StoredLoss => ({
+  ...row,
+  parts: JSON.parse(partsJson),
+  falls: JSON.parse(fallsJson),
+  counts: JSON.parse(countsJson),
+});
+
+const toRow = ({ parts, falls, counts, missing: _, ...loss }: Followed) => ({
+  ...loss,
+  partsJson: JSON.stringify(parts),
+  fallsJson: JSON.stringify(falls),
+  countsJson: JSON.stringify(counts),
+});
+
+export function createLossStore(db: Database) {
+  const { prisma, transaction } = db;
 
   return {
+    ...createSearchStore(db),
     transaction,
-    async report(dc: Datacenter, tx: Tx = prisma): Promise<Report> {
-      const row = await tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
-      return row === null ? { ...at(dc), check: null, found: null } : toReport(row);
+    /** Newest first, like all lists. */
+    async open(filter: LossFilter = {}, least: LossLevel = "small") {
+      const where = { ...within(filter), endedAt: null, level: { in: lossLevels.slice(rankOf(least)) } };
+      return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
     },
-    reports: async (): Promise<Report[]> => (await prisma.lossReport.findMany()).map(toReport),
-    async put({ check, found, ...dc }: Report, tx: Tx): Promise<void> {
-      const update = { checkJson: JSON.stringify(check), foundJson: JSON.stringify(found) };
-      const create = { ...at(dc), ...update };
-      await tx.lossReport.upsert({ where: { clusterId_datacenter: at(dc) }, create, update });
+    /** Open losses that are more than a notice, and those whose records have come back since a time. */
+    async urgent(backSince: Date) {
+      const OR = [{ endedAt: null }, { endedAt: { gte: backSince }, markedBy: null }];
+      return (
+        await prisma.loss.findMany({ where: { level: { in: ["warning", "critical"] }, OR }, ...listed })
+      ).map(toLoss);
     },
-
-    /** The latest snapshot that Snapkeep took up to a time. */
-    takenUntil: (dc: Datacenter, until: Date, except = ""): Promise<Taken | null> =>
-      prisma.snapshot.findFirst({
-        where: { ...at(dc), ...taken, takenAt: { lte: until }, id: { not: except } },
-        orderBy: newestFirst,
-        select: idAndTime,
+    openLarge: async (filter: LossFilter = {}) =>
+      (await prisma.loss.findMany({ where: { ...within(filter), ...large, endedAt: null }, ...listed })).map(
+        toLoss,
+      ),
+    async largePage(filter: LossFilter, after: TimeCursor | null, limit: number) {
+      const where = { AND: [within(filter), large, behind("startedAt", after)] };
+      return (await prisma.loss.findMany({ where, take: limit + 1, ...listed })).map(toLoss);
+    },
+    async find(id: string, tx: Tx = prisma): Promise<StoredLoss | null> {
+      const row = await tx.loss.findFirst({ where: { OR: [{ id }, { formerId: id }] }, ...listed });
+      return row && toLoss(row);
+    },
+    /** The key of an alert ends with the ID of its loss, unless the loss has kept an earlier key. */
+    async ofAlert(alertKey: string): Promise<StoredLoss | null> {
+      const id = alertKey.slice(alertKey.lastIndexOf("/") + 1);
+      const row = await prisma.loss.findFirst({ where: { OR: [{ id }, { alertKey }] }, ...listed });
+      return row && toLoss(row);
+    },
+    /** The losses that explain lower counts. */
+    async lowering(dc: Datacenter, since: Date) {
+      const where = {
+        ...within(dc),
+        OR: [
+          { ...large, endedAt: null },
+          { ...marked, endedAt: { gte: since } },
+        ],
+      };
+      return (await prisma.loss.findMany({ where, ...listed })).map(toLoss);
+    },
+    /** The losses that keep their snapshot. */
+    holding: (filter: LossFilter, seenAfter: Date) =>
+      prisma.loss.findMany({
+        where: { ...within(filter), OR: [openAndCritical, { seenAt: { gt: seenAfter } }] },
+        omit: { missingJson: true, partsJson: true, fallsJson: true, countsJson: true },
       }),
-    takenCount: (dc: Datacenter) => prisma.snapshot.count({ where: { ...at(dc), ...taken } }),
-    /** A snapshot of any origin, if its archive is good. */
-    good: (id: string): Promise<Taken | null> =>
-      prisma.snapshot.findFirst({ where: { id, state: { in: ["verified", "stale"] } }, select: idAndTime }),
-    /** The snapshots that have no summary yet, newest first. */
-    uncompared: (dc: Datacenter, since: Date, until: Date, limit: number): Promise<Taken[]> =>
-      prisma.snapshot.findMany({
-        where: { ...at(dc), ...taken, recordChangesJson: null, takenAt: { gte: since, lte: until } },
-        orderBy: newestFirst,
-        take: limit,
-        select: idAndTime,
-      }),
 
-    /** The summaries of Snapkeep's own snapshots, newest first. */
-    async summaries(dc: Datacenter, since: Date, until?: Date) {
-      const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
-      const rows = await prisma.snapshotChange.findMany({
-        where: { ...at(dc), isTaken: true, takenAt, beforeAt: { not: null } },
-        orderBy: newestFirst,
-        select: {
-          ...{ ...idAndTime, beforeId: true, beforeAt: true, removalId: true },
-          ...{ kindsJson: true, mostlyInJson: true, removedFromJson: true },
-        },
-      });
-      return rows.map((row) => ({
-        id: row.id,
-        takenAt: row.takenAt.toISOString(),
-        beforeId: row.beforeId,
-        beforeAt: row.beforeAt,
-        removalId: row.removalId,
-        kinds: parseKinds(row.kindsJson),
-        mostlyIn: JSON.parse(row.mostlyInJson) as Summary["mostlyIn"],
-        removedFrom: JSON.parse(row.removedFromJson) as Summary["removedFrom"],
+    /** Open losses, and marked ones whose records the latest snapshot still has. */
+    async followed(dc: Datacenter): Promise<Followed[]> {
+      const where = { ...within(dc), OR: [{ endedAt: null }, { ...marked, missingInId: null }] };
+      const rows = await prisma.loss.findMany({ where, orderBy: newestFirst });
+      return rows.map(({ missingJson, ...row }) => ({
+        ...toLoss(row),
+        missing: missingJson === null ? null : parseMissing(missingJson),
       }));
+    },
+    /** Writes what has changed. A loss that a user has marked in the meantime stays as it is. */
+    async save(before: readonly Followed[], after: readonly Followed[], tx: Tx = prisma): Promise<void> {
+      const known = new Map(before.map((loss) => [loss.id, loss]));
+      for (const loss of after) {
+        const old = known.get(loss.id);
+        const exact =
+          old?.missing === loss.missing ? {} : { missingJson: loss.missing && toMissingJson(loss.missing) };
+        const data = { ...toRow(loss), ...exact };
+        if (old === undefined) await tx.loss.create({ data });
+        else if (JSON.stringify(data) !== JSON.stringify(toRow(old)))
+          await tx.loss.updateMany({ where: { id: loss.id, markedBy: old.markedBy }, data });
+      }
+    },
+    /** Lets a loss be sent without a second look. */
+    believe: (id: string) => prisma.loss.updateMany({ where: { id }, data: { isSeenTwice: true } }),
+    async mark(
+      loss: StoredLoss,
+      by: { markedBy: string; reason: string },
+      clock: SeenClock,
+      tx: Tx,
+    ): Promise<void> {
+      const { id, clusterId, datacenter } = loss;
+      const end = endedAt(loss, { at: new Date(clock.nowMs()), seenAt: new Date(clock.seenMs()) });
+      const exact = loss.missingInId === null ? {} : { missingJson: null };
+      await tx.loss.update({ where: { id }, data: { ...by, ...end, ...exact }, select: { id: true } });
+      await tx.snapshotChange.updateMany({
+        where: { clusterId, datacenter, removalId: id },
+        data: { removalId: null },
+      });
+    },
+    /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history. */
+    async forget(seenUntil: Date): Promise<void> {
+      const where = { seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
+      // Each write is announced to the open pages.
+      if ((await prisma.loss.count({ where })) > 0) await prisma.loss.deleteMany({ where });
     },
   };
 }

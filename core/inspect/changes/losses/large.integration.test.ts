@@ -114,13 +114,13 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
   const [health] = (await snapkeep.execute("clusters.datacenters", {})).datacenters;
   expect(health?.removal).toMatchObject({ lost: "120 of 120 keys", lastFull: { id: full } });
 
-  // Retention only deletes snapshots from after the removal, and users can't delete the needed snapshot.
+  // Neither retention nor a user deletes the snapshot with the records.
   passedMs += 2 * 60 * minuteMs;
   await snapkeep.runtime.sweep();
   const days = (await snapkeep.listRows()).map(({ takenAt }) => takenAt < "2027-03-04T13");
-  expect(days).toEqual([false, true, true, true]);
+  expect(days).toEqual([false, true]);
   expect((await snapkeep.execute("retention.list", {})).places[0]?.lastRun?.text).toContain(
-    "The snapshots from before are kept",
+    "The last snapshot before a loss is kept",
   );
   expect(await refusal(snapkeep.execute("snapshots.delete", { id: full }))).toContain(
     "this is the last snapshot that has them",
@@ -133,7 +133,7 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
   expect([await removal(), await states()]).toEqual([null, ["over"]]);
   expect((await alerts()).condition).toBe("recoverable");
   await snapkeep.runtime.sweep();
-  expect(await snapkeep.listRows()).toHaveLength(1);
+  expect((await snapkeep.listRows()).at(-1)?.id).toBe(full);
   // Undoing a partial restore isn't reported as a removal.
   expect((await partialRestore.undo(id)).state).toBe("undone");
   await take(60 * minuteMs);
@@ -143,7 +143,8 @@ it("raises an alert once a second snapshot agrees, and is over when the records 
 it("raises none for records that are written again within minutes", async () => {
   await empty();
   await take(60 * minuteMs);
-  await fill("app/", 120);
+  await fill("config/", 30);
+  await fill("app/", 90);
   await checkRemovals();
   expect([await removal(), await states()]).toEqual([null, ["over"]]);
   expect((await alerts()).open).toEqual([]);
@@ -221,6 +222,7 @@ it("ends the alert and the hold when the alert is turned off, and keeps the last
   await checkRemovals();
   const addresses = [proxy.address];
   await snapkeep.execute("clusters.update", { id: clusterId, name: "default", addresses, removalPercent: 0 });
+  await snapkeep.runtime.checkRemovals();
   expect((await alerts()).open).not.toContain("removal");
   const latest = await take(2 * 60 * minuteMs);
   await snapkeep.runtime.sweep();
@@ -228,7 +230,7 @@ it("ends the alert and the hold when the alert is turned off, and keeps the last
   expect(await states()).toEqual(["confirmed"]);
 });
 
-it("stops a heartbeat only if that monitors no other datacenter", async () => {
+it("stops a heartbeat for a day, and only if that monitors no other datacenter", async () => {
   const config = { kind: "heartbeat", url: `${consul.server.httpAddress}/v1/status/leader` } as const;
   const other = await snapkeep.execute("clusters.create", {
     name: "other",
@@ -249,4 +251,38 @@ it("stops a heartbeat only if that monitors no other datacenter", async () => {
     { name: "all", last: { state: "sent" } },
     { name: "one", last: { text: expect.stringContaining("has lost 120 of 120 keys") } },
   ]);
+  await take(dayMs);
+  expect((await alerts()).open).toContain("removal");
+  expect((await snapkeep.execute("alerts.channels", {})).channels[1]?.last?.state).toBe("sent");
+});
+
+it("finds a drain that has become routine, and names the last full snapshot", async () => {
+  await snapkeep.execute("retention.save", { clusterId, last: 1 });
+  // Each step removes eleven keys.
+  for (const digit of "123456") {
+    expect(await removal()).toBeNull();
+    await empty(`app/${digit}`);
+    await take(60 * minuteMs);
+    await snapkeep.runtime.sweep();
+  }
+  expect(await removal()).toMatchObject({
+    lost: [{ usual: 120, left: 54 }],
+    lastFull: { snapshotId: full },
+  });
+  expect((await snapkeep.listRows()).at(-1)?.id).toBe(full);
+});
+
+it("keeps the snapshot for as long as the loss is open, and for 30 days after it was marked", async () => {
+  await snapkeep.execute("retention.save", { clusterId, last: 1 });
+  await empty("app/");
+  await take(minuteMs);
+  const isKeptAfter = async (days: number) => {
+    await take(days * dayMs);
+    await snapkeep.runtime.checkRemovals();
+    await snapkeep.runtime.sweep();
+    return (await snapkeep.listRows()).some(({ id }) => id === full);
+  };
+  expect(await isKeptAfter(40)).toBe(true);
+  await snapkeep.execute("losses.markIntended", { id: (await removal())?.id ?? "", reason: "moved" });
+  expect([await isKeptAfter(29), await isKeptAfter(2), await states()]).toEqual([true, false, ["confirmed"]]);
 });

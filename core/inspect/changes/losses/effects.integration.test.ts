@@ -1,0 +1,191 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/durations.ts";
+import {
+  alerts,
+  call,
+  channel,
+  check,
+  checkTwice,
+  counts,
+  fill,
+  prepareLossFixture,
+  remove,
+  restore,
+  save,
+  snapkeep,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
+
+prepareLossFixture();
+
+const dozen = Array.from({ length: 12 }, (_, at) => at);
+const raised = (severity: string) => [{ type: "alarm.raised", severity }];
+
+describe("a channel", () => {
+  it("gets a wipe once, after the second look, and then that its records are back", async () => {
+    const [usual, losses] = [await channel("usual"), await channel("losses", { only: ["loss"] })];
+    await remove("");
+    await check();
+    expect(await usual()).toEqual([]);
+    await check(2 * minuteMs);
+    expect([await usual(), await losses()]).toMatchObject([raised("critical"), raised("critical")]);
+    expect(await alerts()).toMatchObject([{ condition: "removal" }]);
+    // Neither time nor as many other keys resolve it.
+    await fill("other/", 200);
+    await take(2 * dayMs);
+    expect(await usual()).toEqual([]);
+    await restore((await check()).losses[0]);
+    await check();
+    expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
+  });
+
+  it("gets nothing if a deploy deletes a folder and writes most of it again", async () => {
+    const usual = await channel("usual");
+    await remove("app/");
+    expect((await check()).losses).toMatchObject([{ severity: "critical" }]);
+    expect(await usual()).toEqual([]);
+    await fill("app/", 98);
+    expect((await checkTwice()).losses).toMatchObject([{ count: 2, severity: "notice", removalId: null }]);
+    expect(await usual()).toEqual([]);
+  });
+
+  it("gets a notice only if it asks for it, reminders for a day, and no end because time has passed", async () => {
+    const [usual, losses] = [
+      await channel("usual"),
+      await channel("losses", { only: ["loss"], repeatHours: 1 }),
+    ];
+    await remove("payments/limits/");
+    await checkTwice();
+    expect([await usual(), await losses()]).toMatchObject([[], raised("notice")]);
+    await take(hourMs);
+    expect(await losses()).toMatchObject([{ type: "alarm.repeated" }]);
+    await take(dayMs);
+    expect(await losses()).toEqual([]);
+    await take(30 * dayMs);
+    await snapkeep.runtime.checkRemovals();
+    expect([await losses(), await alerts(), await counts()]).toEqual([[], [], []]);
+  });
+
+  it("gets a later loss in the same watched folder despite a silence, and who marked each", async () => {
+    const usual = await channel("usual");
+    await save({ watchedFolders: ["payments/"] });
+    await remove("payments/limits/7");
+    const [loss] = (await checkTwice()).losses;
+    const [sent] = await usual();
+    await snapkeep.execute("silences.create", {
+      alerts: (await alerts()).map(({ id }) => id),
+      minutes: 600,
+      reason: "known",
+    });
+    await remove("payments/limits/");
+    expect((await checkTwice()).losses).toMatchObject([{ count: 19 }, { count: 1 }]);
+    expect(await usual()).toMatchObject(raised("critical"));
+    await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "moved" });
+    await take();
+    expect(await usual()).toMatchObject([
+      {
+        type: "alarm.resolved",
+        key: sent?.key,
+        detail: expect.stringMatching(/^\S.* marked the loss as intended/),
+      },
+    ]);
+    expect(await counts()).toEqual([19]);
+  });
+});
+
+describe("what applications depend on", () => {
+  const policy = async (Name: string) => (await call<{ ID: string }>("PUT", "acl/policy", { Name })).ID;
+
+  it("includes a linked policy that was created again, until the links are restored", async () => {
+    const [linked, unused] = [await policy("linked"), await policy("unused")];
+    await call("PUT", "acl/token", { Policies: [{ ID: linked }] });
+    await take();
+    await call("DELETE", `acl/policy/${unused}`);
+    expect((await checkTwice()).losses).toMatchObject([{ severity: "notice", leads: false }]);
+    await call("DELETE", `acl/policy/${linked}`);
+    await policy("linked");
+    const [loss] = (await checkTwice()).losses;
+    expect(loss).toMatchObject({ severity: "warning", parts: [{ names: ["linked"] }] });
+    // Only a snapshot shows whether the tokens were linked again.
+    expect(await alerts()).toEqual([]);
+    await take();
+    expect(await alerts()).toMatchObject([{ condition: "loss", severity: "warning" }]);
+    await restore(loss);
+    await take();
+    expect(await alerts()).toEqual([]);
+  });
+
+  it("includes what is inside a config entry", async () => {
+    const gateway = (...names: string[]) =>
+      call("PUT", "config", {
+        Kind: "terminating-gateway",
+        Name: "out",
+        Services: names.map((Name) => ({ Name })),
+      });
+    await gateway("db", "mail", "ldap");
+    await take();
+    await gateway("db");
+    const [loss] = (await check()).losses;
+    expect(loss).toMatchObject({ severity: "warning", count: 1 });
+    expect(loss?.parts[0]?.names).toEqual([
+      "mail in terminating-gateway/out",
+      "ldap in terminating-gateway/out",
+    ]);
+    await restore(loss);
+    expect(await counts()).toEqual([]);
+  });
+
+  it("isn't excused by the entries that a pipeline deletes all the time", async () => {
+    const entry = (Name: string) => call("PUT", "config", { Kind: "service-defaults", Name });
+    await entry("lasting");
+    await entry("preview-0");
+    await take(8 * dayMs);
+    for (const at of [0, 1, 2, 3]) {
+      await entry(`preview-${at + 1}`);
+      await call("DELETE", `config/service-defaults/preview-${at}`);
+      await take();
+    }
+    expect(await counts()).toHaveLength(3);
+    for (const name of ["lasting", "preview-4"]) await call("DELETE", `config/service-defaults/${name}`);
+    expect((await check()).losses[0]).toMatchObject({
+      severity: "warning",
+      parts: [{ names: ["service-defaults/lasting"] }],
+    });
+  });
+});
+
+it("counts nodes, instances and issued tokens only by a large net fall, and Vault's leader keys never", async () => {
+  /** @returns a function that removes the pool */
+  async function pool(name: string) {
+    const tokens: string[] = [];
+    await call("PUT", `kv/vault/core/leader/${name}`, "x");
+    for (const at of dozen) {
+      await call("PUT", "catalog/register", {
+        Node: `${name}-${at}`,
+        Address: "127.0.0.1",
+        Service: { Service: name },
+      });
+      for (const Description of [`Vault app token ${at}`, "from a pipeline"])
+        tokens.push((await call<{ AccessorID: string }>("PUT", "acl/token", { Description })).AccessorID);
+    }
+    return async () => {
+      await remove(`vault/core/leader/${name}`);
+      for (const at of dozen) await call("PUT", "catalog/deregister", { Node: `${name}-${at}` });
+      for (const id of tokens) await call("DELETE", `acl/token/${id}`);
+    };
+  }
+  await save({ watchedFolders: ["vault/"] });
+  const removeBlue = await pool("blue");
+  await take();
+  await take(40 * dayMs);
+  const removeGreen = await pool("green");
+  await removeBlue();
+  expect(await counts()).toEqual([]);
+  await take(2 * dayMs);
+  expect(await counts()).toEqual([]);
+
+  await removeGreen();
+  expect((await check()).losses).toMatchObject([{ count: 24, severity: "notice", leads: true }]);
+  await take(minuteMs);
+  expect((await check()).losses).toMatchObject([{ count: 48, severity: "critical" }]);
+});

@@ -1,0 +1,50 @@
+import type { LossHolds } from "#core/backup/retention/index.ts";
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import { keyOf, type Scope } from "#core/kernel/permission.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { isNotice, keptMs } from "./loss.ts";
+import type { LossStore } from "./store.ts";
+import { missingWords } from "./words.ts";
+
+/** Says which snapshots losses keep. All code that deletes snapshots, local archives or copies asks here. */
+export function createLossHolds(deps: {
+  store: LossStore;
+  clusters: Pick<ClusterService, "exists">;
+  clock: SeenClock;
+}) {
+  const { store, clusters, clock } = deps;
+
+  return {
+    /** @param scope without one, for all datacenters */
+    async read(scope?: Scope): Promise<LossHolds> {
+      const filter =
+        scope === undefined ? {} : { clusterId: scope.clusterId ?? "", datacenter: scope.datacenter ?? "" };
+      const losses = await store.holding(filter, new Date(clock.seenMs() - keptMs));
+      const critical = losses.filter(({ level, endedAt }) => level === "critical" && endedAt === null);
+      const isRestorable = await store.restorable(critical);
+      // If the snapshot of a critical loss is damaged or gone, any earlier one may be the best that is left.
+      const keepsUpTo = (loss: (typeof losses)[number]): number =>
+        (loss.keepsUpTo ?? (isRestorable(loss) ? null : loss.startedAt))?.getTime() ??
+        Number.NEGATIVE_INFINITY;
+      const byDatacenter = groupBy(critical, keyOf);
+      const bySnapshot = groupBy(losses, ({ snapshotId }) => snapshotId);
+      return (dc, { id, takenAt }) => {
+        if (byDatacenter.get(keyOf(dc))?.some((loss) => takenAt <= keepsUpTo(loss))) return "loss";
+        const its = bySnapshot.get(id);
+        if (its === undefined) return null;
+        // What a deploy wrote again before the second look is worth no more than a notice.
+        const isSlight = (loss: (typeof its)[number]) =>
+          isNotice(loss) || (!loss.isSeenTwice && loss.endedAt !== null && loss.markedBy === null);
+        return its.every(isSlight) ? "notice" : "loss";
+      };
+    },
+
+    /** Why a user can't delete a snapshot, or null. */
+    async whyNeeded(id: string): Promise<string | null> {
+      const loss = (await store.open({}, "critical")).find(({ snapshotId }) => snapshotId === id);
+      if (loss === undefined || !(await clusters.exists(loss.clusterId))) return null;
+      return `${loss.datacenter} has lost ${missingWords(loss)}, and this is the last snapshot that has them. Restore them, or mark the loss as intended first.`;
+    },
+  };
+}

@@ -1,0 +1,73 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { createNameSet } from "#core/engine/archive/changes/index.ts";
+import { continues, newLoss, type StoredLoss, secondLookMs } from "./loss.ts";
+import { parseMissing, together, toMissingJson, toNameSet } from "./missing.ts";
+import { toFolder } from "./missing-parts.ts";
+import { itemsOf, presentNames } from "./record-names.ts";
+
+type Change = Partial<StoredLoss>;
+const at = new Date(0);
+const inFolder = (folder: string): Change => ({
+  parts: [{ kind: "kv", place: toFolder(folder), count: 1, of: 1, names: [], selections: [] }],
+});
+const lossOf = (change: Change): StoredLoss => ({
+  ...newLoss({ clusterId: "c", clusterName: "c", datacenter: "dc1" }, { at, seenAt: at }),
+  ...inFolder("a/"),
+  level: "notice",
+  ...change,
+});
+const sent = { isSeenTwice: true };
+const later = { startedAt: new Date(secondLookMs) };
+const large: Change = { level: "critical", falls: [{ name: "keys", usual: 100, left: 0 }] };
+
+it.each<[string, Change, Change, boolean]>([
+  ["the loss waits for its second look", {}, { ...large, ...inFolder("b/") }, true],
+  ["its deletion is still running", sent, {}, true],
+  ["the folder of a notice loses a few more", sent, { ...later, level: "small" }, true],
+  ["they are removed later", {}, later, false],
+  ["a snapshot was taken in between", {}, { snapshotId: "next" }, false],
+  ["the loss was marked", { endedAt: at }, {}, false],
+  ["it was sent, and they are in another folder", sent, inFolder("b/"), false],
+  ["it was sent, and they are worse", sent, { level: "warning" }, false],
+  ["it was sent as critical, and only they are large", { ...sent, level: "critical" }, large, false],
+  ["the folder of a critical loss loses a few more", large, { ...later, level: "small" }, false],
+])("whether missing records join a loss if %s", (_name, loss, next, joins) => {
+  expect(continues(lossOf(loss), lossOf(next))).toBe(joins);
+});
+
+function setOf(names: readonly string[]) {
+  const set = createNameSet();
+  for (const name of names) set.add(Buffer.from(name));
+  return set;
+}
+
+it("stores keys under hashes that never change", () => {
+  expect(setOf(["payments/routes/1"]).hashes().toString("hex")).toBe("ad07806715a49ac7");
+});
+
+it("finds exactly the stored keys that aren't back", () => {
+  const names = fc.array(fc.string({ maxLength: 2 }), { maxLength: 200, size: "max" });
+  fc.assert(
+    fc.property(names, names, (lost, present) => {
+      const { keys } = parseMissing(toMissingJson({ ...together([]), keys: setOf(lost).hashes() }));
+      const expected = setOf(lost.filter((name) => !present.includes(name)));
+      expect(toNameSet(setOf(present).lacking(keys)).digest()).toBe(expected.digest());
+    }),
+    { seed: 41 },
+  );
+});
+
+const Kind = "service-intentions";
+const Sources = [{ Name: "web" }, { Name: "web", Peer: "eu" }];
+
+it.each([
+  ["Consul lists all sources", { Kind, Name: "db", Sources }, []],
+  ["that of a peer is gone", { Kind, Name: "db", Sources: Sources.slice(0, 1) }, ["eu/web to db"]],
+  ["an index has left them out", { Kind, Entry: { Name: "db", Sources: { cut: true } } }, []],
+])("knows which intentions are missing if %s", (_name, now, missing) => {
+  const present = presentNames("config-entry", now);
+  const items = itemsOf({ Kind, Entry: { Name: "db", Sources } });
+  const gone = items.filter(({ names }) => !names.some((name) => present.includes(name)));
+  expect(gone.map(({ names }) => names.at(-1))).toEqual(missing);
+});

@@ -1,0 +1,132 @@
+import type { Database, Tx } from "#core/engine/db/index.ts";
+import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
+import type { LiveCheck } from "../contract.ts";
+import type { Summary } from "../routine.ts";
+import { parseKinds } from "../stored-kinds.ts";
+
+/** `validUntil`: the next check is overdue from then on. */
+export type StoredCheck = LiveCheck & { validUntil: string };
+/** `seenAt` orders snapshots even if the clock was changed between them. */
+export type Taken = { id: string; takenAt: Date; seenAt: Date };
+
+/** Imported and stale snapshots can have records that the datacenter lost long ago, or never had. */
+const taken = { state: "verified", NOT: { mode: "file" } } as const;
+const good = { state: { in: ["verified", "stale"] } } as const;
+const select = { id: true, takenAt: true, seenAt: true } as const;
+/** Only a history that was never searched has more. Large losses in the rest still show in the counts. */
+const unsearchedMax = 100;
+const idsAtOnce = 500;
+
+const at = ({ clusterId, datacenter }: Datacenter) => ({ clusterId, datacenter });
+const toTaken = (row: Omit<Taken, "seenAt"> & { seenAt: Date | null }): Taken => ({
+  ...row,
+  seenAt: row.seenAt ?? row.takenAt,
+});
+
+/** Reads the snapshots and summaries that are searched for losses, and remembers how far that has come. */
+export function createSearchStore({ prisma }: Database) {
+  const report = (dc: Datacenter, tx: Tx = prisma) =>
+    tx.lossReport.findUnique({ where: { clusterId_datacenter: at(dc) } });
+  const putReport = (
+    dc: Datacenter,
+    update: { checkJson?: string; foundJson?: string; searchedAt?: Date },
+    tx: Tx = prisma,
+  ) =>
+    tx.lossReport.upsert({
+      where: { clusterId_datacenter: at(dc) },
+      create: { ...at(dc), checkJson: "null", foundJson: "null", ...update },
+      update,
+    });
+
+  return {
+    check: async (dc: Datacenter, tx?: Tx): Promise<StoredCheck | null> =>
+      JSON.parse((await report(dc, tx))?.checkJson ?? "null"),
+    /** By `keyOf`. */
+    checks: async (): Promise<Map<string, StoredCheck | null>> =>
+      new Map((await prisma.lossReport.findMany()).map((row) => [keyOf(row), JSON.parse(row.checkJson)])),
+    putCheck: (dc: Datacenter, check: StoredCheck, tx: Tx) =>
+      putReport(dc, { checkJson: JSON.stringify(check) }, tx),
+    formerReports: (tx: Tx = prisma) => tx.lossReport.findMany({ where: { foundJson: { not: "null" } } }),
+    clearFormerReport: (dc: Datacenter, tx: Tx) => putReport(dc, { foundJson: "null" }, tx),
+
+    /** The snapshots that weren't searched yet, oldest first. */
+    async unsearched(dc: Datacenter, seenMs: number): Promise<Taken[]> {
+      const searchedMs = (await report(dc))?.searchedAt?.getTime() ?? 0;
+      // A time in the future is from a wrong clock before the running time was recorded.
+      const isAhead = searchedMs > seenMs;
+      const rows = await prisma.snapshot.findMany({
+        where: {
+          ...at(dc),
+          ...taken,
+          seenAt: { gt: new Date(isAhead ? 0 : searchedMs), lte: new Date(seenMs) },
+        },
+        orderBy: { seenAt: "desc" },
+        take: isAhead ? 1 : unsearchedMax,
+        select,
+      });
+      return rows.reverse().map(toTaken);
+    },
+    noteSearched: (dc: Datacenter, searchedAt: Date) => putReport(dc, { searchedAt }),
+    /** Notes the large loss that a snapshot shows, or the restore that explains its low counts. */
+    async noteShown(id: string, removalId: string | null): Promise<void> {
+      if (removalId !== null) await prisma.snapshotChange.updateMany({ where: { id }, data: { removalId } });
+    },
+
+    /** The latest snapshot that Snapkeep took up to a running time. */
+    async takenUntil(dc: Datacenter, seenMs: number): Promise<Taken | null> {
+      const where = { ...at(dc), ...taken, seenAt: { lte: new Date(seenMs) } };
+      const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
+      return row && toTaken(row);
+    },
+    /** The first snapshot that Snapkeep took from a time on. */
+    takenFrom: (dc: Datacenter, since: Date) =>
+      prisma.snapshot.findFirst({
+        where: { ...at(dc), ...taken, takenAt: { gte: since } },
+        orderBy: { takenAt: "asc" },
+        select,
+      }),
+    /** A snapshot of any origin, if its archive is good. */
+    async good(id: string): Promise<Taken | null> {
+      const row = await prisma.snapshot.findFirst({ where: { id, ...good }, select });
+      return row && toTaken(row);
+    },
+    /** @returns whether the snapshot of one of these losses is good. */
+    async restorable(losses: readonly { snapshotId: string | null }[]) {
+      const ids = [...new Set(losses.flatMap(({ snapshotId }) => snapshotId ?? []))];
+      const found = new Set<string | null>();
+      for (let from = 0; from < ids.length; from += idsAtOnce) {
+        const where = { id: { in: ids.slice(from, from + idsAtOnce) }, ...good };
+        for (const { id } of await prisma.snapshot.findMany({ where, select: { id: true } })) found.add(id);
+      }
+      return ({ snapshotId }: { snapshotId: string | null }): boolean => found.has(snapshotId);
+    },
+
+    /** The summaries that say what is routine, newest first. The first one of a large loss or a restore doesn't. */
+    async history(dc: Datacenter, since: Date, until?: Date): Promise<(Summary & { id: string })[]> {
+      const takenAt = until === undefined ? { gte: since } : { gte: since, lte: until };
+      const rows = await prisma.snapshotChange.findMany({
+        where: { ...at(dc), isTaken: true, takenAt, beforeAt: { not: null } },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+        select: {
+          id: true,
+          takenAt: true,
+          removalId: true,
+          kindsJson: true,
+          mostlyInJson: true,
+          removedFromJson: true,
+        },
+      });
+      return rows
+        .filter(
+          ({ removalId }, position) => removalId === null || removalId === rows[position + 1]?.removalId,
+        )
+        .map((row) => ({
+          id: row.id,
+          takenAt: row.takenAt.toISOString(),
+          kinds: parseKinds(row.kindsJson),
+          mostlyIn: JSON.parse(row.mostlyInJson),
+          removedFrom: JSON.parse(row.removedFromJson),
+        }));
+    },
+  };
+}

@@ -1,0 +1,96 @@
+// Earlier versions stored the losses of a datacenter as one JSON text, which a migration in SQL can't take apart.
+import type { SeenClock } from "#core/kernel/clock.ts";
+import { minuteMs } from "#core/kernel/durations.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
+import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { type Loss, type MissingPart, missingPart } from "../contract.ts";
+import type { Followed } from "./look.ts";
+import { levelOf, newLoss, rankOf } from "./loss.ts";
+import { byKindAndSize, overlap, toFolder } from "./missing-parts.ts";
+import type { LossStore } from "./store.ts";
+
+/** What was missing in one folder or of one record type. */
+type Piece = MissingPart &
+  Pick<Loss, "snapshot" | "missingIn" | "removalId"> & {
+    seenAtMs: number;
+    isIntended: boolean;
+    isLarge?: boolean;
+  };
+
+/** Pieces of one snapshot that were seen within this time were shown as one loss. */
+const togetherMs = 10 * minuteMs;
+const neverNeeded: readonly string[] = ["kv", "node", "service", "acl-token"];
+
+/** Moves those losses to their own rows. Each keeps its ID, its snapshot, and the key of its open alert. */
+export async function upgradeLosses(deps: {
+  store: LossStore;
+  clusters: Pick<ClusterService, "list">;
+  clock: SeenClock;
+}): Promise<void> {
+  const { store, clock } = deps;
+  if ((await store.formerReports()).length === 0) return;
+  const clusters = await deps.clusters.list();
+  await store.transaction(async (tx) => {
+    for (const report of await store.formerReports(tx)) {
+      await store.clearFormerReport(report, tx);
+      const cluster = clusters.find(({ id }) => id === report.clusterId);
+      if (cluster === undefined) continue;
+      const removals = await store.followed(report);
+      const { pieces } = JSON.parse(report.foundJson) as { pieces: Piece[] };
+      const losses = inGroups(pieces).flatMap((its) =>
+        toLoss(its, { cluster, datacenter: report.datacenter, removals, clock }),
+      );
+      // A datacenter had one alert for the most urgent loss, beside that of an open removal.
+      const [urgent] = losses
+        .filter(({ endedAt, alertKey, level }) => endedAt === null && alertKey === null && level !== "small")
+        .sort((a, b) => rankOf(b.level) - rankOf(a.level) || b.startedAt.getTime() - a.startedAt.getTime());
+      if (urgent !== undefined) urgent.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
+      await store.save(removals, losses, tx);
+    }
+  });
+}
+
+function inGroups(pieces: readonly Piece[]): Piece[][] {
+  let startMs = Number.NEGATIVE_INFINITY;
+  const groups = groupBy(
+    pieces.toSorted((a, b) => a.seenAtMs - b.seenAtMs),
+    ({ seenAtMs, removalId, snapshot, isIntended }) => {
+      if (seenAtMs - startMs > togetherMs) startMs = seenAtMs;
+      return removalId ?? `${snapshot.snapshotId} ${startMs} ${isIntended}`;
+    },
+  );
+  return [...groups.values()];
+}
+
+type Context = { cluster: ClusterView; datacenter: string; removals: readonly Followed[]; clock: SeenClock };
+
+function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock }: Context): Followed[] {
+  const [first] = pieces;
+  if (first === undefined) return [];
+  const { snapshot, missingIn, seenAtMs, removalId, isIntended } = first;
+  const parts = pieces.map((piece) => missingPart.parse(piece)).sort(byKindAndSize);
+  const formerId = `${snapshot.snapshotId}-${seenAtMs.toString(36)}`;
+  if (removalId !== null)
+    return removals.filter(({ id }) => id === removalId).map((removal) => ({ ...removal, parts, formerId }));
+  const isWatched = cluster.watchedFolders.some((folder) =>
+    parts.some((part) => overlap(toFolder(folder), part.place)),
+  );
+  const isNeeded = parts.some(({ kind }) => !neverNeeded.includes(kind));
+  const dc = { clusterId: cluster.id, clusterName: cluster.name, datacenter };
+  const loss: Followed = {
+    ...newLoss(dc, { at: new Date(seenAtMs), seenAt: new Date(clock.seenMs()) }),
+    level: pieces.some(({ isLarge }) => isLarge)
+      ? "critical"
+      : levelOf({ parts, falls: [], isWatched, isNeeded }),
+    isSeenTwice: true,
+    snapshotId: snapshot.snapshotId,
+    snapshotAt: new Date(snapshot.takenAt),
+    missingInId: missingIn?.snapshotId ?? null,
+    missingInAt: missingIn && new Date(missingIn.takenAt),
+    parts,
+    formerId,
+    missing: null,
+  };
+  return [isIntended ? { ...loss, endedAt: new Date(clock.nowMs()), markedBy: "A user" } : loss];
+}

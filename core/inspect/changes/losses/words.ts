@@ -1,0 +1,43 @@
+import { allOf, formatCount } from "#core/kernel/words.ts";
+import type { Effect } from "#core/platform/approvals/index.ts";
+import { lossWords } from "../names.ts";
+import type { Lost } from "../rule.ts";
+import { countOfParts, isLarge, partsUnder, type StoredLoss } from "./loss.ts";
+
+const nouns: Record<string, string> = {
+  keys: "keys",
+  nodes: "nodes",
+  services: "service instances",
+  acl: "ACL records",
+  config: "config entries",
+};
+
+/**
+ * `1,204 of 1,204 keys and 24 of 28 nodes`. Never contains names of keys, because it is sent to notification channels.
+ */
+export function lostWords(lost: readonly Lost[]): string {
+  const words = lost.map(({ name, usual, left }) => {
+    const noun = nouns[name] ?? "keys in a watched folder";
+    return `${formatCount(usual - left)} of ${formatCount(usual)} ${noun}`;
+  });
+  return allOf(words);
+}
+
+/** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */
+export function missingWords({ falls, parts }: StoredLoss): string {
+  const keys = countOfParts(partsUnder("keys", parts));
+  const lost = falls
+    .filter(({ name }) => parts.length === 0 || partsUnder(name, parts).length > 0)
+    .map((one) => (one.name === "keys" && keys > 0 ? { ...one, left: Math.max(0, one.usual - keys) } : one))
+    .filter(({ usual, left }) => left < usual);
+  return lost.length > 0 ? lostWords(lost) : lossWords(parts);
+}
+
+/** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
+export function intendedWords(loss: StoredLoss): Effect {
+  const types = loss.falls.map(({ name }) => name).sort();
+  return {
+    text: `mark the loss of ${missingWords(loss)} as intended`,
+    state: isLarge(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${countOfParts(loss.parts)}`,
+  };
+}
