@@ -106,6 +106,8 @@ export function createCheck(deps: CheckDeps, signal: AbortSignal) {
     const seen = [...memory.listings].map(([kind, { digest }]) => `${kind} ${digest}`).join();
     if (memory.judged !== seen && !isRestored())
       memory.judged = (await search.live(dc, latest, memory.listings)).isSettled ? seen : null;
+    // The lists aren't searched if a snapshot has arrived while they were read. It has to stand in for them.
+    if (memory.judged === null) await search.catchUp(dc);
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...fine, keys, state: "checked" };
