@@ -165,6 +165,10 @@ type OnlyProps = {
 function OnlyFields({ all, only, onChange }: OnlyProps) {
   const names = all.map(({ name }) => name);
   const chosen = names.filter((name) => isChosen(only, name));
+  const hints: Partial<Record<ConditionName, string>> = {
+    removal: chosen.includes("loss") ? "Included in “Records missing”." : "",
+    loss: only.includes("loss") ? "Counts its notices as warnings." : "",
+  };
   return (
     <Fold look="section" title={only.length === 0 ? "All alerts" : `${only.length} of ${all.length} alerts`}>
       <fieldset className={css.two} aria-label="Alerts">
@@ -172,9 +176,7 @@ function OnlyFields({ all, only, onChange }: OnlyProps) {
           <Checkbox
             key={name}
             label={label}
-            description={
-              name === "loss" && only.includes(name) ? "Counts its notices as warnings." : undefined
-            }
+            description={hints[name]}
             checked={chosen.includes(name)}
             disabled={name === "removal" && chosen.includes("loss")}
             onChange={(event) => {
