@@ -1,5 +1,6 @@
 import { findUnrecordedCopies } from "#core/backup/destinations/index.ts";
 import { explainDamage } from "#core/engine/db/index.ts";
+import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import { createLimits } from "#core/kernel/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
@@ -84,6 +85,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const databaseOrigin = await checkDatabaseOrigin(services);
   await clusters.syncEnvironment(env);
   if (base.mayBeNew) await findUnrecordedCopies({ ...services, store: stores.copies });
+  await upgradeLosses({ ...base, store: services.stores.lossRows });
   await endInterrupted(services, openActs);
   if (options.lease !== undefined) await removeDeletedElsewhere(base);
   const scheduler = createScheduler(services, execute, options);
