@@ -8,33 +8,41 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: A Snapkeep instance is down, or none is active. Without an active one, no snapshots are taken.
+      # The other rules repeat Snapkeep's alerts with their label `severity`. Snapkeep has waited already, so they don't.
       - alert: ConsulSnapshotOverdue
-        # One rule for all schedules, each with its own interval.
-        expr: time() - snapkeep_snapshot_last_success_timestamp_seconds > 1.25 * snapkeep_schedule_expected_interval_seconds
-        for: 5m
-        labels: { severity: critical }
+        expr: >-
+          snapkeep_condition{severity!="notice", condition="overdue"}
+          unless snapkeep_condition_silenced
         annotations:
-          summary: '{{ $labels.datacenter }} in {{ $labels.cluster }} has had no good snapshot for {{ $value | humanizeDuration }}.'
+          summary: '{{ $labels.datacenter }} in {{ $labels.cluster }} has no recent good snapshot.'
       - alert: ConsulNotRecoverable
-        expr: snapkeep_recoverable == 0
-        for: 15m
-        labels: { severity: critical }
+        expr: >-
+          snapkeep_condition{severity!="notice", condition=~"no-snapshot|no-leader|unreachable|removal"}
+          unless snapkeep_condition_silenced
         annotations:
-          summary: '{{ $labels.datacenter }} in {{ $labels.cluster }} has no leader or no recent good snapshot, or has lost many records.'
+          summary: '{{ $labels.datacenter }} in {{ $labels.cluster }} has an outage or no good snapshot, or has lost many records.'
       - alert: ConsulSnapshotFailing
-        expr: snapkeep_snapshot_last_attempt_success == 0
-        for: 15m
-        labels: { severity: warning }
+        expr: >-
+          snapkeep_condition{severity!="notice", condition="failing"}
+          unless snapkeep_condition_silenced
         annotations:
-          summary: The latest snapshot of {{ $labels.datacenter }} in {{ $labels.cluster }} failed.
+          summary: 'The latest snapshot of {{ $labels.datacenter }} in {{ $labels.cluster }} has failed, or is stale or corrupt.'
       - alert: ConsulRestoreUnproven
-        expr: time() - snapkeep_restore_last_proven_timestamp_seconds > 35 * 86400
-        labels: { severity: warning }
+        expr: >-
+          snapkeep_condition{severity!="notice", condition="proof"}
+          unless snapkeep_condition_silenced
         annotations:
-          summary: No restore or drill of {{ $labels.datacenter }} in {{ $labels.cluster }} has succeeded for {{ $value | humanizeDuration }}.
+          summary: 'No recent restore or drill of {{ $labels.datacenter }} in {{ $labels.cluster }} has succeeded.'
       - alert: SnapkeepDiskFillingUp
-        expr: snapkeep_store_free_bytes < 0.1 * snapkeep_store_disk_bytes
-        for: 15m
-        labels: { severity: warning }
+        expr: >-
+          snapkeep_condition{severity!="notice", condition="store"}
+          unless snapkeep_condition_silenced
         annotations:
-          summary: 'Snapkeep has {{ $value | humanize1024 }}B left for archives.'
+          summary: 'The archive disk of Snapkeep is almost full, full or missing.'
+      # All other alerts, also those of later versions.
+      - alert: SnapkeepAlert
+        expr: >-
+          snapkeep_condition{severity!="notice", condition!~"overdue|no-snapshot|no-leader|unreachable|removal|failing|proof|store"}
+          unless snapkeep_condition_silenced
+        annotations:
+          summary: 'Snapkeep has the alert "{{ $labels.condition }}". Its Alerts page says what helps.'

@@ -184,7 +184,7 @@ export const checks = [
     id: "integration",
     name: "integration",
     after: ["drivers", "build"],
-    programs: ["consul", "postgresql", ...s3, "azurite", "age", "systemd"],
+    programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd"],
     run: vitest("integration", "quick", "built"),
   },
   {

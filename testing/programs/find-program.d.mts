@@ -1,4 +1,13 @@
-export type ProgramId = "consul" | "postgresql" | "s3" | "azurite" | "chromium" | "nginx" | "age" | "systemd";
+export type ProgramId =
+  | "consul"
+  | "postgresql"
+  | "s3"
+  | "azurite"
+  | "chromium"
+  | "nginx"
+  | "age"
+  | "promtool"
+  | "systemd";
 export type InstalledProgram = { path: string; version: string };
 export type FindOptions = { fetch?: boolean; say?: (text: string) => void; cacheFolder?: string };
 

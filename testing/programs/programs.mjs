@@ -127,6 +127,16 @@ export const programs = {
     packages: everywhere("age"),
     otherwise: "Run `go install filippo.io/age/cmd/age@latest`",
   },
+  // Debian's prometheus contains it or depends on it. That of conda-forge has only the server.
+  promtool: {
+    name: "promtool",
+    variable: "PROMTOOL_BIN",
+    paths: async (cache) => [findOnPath(["promtool"]), path.join(cache, "bin", "promtool")],
+    version: (file) => versionOf(file, "--version", /version (\S+)/),
+    sources: [aptPackage("prometheus", /\/bin\/promtool$/)],
+    packages: { "apt-get": "prometheus", apk: "prometheus", pacman: "prometheus", brew: "prometheus" },
+    otherwise: "Install it from https://prometheus.io/download/",
+  },
   // It knows the sets of system calls in the filter of deploy/systemd, which Python and libseccomp then apply.
   systemd: {
     name: "systemd-analyze",
