@@ -2,14 +2,31 @@ import type { Known } from "#core/monitoring/alerts/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: Known["ask"] = {
+  alerts: { actorOf: async () => null, hasPendingCopies: async () => false },
+  copies: { destinations: async () => [] },
+  listingTimes: { hasSucceeded: () => true },
   approvals: { list: async () => [] },
-  audit: { feeds: { failing: () => [] } },
+  audit: { feeds: { failing: () => [], has: () => true } },
   clusters: { list: async () => [] },
-  drills: { newestEnded: async () => null },
+  drills: { isScheduled: async () => true, newestEnded: async () => null },
   growth: { of: async () => null, largestIn: async () => null },
-  losses: { alerting: async () => [], ofAlert: async () => null },
+  losses: {
+    alerting: async () => [],
+    ofAlert: async () => null,
+    of: async (dc) => ({
+      ...dc,
+      check: { state: "off", checkedAt: null, keys: null, problem: null, notChecked: [] },
+      losses: [],
+      removal: null,
+    }),
+  },
   oldDatabase: { view: async () => null },
-  restores: { unsettled: async () => [], waiting: async () => [], withOpenRepairs: async () => [] },
+  restores: {
+    busyDatacenters: async () => [],
+    unsettled: async () => [],
+    waiting: async () => [],
+    withOpenRepairs: async () => [],
+  },
   backups: async () => [],
   databaseUses: async () => [],
   managed: { doubt: () => null },

@@ -31,7 +31,10 @@ async function checkCalmDay(model: Model, world: OrdinaryWorld): Promise<boolean
   expect(model.taken.length - before, "snapshots have stopped").toBe(3);
 
   const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
-  const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
+  const open = alerts.filter(
+    ({ endedAt, severity, action }) =>
+      endedAt === null && (severity !== "notice" || action?.label === "Release…"),
+  );
   const says = (text: string): boolean => open.some(({ title }) => title.includes(text));
   await checkCopies(model, world, (name) => says(` ${name} `));
   await checkRetention(model, world, { before, says });
@@ -57,7 +60,7 @@ async function checkRetention(
   { before, says }: { before: number; says: (text: string) => boolean },
 ) {
   const isEarlierKept = says("kept from retention") || says("has lost");
-  const waitsForCopies = ["Copies to ", "missing or damaged", "can't be read"].some(says);
+  const waitsForCopies = ["Copies to ", "can't be used"].some(says);
   if (waitsForCopies) return;
   for (const { id } of model.taken.slice(isEarlierKept ? before : 0)) {
     if ((await snapkeep.snapshotRow(id)) === null) continue;

@@ -137,7 +137,7 @@ describe("a bucket in trouble", () => {
     expect(await copies()).toMatchObject([{ state: "unreadable" }]);
     expect(await titles()).toMatchObject([
       {
-        title: "A copy of dc1 in default can't be read.",
+        title: "A copy of dc1 in default can't be used.",
         detail: expect.stringContaining("such as Glacier"),
       },
     ]);

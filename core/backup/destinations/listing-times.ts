@@ -16,6 +16,7 @@ type Listed = {
   isCurrent: boolean;
   /** The longest wait for the next listing. */
   waitMs: number;
+  hasSucceeded: boolean;
   failure: { sinceMs: number; text: string } | null;
 };
 
@@ -41,6 +42,8 @@ export function createListingTimes(clock: Clock) {
     },
     /** Rules must not count copies that may not exist. */
     isCurrent: (destination: DestinationRecord): boolean => lastOf(destination)?.isCurrent ?? false,
+    /** Whether the last listing has ended well. After a start, that is unknown. */
+    hasSucceeded: (destination: DestinationRecord): boolean => lastOf(destination)?.hasSucceeded ?? false,
     /** Call it before the listing, so that a surprise during it isn't lost. */
     begin(destination: DestinationRecord): void {
       const failure = lastOf(destination)?.failure ?? null;
@@ -52,6 +55,7 @@ export function createListingTimes(clock: Clock) {
         offsetMs: clock.nowMs() - atMs,
         isCurrent: true,
         waitMs: dayMs,
+        hasSucceeded: false,
         failure,
       });
     },
@@ -60,6 +64,7 @@ export function createListingTimes(clock: Clock) {
       const last = listed.get(id);
       if (last === undefined) return;
       last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };
+      last.hasSucceeded = text === null;
       last.isCurrent &&= text === null;
     },
     /** Asks for an earlier listing, without doubting the last one. */

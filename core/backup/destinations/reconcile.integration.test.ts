@@ -50,7 +50,7 @@ describe("a known copy", () => {
     await fixture.pass(10 * minuteMs);
     expect(await statesOf(fixture)).toEqual(["verified", "corrupt", "verified"]);
     expect(fixture.onDisk()).toEqual([expect.any(String), latest]);
-    expect(await fixture.alerts()).toEqual([expect.stringContaining("missing or damaged")]);
+    expect(await fixture.alerts()).toEqual([expect.stringContaining("can't be used")]);
 
     rmSync(fixture.disk, { recursive: true });
     renameSync(later, fixture.disk);
@@ -108,7 +108,7 @@ describe("a copy that only the destination's own rules keep", () => {
     const { fixture, left } = await fixtureWithOne();
     rmSync(fileOf(fixture, left));
     for (let day = 0; day < 7; day += 1) await fixture.pass(dayMs);
-    expect(await fixture.alerts()).toEqual([expect.stringContaining("missing or damaged")]);
+    expect(await fixture.alerts()).toEqual([expect.stringContaining("can't be used")]);
     await fixture.pass(dayMs);
     expect(await fixture.alerts()).toEqual([]);
   });

@@ -134,6 +134,7 @@ export async function readAutopilot(
 const tokenSelfSchema = z.object({
   AccessorID: z.string(),
   Policies: z.array(z.object({ ID: z.string(), Name: z.string() })).nullish(),
+  CreateTime: z.string().nullish(),
   ExpirationTime: z.string().nullish(),
 });
 /**
@@ -155,6 +156,7 @@ export async function readTokenSelf(
     return {
       accessorId: self.AccessorID,
       policies: self.Policies ?? [],
+      createdAt: self.CreateTime ?? null,
       expiresAt: self.ExpirationTime ?? null,
     };
   } catch (error) {

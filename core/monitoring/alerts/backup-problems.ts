@@ -29,6 +29,7 @@ export async function backupProblems({ ask, nowMs }: Known): Promise<Found[]> {
     detail:
       "They are encrypted with a key that only this host has. Encrypt a destination: its backups then include the key, and the recovery kit opens them.",
     action: link("Encrypt…", "/destinations"),
+    canWait: true,
   } as const;
   return [...found, { key: "key", said }];
 }

@@ -1,6 +1,6 @@
 import { dayMs } from "#core/kernel/durations.ts";
 import { sentence } from "#core/kernel/sentence.ts";
-import { troubleOf } from "#core/platform/clusters/names.ts";
+import { datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import type { ConditionAction, Found, Known } from "./condition.ts";
 import type { DatacenterStatus, Ending } from "./system-status.ts";
 
@@ -52,9 +52,10 @@ export function troubled(which: "no_leader" | "unreachable"): Judge {
 }
 
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
-export function wayOut({ health, lastAttempt }: DatacenterStatus): ConditionAction {
+export function wayOut(facts: DatacenterStatus): ConditionAction {
+  const { health, lastAttempt } = facts;
   const trouble = troubleOf(health);
-  if (trouble === "unreachable") return link("Check cluster…", "/clusters");
+  if (trouble === "unreachable") return link("Open", datacenterHref(facts));
   if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
   const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
   return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };
@@ -63,23 +64,29 @@ export function wayOut({ health, lastAttempt }: DatacenterStatus): ConditionActi
 const noticeDays = 30;
 const warningDays = 7;
 
-/** Certificates and tokens that expire soon or have expired. */
+/**
+ * Certificates and tokens that expire soon or have expired. A short-lived one counts only in the last tenth of its
+ * life, because programs renew it before that.
+ */
 export function endings(all: readonly Ending[], nowMs: number, what: string, detail: string): Found[] {
-  return all.flatMap(({ clusterId, clusterName, validUntil }): Found[] => {
-    if (validUntil === "never") return [];
-    if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
-    const leftMs = Date.parse(validUntil) - nowMs;
-    if (leftMs > noticeDays * dayMs) return [];
-    const said = {
-      severity: leftMs <= warningDays * dayMs ? "warning" : "notice",
-      title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${utc(validUntil)}.`,
-      detail,
-      action: link("Replace…", "/clusters"),
-    } as const;
-    return [{ clusterId, clusterName, said }];
-  });
+  return all.flatMap(
+    ({ clusterId, clusterName, validUntil, lifetimeMs = Number.POSITIVE_INFINITY }): Found[] => {
+      if (validUntil === "never") return [];
+      if (validUntil === "unknown") return [{ clusterId, clusterName, said: "as before" }];
+      const leftMs = Date.parse(validUntil) - nowMs;
+      if (leftMs > Math.min(noticeDays * dayMs, lifetimeMs / 10)) return [];
+      const said = {
+        severity: leftMs <= Math.min(warningDays * dayMs, lifetimeMs / 20) ? "warning" : "notice",
+        title: `The ${what} of ${clusterName} ${leftMs > 0 ? "expires" : "expired"} ${utc(validUntil)}.`,
+        detail,
+        action: link("Replace…", "/clusters"),
+      } as const;
+      return [{ clusterId, clusterName, said }];
+    },
+  );
 }
 
 export const utc = (at: string): string => `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
 export const toDestinations = link("Destinations", "/destinations");
+export const toRelease = link("Release…", "/schedules#kept");

@@ -1,9 +1,10 @@
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import type { createListingTimes, DestinationRecord } from "#core/backup/destinations/index.ts";
 import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Growth, Losses } from "#core/inspect/changes/index.ts";
 import type { Managed } from "#core/kernel/managed-settings.ts";
-import type { Permission } from "#core/kernel/permission.ts";
+import type { Permission, Scope } from "#core/kernel/permission.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalStore } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -17,14 +18,27 @@ export type Known = SystemStatus & {
   nowMs: number;
   /** Sources for data that only one entry needs. */
   ask: {
+    alerts: {
+      actorOf: (
+        actions: string[],
+        since: Date,
+        about?: Partial<Scope> & { targetId?: string },
+      ) => Promise<string | null>;
+      hasPendingCopies: (
+        where: Partial<Scope> & { destinationId: string; copiedAt?: null },
+        before: Date,
+      ) => Promise<boolean>;
+    };
+    copies: { destinations: () => Promise<readonly DestinationRecord[]> };
+    listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
     approvals: Pick<ApprovalStore, "list">;
-    audit: { feeds: Pick<AuditService["feeds"], "failing"> };
+    audit: { feeds: Pick<AuditService["feeds"], "failing" | "has"> };
     clusters: Pick<ClusterService, "list">;
     growth: Pick<Growth, "largestIn" | "of">;
-    drills: Pick<DrillStore, "newestEnded">;
-    losses: Pick<Losses, "alerting" | "ofAlert">;
+    drills: Pick<DrillStore, "isScheduled" | "newestEnded">;
+    losses: Pick<Losses, "alerting" | "of" | "ofAlert">;
     oldDatabase: Pick<OldDatabase, "view">;
-    restores: Pick<RestoreStore, "unsettled" | "waiting" | "withOpenRepairs">;
+    restores: Pick<RestoreStore, "busyDatacenters" | "unsettled" | "waiting" | "withOpenRepairs">;
     /** The database backups in each enabled destination. `ageMs`: null until the first attempt since the start. */
     backups: () => Promise<
       readonly ({ id: string; name: string; ageMs: number | null } & Destination["backup"])[]
@@ -54,6 +68,8 @@ export type Said = {
   title: string;
   detail: string;
   action: ConditionAction;
+  /** It asks for a decision that can wait. Channels get it once, and after a day it is a notice. */
+  canWait?: true;
 };
 
 /**
@@ -75,6 +91,19 @@ export type Where = {
  * explains it.
  */
 export type Found = Where & ({ said: Said } | { said: "as before" });
+
+/**
+ * What becomes of an open alert whose problem is no longer found.
+ * - `works`: Snapkeep has seen it work again.
+ * - `why`: it ends for another reason, which channels are told. null: nothing is resolved, so they get no message.
+ * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
+ */
+export type Outcome =
+  | "works"
+  | { why: string | null }
+  | { stays: Partial<Pick<Said, "severity" | "title" | "detail">> };
+export type OpenAlert = Scope & { key: string; severity: Severity; since: Date; actionJson: string | null };
+export type OutcomeRule = (alert: OpenAlert, known: Known) => Outcome | Promise<Outcome>;
 
 export type ConditionKind = {
   /** The name in a channel's settings. */

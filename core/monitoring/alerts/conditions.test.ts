@@ -212,7 +212,7 @@ describe("a datacenter", () => {
     [
       "with copies that can't be made",
       { copies: { bad: 2, text: "Is it mounted?" } },
-      ["warning copies: 2 copies of dc1 in prod are missing or damaged."],
+      ["warning copies: 2 copies of dc1 in prod can't be used."],
     ],
     [
       "whose proof is old",
@@ -288,7 +288,7 @@ it("a destination is reported once, with the problem found or the time since it 
     [
       "destination/d-1",
       "warning",
-      "Copies to offsite are on hold.",
+      "Copies to offsite have stopped: it may be the wrong location.",
       "The folder is empty. Is the disk mounted? Restore the location, or confirm it on the Destinations page.",
     ],
   ]);
@@ -328,7 +328,7 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
       nowMs: now,
       ask: {
         ...nobodyAsked,
-        drills: { newestEnded: broken },
+        drills: { ...nobodyAsked.drills, newestEnded: broken },
         restores: { ...nobodyAsked.restores, unsettled: waiting, waiting },
       },
     },

@@ -4,7 +4,7 @@ import { sentence } from "#core/kernel/sentence.ts";
 import { objectiveWords } from "#core/kernel/time-words.ts";
 import { bytesText, countOf } from "#core/kernel/words.ts";
 import { textForAll } from "#core/platform/approvals/index.ts";
-import { conditionOf, troubleOf } from "#core/platform/clusters/names.ts";
+import { conditionOf, datacenterHref, troubleOf } from "#core/platform/clusters/names.ts";
 import { openRepairsOf } from "#core/restore/full/index.ts";
 import { staleText } from "#core/restore/new-servers/index.ts";
 import { auditFeedProblems } from "./audit-feed-problems.ts";
@@ -18,6 +18,7 @@ import {
   nameOf,
   patienceMs,
   toDestinations,
+  toRelease,
   troubled,
   utc,
   wayOut,
@@ -25,8 +26,10 @@ import {
 import { copyProblems } from "./copy-problems.ts";
 import { exposures } from "./exposures.ts";
 import { lossAlerts } from "./loss-alerts.ts";
-import { changeHref, proofDaysMost } from "./names.ts";
+import { changeHref } from "./names.ts";
+import { overdueDrills } from "./overdue-drills.ts";
 import { sizeProblems } from "./size-problems.ts";
+import { tokenProblems } from "./token-problems.ts";
 
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
 const restoreDays = 7;
@@ -121,7 +124,7 @@ export const conditions = {
   },
   servers: {
     label: "Unhealthy servers",
-    find: inEach(({ health }, name) => {
+    find: inEach(({ health, ...dc }, name) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
       if (troubleOf(health) !== null || healthy === null || total === null || healthy >= total) return null;
@@ -130,7 +133,7 @@ export const conditions = {
         severity: down === 1 ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
         detail: "Snapshots keep working as long as there is a leader.",
-        action: link("Check cluster…", "/clusters"),
+        action: link("Open", datacenterHref(dc)),
       };
     }),
   },
@@ -172,15 +175,7 @@ export const conditions = {
   },
   proof: {
     label: "Restore drill overdue",
-    find: inEach(({ lastProven }, name, nowMs) => {
-      if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) return null;
-      return {
-        severity: "warning",
-        title: `No restore or drill of ${name} has succeeded since ${utc(lastProven.at)}.`,
-        detail: `Run a drill of the latest snapshot at least every ${proofDaysMost} days.`,
-        action: link("Restore drills", "/drills"),
-      };
-    }),
+    find: overdueDrills,
   },
   restore: {
     label: "Unknown outcome of a restore",
@@ -253,7 +248,7 @@ export const conditions = {
       ];
     },
   },
-  copies: { label: "Missing or damaged copies", find: copyProblems },
+  copies: { label: "Copies can't be used", find: copyProblems },
   locks: {
     label: "Object Lock of copies expiring",
     find: inEach(({ unlocked: { count, text } }, name) => {
@@ -310,8 +305,10 @@ export const conditions = {
       if (old !== null) {
         const title = `${countOf(old.snapshots, "earlier snapshot is", "earlier snapshots are")} kept from retention.`;
         const detail = `${old.text} This database may lack later pins or rules, so nothing from before ${utc(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
-        const action = link("Release…", "/schedules");
-        found.push({ key: "old", said: { severity: "warning", title, detail, action } });
+        found.push({
+          key: "old",
+          said: { severity: "warning", title, detail, action: toRelease, canWait: true },
+        });
       }
       if (unlisted === 0) return found;
       if (unlisted === null) return [...found, { key: "unlisted", said: "as before" }];
@@ -321,6 +318,7 @@ export const conditions = {
         detail:
           "Snapkeep's database is older than they are. Run `snapkeep import` on the archive folder to add them.",
         action: link("Snapshots", "/snapshots"),
+        canWait: true,
       } as const;
       return [...found, { key: "unlisted", said }];
     },
@@ -347,9 +345,9 @@ export const conditions = {
       ),
   },
   token: {
-    label: "ACL token expiring",
-    find: ({ own, nowMs }) =>
-      endings(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
+    label: "ACL token rejected or expiring",
+    worst: "critical",
+    find: tokenProblems,
   },
   settings: {
     label: "Settings file",
@@ -361,6 +359,7 @@ export const conditions = {
         title: "A part of the settings file has no effect.",
         detail: `${doubt} Correct that with your next change of the file, or Snapkeep won't start.`,
         action: link("Schedules", "/schedules"),
+        canWait: true,
       } as const;
       return doubt === null ? [] : [{ said }];
     },

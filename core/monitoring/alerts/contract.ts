@@ -27,6 +27,8 @@ const alert = z.object({
   clusterName: z.string(),
   datacenter: z.string().nullable(),
   condition: z.enum(conditionNames),
+  /** Open alerts with the same cause are one on pages and in notifications. */
+  cause: z.string().optional(),
   severity: z.enum(severities),
   title: z.string(),
   detail: z.string(),

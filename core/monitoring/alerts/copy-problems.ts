@@ -1,19 +1,22 @@
 import { countOf } from "#core/kernel/words.ts";
 import type { Found, Known } from "./condition.ts";
-import { inEach, link, toDestinations, utc } from "./condition-words.ts";
+import { inEach, toDestinations, toRelease, utc } from "./condition-words.ts";
 
-const warning = (key: string, words: { title: string; detail: string }, action = toDestinations): Found => ({
+const warning = (key: string, words: { title: string; detail: string }): Found => ({
   key,
-  said: { severity: "warning", ...words, action },
+  said: { severity: "warning", ...words, action: toDestinations },
 });
 
-const badCopies = inEach(({ copies: { bad, text, areUnreadable } }, name) => {
+const badCopies = inEach(({ copies: { bad, text } }, name) => {
   if (bad === 0) return null;
   const what = bad === 1 ? `A copy of ${name}` : `${bad} copies of ${name}`;
-  const title = areUnreadable
-    ? `${what} can't be read.`
-    : `${what} ${bad === 1 ? "is" : "are"} missing or damaged.`;
-  return { severity: "warning", title, detail: text ?? "", action: toDestinations };
+  const title = `${what} can't be used.`;
+  return {
+    severity: "warning",
+    title,
+    detail: text ?? "Copying has taken more than a day.",
+    action: toDestinations,
+  };
 });
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
@@ -24,7 +27,7 @@ export function copyProblems(known: Known): Found[] {
       held === null
         ? { title: `Copies to ${name} have failed since ${utc(failingSince ?? "")}.`, detail: text ?? "" }
         : {
-            title: `Copies to ${name} are on hold.`,
+            title: `Copies to ${name} have stopped: it may be the wrong location.`,
             detail: `${held} Restore the location, or confirm it on the Destinations page.`,
           };
     found.push(warning(`destination/${id}`, words));
@@ -44,9 +47,12 @@ export function copyProblems(known: Known): Found[] {
     const words = {
       title: `${countOf(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
       detail:
-        "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but no rule counts or deletes them until you accept them.",
+        "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but no rule counts or deletes them until you release them.",
     };
-    found.push(warning(`unaccepted/${id}`, words, link("Accept…", "/destinations")));
+    found.push({
+      key: `unaccepted/${id}`,
+      said: { severity: "warning", ...words, action: toRelease, canWait: true },
+    });
   }
   return found;
 }

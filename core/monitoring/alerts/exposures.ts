@@ -15,12 +15,13 @@ function databaseSaid({ name, use, isRefused, fault }: Use): Said | null {
       title: `${name} gets Snapkeep's database, although it isn't for all clusters.`,
       detail: `${contents} Decide whether the destination should get it. Until then, backups go on, and the earlier ones stay.`,
       action: decide,
+      canWait: true,
     };
   if (use !== "left") return null;
   const title = `${name} still has backups of Snapkeep's database.`;
   if (!isRefused) {
     const detail = `The destination is no longer for all clusters, so it gets no new ones. ${contents} Decide whether to delete the backups.`;
-    return { severity: "warning", title, detail, action: decide };
+    return { severity: "warning", title, detail, action: decide, canWait: true };
   }
   const detail = fault ?? "Snapkeep deletes them as soon as it can use the destination.";
   return { severity: fault === null ? "notice" : "warning", title, detail, action: toDestinations };
@@ -40,6 +41,7 @@ function unencryptedSaid({ name, unencrypted }: Known["own"]["listings"][number]
     severity: haveStayed ? "warning" : "notice",
     title: `${name} is encrypted, but still has ${what} without encryption.`,
     detail: `${detail} One of the files is ${example}.`,
+    ...(haveStayed && { canWait: true }),
     action: toDestinations,
   };
 }
@@ -63,6 +65,7 @@ export async function withoutBackup(ask: Known["ask"]): Promise<Found[]> {
     detail:
       "If this host is lost, so are users, schedules and the audit log. Add a destination for all clusters, or choose one of the others.",
     action: toDestinations,
+    canWait: true,
   } as const;
   return [{ key: "none", said }];
 }

@@ -17,6 +17,7 @@ export type Condition = {
   title: string;
   detail: string;
   action: ConditionAction;
+  canWait?: true;
 };
 
 export type FoundConditions = {

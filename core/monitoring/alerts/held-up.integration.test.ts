@@ -6,6 +6,9 @@ import { dayMs, minuteMs } from "#core/kernel/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
+/** The default objective with its margin. */
+const overdueMs = dayMs + 91 * minuteMs;
+
 let consul: SingleServer;
 let snapkeep: TestRuntime;
 let nowMs: number;
@@ -69,7 +72,7 @@ describe("an alert that ends before it could be sent", () => {
   it("is not sent afterwards, and other channels hear of both", async () => {
     const down = await incidents("down", "refuses");
     const well = await incidents("well", "works");
-    await look(dayMs + minuteMs);
+    await look(overdueMs);
     await look(5 * minuteMs);
     await snapkeep.take();
     await look(minuteMs);
@@ -86,7 +89,7 @@ describe("an alert that ends before it could be sent", () => {
 
   it("is not sent by the next start either", async () => {
     const down = await incidents("down", "refuses");
-    await look(dayMs + minuteMs);
+    await look(overdueMs);
     await snapkeep.stop();
     snapkeep = await start(snapkeep.dataFolder);
     // The start looks for alerts, too, and must not still be sending when the channel works again.
@@ -99,7 +102,7 @@ describe("an alert that ends before it could be sent", () => {
 
   it("is closed when the answer to its beginning was lost", async () => {
     const lost = await incidents("lost", "takes it and says nothing");
-    await look(dayMs + minuteMs);
+    await look(overdueMs);
     expect(lost.open.size).toBe(1);
     lost.way = "refuses";
     await look(2 * minuteMs);
@@ -144,7 +147,7 @@ describe("a mail server that needs its time", () => {
     });
     const url = `http://127.0.0.1:${(monitor.address() as AddressInfo).port}/`;
     await snapkeep.execute("alerts.saveChannel", { name: "ping", config: { kind: "heartbeat", url } });
-    nowMs += dayMs + minuteMs;
+    nowMs += overdueMs;
     const sent = snapkeep.runtime.watch();
     await expect.poll(() => mails.length, { timeout: 10_000 }).toBe(1);
     nowMs += minuteMs;

@@ -1,6 +1,7 @@
 // Without zod, because the browser imports this file.
 
 import { everywhere, type Scope } from "#core/kernel/permission.ts";
+import { type Severity, worstFirst } from "#core/monitoring/channels/names.ts";
 
 /** The page of a change that waits for approval. */
 export const changeHref = (id: string): string => `/schedules#${id}`;
@@ -23,4 +24,28 @@ export function commonScope([first, ...others]: readonly Scope[]): Scope {
   if (first === undefined || others.some((one) => one.clusterId !== first.clusterId)) return everywhere;
   const { clusterId, datacenter } = first;
   return { clusterId, datacenter: others.some((one) => one.datacenter !== datacenter) ? null : datacenter };
+}
+
+/** The same for all alerts with one cause. A destination that doesn't work fails copies, listings and backups. */
+export const causeOf = (key: string): string => key.replace(/^(listing|backup)\//, "destination/");
+
+type Worded = { severity: Severity; title: string; detail: string };
+
+/** Words the alerts of one cause as one: the worst, followed by what else fails. */
+export function asOne<Alert extends Worded>(alerts: readonly Alert[]): Alert | undefined {
+  const [first, ...others] = alerts.toSorted((a, b) => worstFirst(a, b) || a.title.localeCompare(b.title));
+  const titles = others.filter(({ severity }) => severity !== "notice").map(({ title }) => title);
+  return first && { ...first, detail: [first.detail, ...titles].join(" ") };
+}
+
+/** Open alerts as pages show them. */
+export function onePerCause<Alert extends Worded & { cause?: string | undefined }>(
+  alerts: readonly Alert[],
+): Alert[] {
+  const groups = new Map<string | Alert, Alert[]>();
+  for (const alert of alerts) {
+    const cause = alert.cause ?? alert;
+    groups.set(cause, [...(groups.get(cause) ?? []), alert]);
+  }
+  return [...groups.values()].flatMap((its) => asOne(its) ?? []);
 }

@@ -67,13 +67,13 @@ describe("an alert", () => {
     await addHook();
     await look();
     expect(received).toEqual([]);
-    await look(25);
+    await look(26);
     await look();
     await look(1);
     expect(received).toEqual(["alarm.raised overdue"]);
     const { alarms: alerts, datacenters } = await snapkeep.execute("alerts.list", {});
     expect(alerts).toMatchObject([{ condition: "overdue", severity: "critical", endedAt: null }]);
-    expect(datacenters).toMatchObject([{ datacenter: "dc1", condition: "overdue", ageSeconds: 26 * 3_600 }]);
+    expect(datacenters).toMatchObject([{ datacenter: "dc1", condition: "overdue", ageSeconds: 27 * 3_600 }]);
     await look(24);
     await snapkeep.take();
     await look();
@@ -84,7 +84,7 @@ describe("an alert", () => {
   it("that can't be delivered is tried again, and the page says why", async () => {
     const { id } = await addHook();
     status = 500;
-    await look(25);
+    await look(26);
     const [failed] = (await snapkeep.execute("alerts.deliveries", {})).rows;
     expect(failed).toMatchObject({
       state: "waiting",
@@ -106,7 +106,7 @@ describe("an alert", () => {
   it("is sent only to the selected channels", async () => {
     await addHook({ name: "other", clusterId, datacenter: "dc2" });
     await addHook({ name: "off", enabled: false });
-    await look(25);
+    await look(26);
     expect(received).toEqual([]);
   });
 });
@@ -136,7 +136,7 @@ it("a webhook receives the changes in each new snapshot if enabled, only as numb
 
 it("an open alert shows who was notified, and whether it was delivered, to users who manage channels", async () => {
   await addHook();
-  await look(25);
+  await look(26);
   const told = async (caller = administrator) =>
     (await snapkeep.execute("alerts.list", {}, caller)).alarms[0]?.told;
   const at = new Date(nowMs).toISOString();
@@ -197,7 +197,7 @@ it("a heartbeat is only sent while the objective is met", async () => {
   await look();
   await look();
   expect(received).toEqual(["ping", "ping"]);
-  await look(25);
+  await look(26);
   expect(received).toHaveLength(2);
   const { channels } = await snapkeep.execute("alerts.channels", {});
   expect(channels[0]?.last).toMatchObject({
@@ -221,7 +221,7 @@ it("the checks of the Enterprise agent are there in Consul, and say whether snap
     "Consul Snapshot Agent Alive: passing",
     "Consul Snapshot Agent Saving Snapshots: passing",
   ]);
-  await look(25);
+  await look(26);
   expect(await states()).toEqual([
     "Consul Snapshot Agent Alive: passing",
     "Consul Snapshot Agent Saving Snapshots: critical",
@@ -248,7 +248,7 @@ describe("a silence", () => {
       reason: "upgrade",
     });
     await snapkeep.stop();
-    nowMs += 25 * hourMs;
+    nowMs += 26 * hourMs;
     snapkeep = await startRuntime({
       consulAddress: consul.server.httpAddress,
       dataFolder: snapkeep.dataFolder,
@@ -261,7 +261,7 @@ describe("a silence", () => {
     expect((await snapkeep.runtime.metrics(null, {})).text).toMatch(
       /^snapkeep_condition_silenced\{.*overdue.* 1$/m,
     );
-    await look(25);
+    await look(26);
     expect(received).toEqual(["alarm.raised overdue"]);
     await look(-2);
     expect(await silences()).toEqual([]);
@@ -269,17 +269,17 @@ describe("a silence", () => {
 
   it("stops reminders, and sends the end only of an alert that the channel got", async () => {
     await addHook();
-    await look(25);
+    await look(26);
     const { id } = await silence(
       { alerts: [(await openAlert())?.id, "a-resolved"], minutes: 6_000 },
       operator,
     );
     for (const _ of ["the first alert", "its return"]) {
-      await look(25);
+      await look(26);
       await snapkeep.take();
       await look();
     }
-    await look(25);
+    await look(26);
     expect(received).toEqual(["alarm.raised overdue", "alarm.resolved overdue"]);
     await snapkeep.execute("silences.end", { id }, operator);
     await look();
@@ -323,7 +323,7 @@ describe("a silence", () => {
   });
 
   it("of future alerts waits for approval where a cluster requires it, and one of open alerts doesn't", async () => {
-    await look(25);
+    await look(26);
     const guarded = {
       name: "prod",
       addresses: [consul.server.httpAddress],

@@ -178,6 +178,9 @@ describe("of restores and drills", () => {
     for (const name of readdirSync(folder)) rmSync(path.join(folder, name), { recursive: true });
     await snapkeep.runtime.copy();
     await snapkeep.runtime.watch();
+    expect((await shown(snapkeep)).join()).not.toContain("token");
+    laterMs += 11.5 * 60 * minuteMs;
+    await snapkeep.runtime.watch();
     expect(await shown(snapkeep)).toEqual(
       expect.arrayContaining(["warning token", "warning size", "warning copies"]),
     );
@@ -187,6 +190,7 @@ describe("of restores and drills", () => {
     laterMs += 2 * 60 * minuteMs;
     await snapkeep.runtime.watch();
     expect(await shown(snapkeep)).toContain("warning token");
+    await expect.poll(() => shown(snapkeep)).toContain("critical token");
     await snapkeep.execute("clusters.remove", { id });
     removeTempFolder(folder);
   });

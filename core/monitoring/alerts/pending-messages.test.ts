@@ -5,7 +5,13 @@ import type { AlertRecord, ChannelRecord } from "./store.ts";
 const channel = { id: "n-1", clusterId: null, datacenter: null, leastSeverity: "warning", onlyJson: "[]" };
 const every24h = { ...channel, repeatHours: 24 } as ChannelRecord;
 const told = (at: string) =>
-  ({ severity: "critical", condition: "overdue", toldJson: JSON.stringify({ "n-1": at }) }) as AlertRecord;
+  ({
+    key: "a",
+    since: new Date(at),
+    severity: "critical",
+    condition: "overdue",
+    toldJson: JSON.stringify({ "n-1": at }),
+  }) as AlertRecord;
 
 it.each([
   ["2027-03-02T11:59:00Z", []],
@@ -26,7 +32,38 @@ it.each([
   ["notice", "critical", ["raised"]],
   ["critical", "warning", []],
 ] as const)("a channel for %s hears of a %s: %j", (leastSeverity, severity, kinds) => {
-  const alert = { severity, condition: "approval", toldJson: "{}" } as AlertRecord;
+  const alert = { key: "a", severity, condition: "approval", toldJson: "{}" } as AlertRecord;
   const due = pendingMessages({ ...every24h, leastSeverity }, { open: [alert], ended: [] }, new Date());
+  expect(due.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+it.each([
+  ["[]", "{}", "raised destination/d-1"],
+  ['["backup"]', "{}", "raised backup/d-1"],
+  ['["overdue"]', "{}", ""],
+  ["[]", '{"n-1":"2027-03-02T11:00:00Z"}', ""],
+  ["[]", '{"n-1":"2027-03-01T11:00:00Z"}', "repeated backup/d-1"],
+])(
+  "a channel for %s gets a destination's alerts as one, if the backup's was sent at %s",
+  (onlyJson, toldJson, sent) => {
+    const now = new Date("2027-03-02T12:00:00Z");
+    const common = { severity: "warning", condition: "copies", title: "", since: now, toldJson: "{}" };
+    const open = [
+      { ...common, key: "destination/d-1" },
+      { ...common, key: "listing/d-1" },
+      { ...common, key: "backup/d-1", condition: "backup", toldJson },
+    ] as AlertRecord[];
+    const due = pendingMessages({ ...every24h, onlyJson }, { open, ended: [] }, now);
+    expect(due.flatMap(({ kind, alarms }) => alarms.map(({ key }) => `${kind} ${key}`)).join()).toBe(sent);
+  },
+);
+
+it.each([
+  ["once", "{}", ["raised"]],
+  ["once", '{"n-1":"2027-03-01T12:00:00Z"}', []],
+  ["nothing", "{}", []],
+] as const)("an alert that sends %s, and was sent at %s, has no reminders", (sends, toldJson, kinds) => {
+  const open = [{ ...told("2027-03-01T12:00:00Z"), sends, toldJson }];
+  const due = pendingMessages(every24h, { open, ended: [] }, new Date("2027-03-09T12:00:00Z"));
   expect(due.map(({ kind }) => kind)).toEqual(kinds);
 });

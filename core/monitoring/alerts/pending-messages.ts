@@ -1,12 +1,16 @@
 import { hourMs } from "#core/kernel/durations.ts";
+import { groupBy } from "#core/kernel/group-by.ts";
 import type { Message } from "#core/monitoring/channels/index.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, kindOf } from "./find-conditions.ts";
 import { isHeartbeat } from "./heartbeats.ts";
-import { isChosen } from "./names.ts";
+import { asOne, causeOf, isChosen } from "./names.ts";
 import type { AlertRecord, ChannelRecord } from "./store.ts";
 
 export type SentTimes = Record<string, string>;
+/** An open alert. Unless `sends` says otherwise, channels get it and its reminders. */
+export type Sendable = AlertRecord & { sends?: "once" | "nothing" };
+export type Alerts = { open: readonly Sendable[]; ended: readonly AlertRecord[] };
 type Kind = Exclude<Message["kind"], "test">;
 
 export const sentTimesOf = ({ toldJson }: Pick<AlertRecord, "toldJson">): SentTimes =>
@@ -40,11 +44,11 @@ export function alertsOf(channel: ChannelRecord): ReadonlySet<string> {
 
 /**
  * Selects the messages for a channel, in groups: new alerts, alerts that are due for a reminder, and the end of alerts
- * that it received.
+ * that it received. The alerts of one cause are sent as one, under the key that the channel got first.
  */
 export function pendingMessages(
   channel: ChannelRecord,
-  { open, ended }: { open: readonly AlertRecord[]; ended: readonly AlertRecord[] },
+  { open, ended }: Alerts,
   now: Date,
 ): { kind: Kind; alarms: AlertRecord[] }[] {
   const toldAt = (alert: AlertRecord): string | undefined => sentTimesOf(alert)[channel.id];
@@ -53,11 +57,19 @@ export function pendingMessages(
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const isUrgent = ({ condition, since }: AlertRecord): boolean => {
+  const isUrgent = ({ condition, since, sends }: Sendable): boolean => {
+    if (sends === "once") return false;
     const { remindsForMs } = kindOf(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
-  const wanted = open.filter((alert) => concerns(channel, alert));
+  const wanted = [...groupBy(open, ({ key }) => causeOf(key)).values()].flatMap((its): Sendable[] => {
+    const current = its.filter(({ sends }) => sends !== "nothing");
+    const subscribed = current.find((alert) => concerns(channel, alert));
+    const words = asOne(current);
+    if (subscribed === undefined || words === undefined) return [];
+    const { id, key, since, toldJson } = its.find((alert) => toldAt(alert) !== undefined) ?? subscribed;
+    return [{ ...words, id, key, since, toldJson }];
+  });
   const groups = [
     { kind: "raised" as const, alarms: wanted.filter((alert) => toldAt(alert) === undefined) },
     { kind: "repeated" as const, alarms: wanted.filter((alert) => isDue(toldAt(alert)) && isUrgent(alert)) },

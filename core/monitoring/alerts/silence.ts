@@ -3,7 +3,7 @@ import { covers, type Scope } from "#core/kernel/permission.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { type Severity, severities } from "#core/monitoring/channels/names.ts";
 import { type ConditionName, kindOf } from "./find-conditions.ts";
-import { commonScope } from "./names.ts";
+import { causeOf, commonScope } from "./names.ts";
 
 type Alert = { key: string; condition: ConditionName; severity: Severity };
 /** One alert, or without it all alerts of a datacenter, of a cluster or of the installation. */
@@ -30,10 +30,13 @@ export function stateOf({ startsMs, endsMs, clockOffsetMs }: Silence, clock: Clo
   return nowMs >= startsMs ? "active" : "planned";
 }
 
-/** A silence of one alert also covers its return, but not a higher severity: that is news. */
+/** A silence of one alert also covers its return and its cause, but not a higher severity: that is news. */
 function includes({ alert: named, ...scope }: SilenceScope, alert: Scope & Alert): boolean {
   if (named === undefined) return covers(scope, alert);
-  return named.key === alert.key && severities.indexOf(alert.severity) <= severities.indexOf(named.severity);
+  return (
+    causeOf(named.key) === causeOf(alert.key) &&
+    severities.indexOf(alert.severity) <= severities.indexOf(named.severity)
+  );
 }
 
 /** @returns a function that finds the active silence of an alert. Of several, it is the one that ends last. */

@@ -8,6 +8,8 @@ export type ChannelRecord = Channel;
 export type DeliveryRecord = Delivery;
 export type AlertStore = ReturnType<typeof createAlertStore>;
 
+type About = { targetId?: string; clusterId?: string | null; datacenter?: string | null };
+
 const endedShown = 30;
 const silencesKey = "alerts.silences";
 
@@ -52,6 +54,23 @@ export function createAlertStore({ prisma, transaction }: Database) {
       });
     },
     removeAlertsBefore: (time: Date) => prisma.alarm.deleteMany({ where: { endedAt: { lt: time } } }),
+
+    /** Who last did one of these actions since a time, by the audit log. */
+    async actorOf(actions: string[], since: Date, about: About = {}): Promise<string | null> {
+      const where = { ...about, action: { in: actions }, outcome: "ok", at: { gte: since } } as const;
+      return (await prisma.auditEntry.findFirst({ where, orderBy: { at: "desc" } }))?.actorName ?? null;
+    },
+    /** Whether copies of snapshots from before a time have yet to be written or read. */
+    async hasPendingCopies(where: Prisma.CopyWhereInput, before: Date): Promise<boolean> {
+      const pending = {
+        state: { in: ["waiting", "copying"] },
+        leftAt: null,
+        takenAt: { lte: before },
+      } as const;
+      return (
+        (await prisma.copy.findFirst({ where: { ...where, ...pending }, select: { id: true } })) !== null
+      );
+    },
 
     silences,
     putSilences: (all: readonly Silence[], tx: Tx) => writeSetting(tx, silencesKey, JSON.stringify(all)),

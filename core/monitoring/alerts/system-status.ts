@@ -7,7 +7,7 @@ import { hourMs } from "#core/kernel/durations.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { keyOf } from "#core/kernel/permission.ts";
 import type { ClusterView, DatacenterHealth, UnreachedCluster } from "#core/platform/clusters/contract.ts";
-import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import { type ClusterService, type HealthMonitor, readCertificate } from "#core/platform/clusters/index.ts";
 
 const sizesCompared = 11;
 
@@ -16,7 +16,10 @@ export type DatacenterStatus = {
   clusterId: string;
   clusterName: string;
   datacenter: string;
-  health: Pick<DatacenterHealth, "problem" | "serversHealthy" | "serversTotal" | "since" | "state">;
+  health: Pick<
+    DatacenterHealth,
+    "problem" | "serversHealthy" | "serversTotal" | "since" | "state" | "tokenProblem"
+  >;
   removal: DatacenterHealth["removal"];
   objectiveMinutes: number;
   lastGood: { id: string; takenAt: string; archiveBytes: number | null; verifiedAt: string | null } | null;
@@ -36,7 +39,7 @@ export type DatacenterStatus = {
   /** The latest snapshot that a drill or a restore has proven. */
   lastProven: { at: string; ms: number | null } | null;
   /** Copies that are bad, or that have failed for a day, and the reason. */
-  copies: { bad: number; text: string | null; areUnreadable?: boolean };
+  copies: { bad: number; text: string | null };
   /** Copies whose lock ends within a day because it could not be extended. */
   unlocked: { count: number; text: string | null };
 };
@@ -73,10 +76,10 @@ export type SnapkeepStatus = {
   }[];
 };
 
-/** An ISO time, `never`, or `unknown`. */
-type Until = string;
+/** `validUntil`: an ISO time, `never`, or `unknown`. */
+type Validity = { validUntil: string; lifetimeMs?: number };
 /** When a token or certificate of a cluster expires. */
-export type Ending = { clusterId: string; clusterName: string; validUntil: Until };
+export type Ending = { clusterId: string; clusterName: string } & Validity;
 
 export type SystemStatus = { datacenters: DatacenterStatus[]; own: SnapkeepStatus };
 
@@ -93,22 +96,24 @@ export function createStatusReader(deps: {
   clock: Clock;
 }) {
   const { clusters, health, snapshots, copies, clock } = deps;
-  const tokens = new Map<string, { askedMs: number; changedAt: string; ends: Until }>();
+  const tokens = new Map<string, { askedMs: number; changedAt: string; ends: Validity }>();
 
   /**
    * When a cluster's own token expires in Consul, requested once an hour. If Consul can't respond, the last result is
    * used.
    */
-  async function tokenEnd({ id, updatedAt }: ClusterView): Promise<Until> {
+  async function tokenEnd({ id, updatedAt }: ClusterView): Promise<Validity> {
     const known = tokens.get(id);
     const before = known?.changedAt === updatedAt ? known : undefined;
-    if (before !== undefined && clock.monotonicMs() - before.askedMs < hourMs) return before.ends;
+    // A short-lived token in a file may have been renewed.
+    const keptMs = Math.min(hourMs, (before?.ends.lifetimeMs ?? Number.POSITIVE_INFINITY) / 50);
+    if (before !== undefined && clock.monotonicMs() - before.askedMs < keptMs) return before.ends;
     const ends = await clusters
       .client(id)
       .then((client) => readTokenSelf(client))
       .then(
-        (self) => self?.expiresAt ?? "never",
-        () => before?.ends ?? "unknown",
+        (self) => validityOf(self?.createdAt, self?.expiresAt),
+        () => before?.ends ?? { validUntil: "unknown" },
       );
     tokens.set(id, { askedMs: clock.monotonicMs(), changedAt: updatedAt, ends });
     return ends;
@@ -152,7 +157,7 @@ export function createStatusReader(deps: {
     ]);
     const datacenters = seen.datacenters.map(async (one): Promise<DatacenterStatus> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = one;
-      const { state, since, problem, serversHealthy, serversTotal } = one;
+      const { state, since, problem, serversHealthy, serversTotal, tokenProblem } = one;
       const dc = { clusterId, datacenter };
       const key = keyOf(dc);
       const good = latest.good.get(key) ?? null;
@@ -167,7 +172,7 @@ export function createStatusReader(deps: {
       return {
         ...dc,
         clusterName,
-        health: { state, since, problem, serversHealthy, serversTotal },
+        health: { state, since, problem, serversHealthy, serversTotal, tokenProblem },
         objectiveMinutes,
         removal,
         lastGood: good,
@@ -175,11 +180,7 @@ export function createStatusReader(deps: {
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],
-        copies: {
-          bad: its.length,
-          text: textOf(its),
-          areUnreadable: its.every(({ state }) => state === "unreadable"),
-        },
+        copies: { bad: its.length, text: textOf(its) },
         unlocked: { count: itsUnlocked.length, text: textOf(itsUnlocked) },
         lastProven: proven.get(key) ?? null,
       };
@@ -199,13 +200,13 @@ export function createStatusReader(deps: {
             .map(async (cluster) => ({
               clusterId: cluster.id,
               clusterName: cluster.name,
-              validUntil: await tokenEnd(cluster),
+              ...(await tokenEnd(cluster)),
             })),
         ),
-        certificates: all.map(({ id, name, caValidUntil }) => ({
+        certificates: all.map(({ id, name, caPem, caValidUntil }) => ({
           clusterId: id,
           clusterName: name,
-          validUntil: caValidUntil ?? "never",
+          ...validityOf(readCertificate(caPem)?.validFrom, caValidUntil),
         })),
       },
     };
@@ -236,3 +237,8 @@ type CopyFault = { clusterId: string | null; datacenter: string | null; text: st
 
 const textOf = (faults: readonly CopyFault[]): string | null =>
   faults.find(({ text }) => text !== null)?.text ?? null;
+
+const validityOf = (from: string | null | undefined, until: string | null | undefined): Validity => ({
+  validUntil: until ?? "never",
+  ...(from && until ? { lifetimeMs: Date.parse(until) - Date.parse(from) } : {}),
+});

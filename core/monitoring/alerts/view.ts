@@ -3,6 +3,7 @@ import { type ChannelConfig, secretFields } from "#core/monitoring/channels/cont
 import { titleOf } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
 import { readMessage } from "./ended.ts";
+import { causeOf } from "./names.ts";
 import type { Silence } from "./silence.ts";
 import type { AlertRecord, ChannelRecord, DeliveryRecord } from "./store.ts";
 
@@ -75,12 +76,13 @@ export function toDelivery(row: DeliveryRecord): DeliveryPage["rows"][number] {
 }
 
 export function toAlert(
-  { key: _, toldJson: __, actionJson, ...alert }: AlertRecord,
+  { key, toldJson: _, actionJson, ...alert }: AlertRecord,
   told: AlertView["told"] = [],
   silence?: Silence,
 ): AlertView {
   return {
     ...alert,
+    cause: causeOf(key),
     action:
       actionJson === null || alert.endedAt !== null ? null : (JSON.parse(actionJson) as AlertView["action"]),
     since: alert.since.toISOString(),

@@ -1,18 +1,17 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { longAgo, type SeenClock } from "#core/kernel/clock.ts";
-import { newAlertId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { topicHref } from "#core/kernel/manual.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Message } from "#core/monitoring/channels/index.ts";
-import type { ConditionAction, Known } from "./condition.ts";
+import type { Known } from "./condition.ts";
 import type { Deliveries } from "./deliveries.ts";
-import { type Condition, type FoundConditions, findConditions, kindOf } from "./find-conditions.ts";
+import { findConditions } from "./find-conditions.ts";
 import { type Heartbeats, isHeartbeat } from "./heartbeats.ts";
-import { pendingMessages, sentTimesOf } from "./pending-messages.ts";
+import { judgeOpenAlerts, noteAlerts } from "./note-alerts.ts";
+import { type Alerts, pendingMessages, type Sendable, sentTimesOf } from "./pending-messages.ts";
 import { silenceFinder, stateOf } from "./silence.ts";
-import type { AlertRecord, AlertStore, ChannelRecord } from "./store.ts";
+import type { AlertStore, ChannelRecord } from "./store.ts";
 import type { SystemStatus } from "./system-status.ts";
+import { toMessage } from "./to-message.ts";
 
 const checkEveryMs = 60_000;
 /** Changes come in groups. During the backups of a hundred datacenters, the checks may only use a tenth of the time. */
@@ -63,8 +62,9 @@ export function createWatch(deps: WatchDeps) {
     const found = await findConditions(known, (condition, error) =>
       log.warn({ err: error, condition }, failure),
     );
+    const outcomes = await judgeOpenAlerts(deps, found, known);
     await store.transaction(async (tx) => {
-      const { open, ended } = await note(found, known, tx);
+      const { open, ended } = await noteAlerts(deps, { ...found, outcomes, now }, tx);
       // The end of an alert is never held back: a channel that got its start would keep the incident open.
       const alerts = { open: await withoutSilenced(open, tx), ended };
       for (const channel of await store.channels(tx)) await plan(channel, alerts, now, tx);
@@ -82,70 +82,20 @@ export function createWatch(deps: WatchDeps) {
     await store.removeDeliveriesBefore(longAgo(clock, keptMs));
   }
 
-  /** Opens new alerts and ends old ones. */
-  async function note({ conditions, isAsBefore }: FoundConditions, all: Known, tx: Tx) {
-    const now = new Date(all.nowMs);
-    const open = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
-    const still: AlertRecord[] = [];
-    for (const condition of conditions) {
-      const known = open.get(condition.key);
-      open.delete(condition.key);
-      const { action, ...rest } = condition;
-      const row = { ...rest, actionJson: JSON.stringify(action) };
-      if (known === undefined) {
-        const level = condition.severity === "notice" ? "info" : "warn";
-        log[level]({ alarm: condition.key, detail: condition.detail }, condition.title);
-        still.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
-      } else if (isChanged(known, row)) still.push(await store.updateAlert(known.id, row, tx));
-      else still.push(known);
-    }
-    const ended: AlertRecord[] = [];
-    for (const alert of open.values()) {
-      if (isAsBefore(alert)) {
-        still.push(alert);
-        continue;
-      }
-      const why = await kindOf(alert.condition).whyEnded?.(alert.key, all);
-      const row = await store.updateAlert(alert.id, { endedAt: now, detail: why ?? alert.detail }, tx);
-      if (why === null) continue;
-      log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
-      ended.push(row);
-    }
-    return { open: still, ended };
-  }
-
   /** Also removes the silences that have ended, so that none returns with a clock that is set back, or with its cluster. */
-  async function withoutSilenced(open: readonly AlertRecord[], tx: Tx): Promise<AlertRecord[]> {
+  async function withoutSilenced(open: readonly Sendable[], tx: Tx): Promise<Sendable[]> {
     const current = (await store.silences(tx)).filter((one) => stateOf(one, clock) !== "ended");
     await store.keepSilences(current, tx);
     const silenceOf = silenceFinder(current, clock);
     return open.filter((alert) => silenceOf(alert) === undefined);
   }
 
-  async function plan(
-    channel: ChannelRecord,
-    alerts: { open: AlertRecord[]; ended: AlertRecord[] },
-    now: Date,
-    tx: Tx,
-  ): Promise<void> {
+  async function plan(channel: ChannelRecord, alerts: Alerts, now: Date, tx: Tx): Promise<void> {
     if (!channel.enabled || isHeartbeat(channel.kind)) return;
     for (const { kind, alarms: its } of pendingMessages(channel, alerts, now)) {
-      const id = newDeliveryId();
-      const message: Message = {
-        id,
-        kind,
-        link: linkOf(its, deps.link),
-        alarms: its.map(({ key, severity, title, detail, since, condition }) => ({
-          key,
-          severity,
-          title,
-          detail,
-          since: since.toISOString(),
-          ...(kind === "resolved" ? {} : { manual: new URL(topicHref("alert", condition), deps.link).href }),
-        })),
-      };
-      await deliveries.write(channel, message, now, tx);
-      for (const alert of its) {
+      await deliveries.write(channel, toMessage(kind, its, deps.link), now, tx);
+      const sent = new Set(its.map(({ id }) => id));
+      for (const alert of [...alerts.open, ...alerts.ended].filter(({ id }) => sent.has(id))) {
         alert.toldJson = JSON.stringify({ ...sentTimesOf(alert), [channel.id]: now.toISOString() });
         await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
       }
@@ -185,17 +135,3 @@ export function createWatch(deps: WatchDeps) {
     },
   };
 }
-
-/** The page that helps with a single alert, otherwise the page with all alerts. */
-function linkOf([alert, ...others]: readonly AlertRecord[], all: string): string {
-  if (!alert?.actionJson || others.length > 0) return all;
-  const action = JSON.parse(alert.actionJson) as ConditionAction;
-  if (action.kind !== "link") return all;
-  const url = new URL(action.href, all);
-  // Snapkeep can't check who reads a channel, so no message names a folder of keys.
-  url.searchParams.delete("prefix");
-  return url.href;
-}
-
-const isChanged = (known: AlertRecord, row: Omit<Condition, "action"> & { actionJson: string }): boolean =>
-  (["title", "detail", "severity", "actionJson"] as const).some((name) => known[name] !== row[name]);

@@ -13,6 +13,8 @@ export type AlertText = {
   since: string;
   /** The URL of its section in the manual. Resolved alerts, and messages that older versions stored, have none. */
   manual?: string;
+  /** The page that helps with it. */
+  link?: string;
 };
 
 /** A message for one channel. */

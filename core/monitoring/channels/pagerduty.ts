@@ -22,7 +22,7 @@ export const pagerduty: Channel<{ url: string; routingKey: string }> = async (
       dedup_key: `snapkeep/${key}`,
       event_action: kind === "resolved" ? "resolve" : "trigger",
       client: "Snapkeep",
-      client_url: link,
+      client_url: alert.link ?? link,
       ...(manual === undefined ? {} : { links: [{ href: manual, text: "Manual" }] }),
       payload: {
         summary: cut(title, summaryMax),

@@ -65,6 +65,6 @@ it("groups by token and by the error of a destination, and keeps losses apart", 
     "critical 1: a/2 loss.",
     "critical 2: Consul rejected the ACL token of cluster b. ACL not found.",
     "warning 3: a token.",
-    "warning 2: Copies of 2 datacenters are missing, damaged or unreadable. 403",
+    "warning 2: Copies of 2 datacenters can't be used. 403",
   ]);
 });

@@ -8,7 +8,7 @@ import { datacenterHref } from "#core/platform/clusters/names.ts";
 import type { AlertGroup } from "./contract.ts";
 import { sentences } from "./phrase.ts";
 import type { Situation } from "./situation.ts";
-import { deniedText, replaceToken } from "./verdict.ts";
+import { checkCluster, deniedText, replaceToken } from "./verdict.ts";
 
 type Known = Pick<Situation, "health" | "denial">;
 type Words = Pick<AlertGroup, "title" | "detail" | "action">;
@@ -25,7 +25,7 @@ const titles: Partial<Record<ConditionName, (who: string) => string>> = {
   clock: (who) => `${who} have a snapshot dated in the future.`,
   drill: (who) => `The latest restore drills of ${who} didn't pass.`,
   proof: (who) => `The restore drills of ${who} are overdue.`,
-  copies: (who) => `Copies of ${who} are missing, damaged or unreadable.`,
+  copies: (who) => `Copies of ${who} can't be used.`,
   locks: (who) => `The Object Locks of copies of ${who} can't be extended.`,
 };
 /** What follows from an outage or a rejected token. */
@@ -33,6 +33,7 @@ const consequences: Partial<Record<ConditionName, string>> = {
   failing: "Snapshots fail.",
   overdue: "Snapshots are overdue.",
   "no-snapshot": "",
+  token: "",
 };
 /** The datacenter's page has more help for these than their own action. */
 const pageLabels: Partial<Record<ConditionName, string>> = {
@@ -76,9 +77,15 @@ export function groupAlerts(
   const denials = new Map(known.map(({ health, denial }) => [keyOf(health), denial]));
   const inCluster = groupBy(known, ({ health }): string | null => health.clusterId);
   const denialOf = (alert: AlertView) => (isConsequence(alert) ? (denials.get(keyOf(alert)) ?? null) : null);
+  // An outage that has turned into another fault has words of its own.
+  const responding = new Set(
+    known.flatMap(({ health }) =>
+      health.state === "ok" || health.state === "no_leader" ? [keyOf(health)] : [],
+    ),
+  );
   const causeOf = (alert: AlertView): string => {
-    const outage = isConsequence(alert) ? outages.get(keyOf(alert)) : undefined;
-    if (outage !== undefined) return ownCause(outage);
+    const outage = isConsequence(alert) ? outages.get(keyOf(alert)) : isOutage(alert) ? alert : undefined;
+    if (outage !== undefined) return responding.has(keyOf(outage)) ? outage.id : ownCause(outage);
     return denialOf(alert) === null ? ownCause(alert) : `token ${alert.clusterId}`;
   };
   const groups = [...groupBy(alerts, causeOf)].flatMap(([id, all]) => {
@@ -136,7 +143,7 @@ function wordsOf(
   return {
     title: isWhole ? `Cluster ${clusterName} is unreachable.` : (titles[condition]?.(who) ?? title),
     detail,
-    action: isShared ? action : null,
+    action: isWhole ? checkCluster : isShared ? action : null,
   };
 }
 

@@ -7,6 +7,7 @@ import { groupBy } from "#core/kernel/group-by.ts";
 import type { Rights } from "#core/kernel/operation.ts";
 import { type Datacenter, everywhere, keyOf } from "#core/kernel/permission.ts";
 import type { AlertService } from "#core/monitoring/alerts/index.ts";
+import { onePerCause } from "#core/monitoring/alerts/names.ts";
 import type { Fact } from "#core/monitoring/protection/contract.ts";
 import type { ProtectionService } from "#core/monitoring/protection/index.ts";
 import { reachOf, touches } from "#core/platform/access/contract.ts";
@@ -61,7 +62,7 @@ export function createSituations(deps: SituationDeps) {
       deps.snapshots.lastAttempts(wanted),
       deps.snapshots.lastProven(),
       only === undefined ? losses.all("notice") : losses.of(only).then((one) => [one]),
-      deps.alerts.open(viewer),
+      deps.alerts.open(viewer).then(onePerCause),
     ]);
     const statuses = wanted.map(({ clusterId, datacenter }) => {
       const key = keyOf({ clusterId, datacenter });

@@ -6,7 +6,7 @@ import { allOf, countOf } from "#core/kernel/words.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { kindOf } from "#core/monitoring/alerts/index.ts";
 import type { FactName } from "#core/monitoring/protection/names.ts";
-import { conditionOf } from "#core/platform/clusters/names.ts";
+import { conditionOf, datacenterHref } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, DatacenterVerdict, Phrase, Tone, VerdictKind } from "./contract.ts";
 import { intendedAction, lossPhrase, removalText, restoreActions, restoreAll } from "./loss-words.ts";
 import { say, sentences, textOf, withoutStop } from "./phrase.ts";
@@ -19,6 +19,7 @@ type Rule = (situation: Situation) => Found | null;
 
 const take: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const replaceToken = { kind: "link", label: "Replace token…", href: "/clusters" } as const;
+export const checkCluster = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
 const time = (at: string, { nowMs }: Situation): string => `${utcShort(at, nowMs)} UTC`;
 
 function unsavedText(all: Situation): string {
@@ -38,7 +39,7 @@ const unreachable: Rule = (all) => {
   return {
     ...{ tone: "bad", label: "Unreachable", headline: say(`${name} is unreachable`) },
     sentence: sentences(sentence(health.problem ?? ""), unsavedText(all)),
-    actions: [{ kind: "link", label: "Check cluster…", href: "/clusters" }],
+    actions: [checkCluster],
   };
 };
 
@@ -156,19 +157,23 @@ const warning: Rule = (all) => {
   const { name, health, alerts } = all;
   const open = alerts.filter((one) => one.severity !== "notice" && !judgedAbove.includes(one.condition));
   const worst = open.find(({ severity }) => severity === "critical") ?? open[0];
-  if (all.denial !== null && worst?.severity !== "critical") {
-    const headline = say(restorable(all));
-    return withDenial({ tone: "warning", label: "", headline, sentence: ageText(all), actions: [take] }, all);
+  if (all.denial !== null && (worst?.severity !== "critical" || worst.condition === "token")) {
+    // Servers that don't know the token at all may have lost everything else, too.
+    const tone = health.tokenProblem === undefined ? "warning" : "bad";
+    const headline = say(tone === "bad" ? `Snapkeep can't read ${name}` : restorable(all));
+    return withDenial({ tone, label: "", headline, sentence: ageText(all), actions: [take] }, all);
   }
   if (worst === undefined) return null;
   const title = withoutStop(worst.title).replace(`${health.datacenter} in ${health.clusterName}`, () => name);
+  const isThisPage = worst.action?.kind === "link" && worst.action.href === datacenterHref(health);
+  const action = isThisPage ? checkCluster : worst.action;
   const more =
     open.length === 1 ? "" : `${countOf(open.length - 1, "more alert is", "more alerts are")} open.`;
   return {
     ...{ tone: worst.severity === "critical" ? "bad" : "warning", headline: say(title) },
     label: kindOf(worst.condition).label,
     sentence: sentences(sentence(worst.detail), more),
-    actions: worst.action === null ? [take] : [worst.action, ...(worst.action.kind === "take" ? [] : [take])],
+    actions: action === null ? [take] : [action, ...(action.kind === "take" ? [] : [take])],
   };
 };
 

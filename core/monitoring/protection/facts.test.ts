@@ -42,9 +42,9 @@ it.each<[string, Partial<Protection>, Partial<State>, string[]]>([
     ["The latest scheduled run was missed"],
   ],
   [
-    "the copy is older than the objective",
+    "the copy is older than the objective and its margin",
     {},
-    copied(hourMs + 1),
+    copied(1.2 * hourMs),
     ["The latest copy off this host is too old"],
   ],
   [

@@ -1,10 +1,11 @@
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { cronWords } from "#core/kernel/cron.ts";
-import { dayMs, minuteMs } from "#core/kernel/durations.ts";
+import { dayMs } from "#core/kernel/durations.ts";
 import type { Permission } from "#core/kernel/permission.ts";
 import { someOf } from "#core/kernel/words.ts";
 import { proofDaysMost } from "#core/monitoring/alerts/names.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { overdueAfterMs } from "#core/platform/clusters/names.ts";
 import type { Fact, NotNeeded } from "./contract.ts";
 import { type FactName, factNames } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
@@ -80,7 +81,7 @@ function copyFact({ cluster, destinations }: Protection, state: State): Found {
     const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
-    return isLatest || nowMs - takenAt.getTime() <= cluster.objectiveMinutes * minuteMs
+    return isLatest || nowMs - takenAt.getTime() <= overdueAfterMs(cluster.objectiveMinutes)
       ? { title: "Copied off this host", short: destinationName, ...common }
       : {
           title: "The latest copy off this host is too old",

@@ -34,6 +34,7 @@ export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly
   return {
     sentThrough: async (): Promise<number> =>
       Math.min(...(await Promise.all(feeds.map((feed) => feed.sentThrough())))),
+    has: (name: string): boolean => receivers.some((one) => one.name === name),
     failing: (): Failing[] => feeds.flatMap((feed) => feed.failing() ?? []),
     start(): void {
       for (const feed of feeds) feed.start();

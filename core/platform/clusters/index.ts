@@ -5,3 +5,4 @@ export { createSeenDatacenters } from "./seen.ts";
 export { askServers } from "./server-answers.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { createClusterStore } from "./store.ts";
+export { readCertificate } from "./view.ts";

@@ -71,15 +71,22 @@ export type Condition = {
   kind: "recoverable" | "unknown" | "overdue" | "none" | "removal" | Trouble;
   /** The age of the latest good snapshot, or null. */
   ageMs: number | null;
-  /** How far the age exceeds the objective. null if it doesn't, or without a snapshot. */
+  /** How far the age exceeds the objective. null until `overdueAfterMs`, or without a snapshot. */
   overdueMs: number | null;
 };
+
+/**
+ * The age at which a snapshot is overdue. A schedule as long as the objective needs a margin: the next snapshot takes
+ * time, and a day has 25 hours when the clocks change.
+ */
+export const overdueAfterMs = (objectiveMinutes: number): number =>
+  (objectiveMinutes + Math.min(objectiveMinutes / 10, 90)) * 60_000;
 
 /** Decides whether a datacenter could be restored now. All pages, alerts and metrics must use this function. */
 export function conditionOf(health: Health, lastGoodAt: string | null, nowMs: number): Condition {
   const ageMs = lastGoodAt === null ? null : Math.max(0, nowMs - Date.parse(lastGoodAt));
-  const pastMs = ageMs === null ? null : ageMs - health.objectiveMinutes * 60_000;
-  const overdueMs = pastMs !== null && pastMs > 0 ? pastMs : null;
+  const isOverdue = ageMs !== null && ageMs > overdueAfterMs(health.objectiveMinutes);
+  const overdueMs = isOverdue ? ageMs - health.objectiveMinutes * 60_000 : null;
   const byAge = overdueMs !== null ? "overdue" : null;
   const bySnapshot = ageMs === null ? "none" : health.removal !== null ? "removal" : byAge;
   const byHealth = health.state === "unknown" ? "unknown" : "recoverable";

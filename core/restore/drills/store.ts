@@ -49,6 +49,8 @@ export function createDrillStore(db: Database) {
         where: schedulesWithin(reach),
         orderBy: [{ datacenter: "asc" }, { clusterId: "asc" }],
       }),
+    isScheduled: async ({ clusterId, datacenter }: Datacenter): Promise<boolean> =>
+      (await prisma.drillSchedule.count({ where: { clusterId, datacenter, enabled: true } })) > 0,
     findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),
     findScheduleAt: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.drillSchedule.findUnique({ where: { clusterId_datacenter: { clusterId, datacenter } } }),

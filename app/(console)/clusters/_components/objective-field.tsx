@@ -19,7 +19,7 @@ export function ObjectiveField({ value, onChange, error }: Props) {
       labelElement="div"
       labelProps={{ id }}
       error={error}
-      description={`A datacenter is overdue when its latest good snapshot is older than ${formatObjective(value)}.`}
+      description={`A datacenter is overdue when its latest good snapshot is older than ${formatObjective(value)}, plus a short margin.`}
     >
       <fieldset className="row" style={{ flexWrap: "wrap" }} aria-labelledby={id}>
         <SegmentedControl

@@ -1,0 +1,95 @@
+import type { Tx } from "#core/engine/db/index.ts";
+import { dayMs } from "#core/kernel/durations.ts";
+import { newAlertId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import type { Known, Outcome } from "./condition.ts";
+import type { Condition, FoundConditions } from "./find-conditions.ts";
+import { causeOf } from "./names.ts";
+import { outcomeOf } from "./outcomes.ts";
+import type { Alerts, Sendable } from "./pending-messages.ts";
+import type { AlertRecord, AlertStore } from "./store.ts";
+
+type Deps = { store: AlertStore; log: Logger };
+type Words = Partial<Pick<AlertRecord, "title" | "detail" | "severity" | "actionJson">>;
+
+/** Past alerts keep the details of the fault, which are no longer true for a channel. */
+const worksText = "Snapkeep has checked again, and the problem is gone.";
+const waitsForOthers: Outcome = {
+  stays: { severity: "notice", detail: "This has ended, but the destination had other problems, too." },
+};
+
+/** The outcomes of the open alerts that were no longer found, by key. Those of one cause end together. */
+export async function judgeOpenAlerts(
+  { store, log }: Deps,
+  { conditions, isAsBefore }: FoundConditions,
+  known: Known,
+): Promise<Map<string, Outcome>> {
+  const found = new Set(conditions.map(({ key }) => key));
+  const outcomes = new Map<string, Outcome>();
+  const open = await store.openAlerts();
+  for (const alert of open) {
+    if (found.has(alert.key) || isAsBefore(alert)) continue;
+    try {
+      outcomes.set(alert.key, await outcomeOf(alert, known));
+    } catch (error) {
+      log.warn({ err: error, alarm: alert.key }, "end of an alert could not be checked");
+    }
+  }
+  const isOver = (key: string, outcome = outcomes.get(key)): boolean =>
+    outcome !== undefined && (outcome === "works" || "why" in outcome);
+  const keys = [...found, ...open.map(({ key }) => key)];
+  const lasting = new Set(keys.filter((key) => !isOver(key)).map(causeOf));
+  for (const key of outcomes.keys())
+    if (isOver(key) && lasting.has(causeOf(key))) outcomes.set(key, waitsForOthers);
+  return outcomes;
+}
+
+/** Opens new alerts, updates those that last, and ends the others. */
+export async function noteAlerts(
+  { store, log }: Deps,
+  {
+    conditions,
+    outcomes,
+    now,
+  }: { conditions: readonly Condition[]; outcomes: ReadonlyMap<string, Outcome>; now: Date },
+  tx: Tx,
+): Promise<Alerts> {
+  const update = async (alert: AlertRecord, words: Words): Promise<AlertRecord> =>
+    isChanged(alert, words) ? store.updateAlert(alert.id, words, tx) : alert;
+  const before = new Map((await store.openAlerts(tx)).map((alert) => [alert.key, alert]));
+  const open: Sendable[] = [];
+  for (const { action, canWait, ...condition } of conditions) {
+    const known = before.get(condition.key);
+    before.delete(condition.key);
+    const row = { ...condition, actionJson: JSON.stringify(action) };
+    if (known === undefined) {
+      log[row.severity === "notice" ? "info" : "warn"]({ alarm: row.key, detail: row.detail }, row.title);
+      open.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
+    } else if (canWait) {
+      const isOld = now.getTime() - known.since.getTime() >= dayMs;
+      const saved = await update(known, isOld ? { ...row, severity: "notice" } : row);
+      // A channel that has missed it, as during a silence, still gets it with its first severity.
+      open.push({ ...saved, severity: row.severity, sends: "once" });
+    } else open.push(await update(known, row));
+  }
+  const ended: AlertRecord[] = [];
+  for (const alert of before.values()) {
+    const outcome = outcomes.get(alert.key);
+    if (outcome === undefined) open.push(alert);
+    else if (outcome !== "works" && "stays" in outcome)
+      open.push({ ...(await update(alert, outcome.stays)), sends: "nothing" });
+    else {
+      const why = outcome === "works" ? alert.detail : outcome.why;
+      const row = await store.updateAlert(alert.id, { endedAt: now, detail: why ?? alert.detail }, tx);
+      if (why === null) continue;
+      log.info({ alarm: alert.key }, `resolved: ${alert.title}`);
+      ended.push(outcome === "works" ? { ...row, detail: worksText } : row);
+    }
+  }
+  return { open, ended };
+}
+
+const isChanged = (alert: AlertRecord, words: Words): boolean =>
+  (["title", "detail", "severity", "actionJson"] as const).some(
+    (name) => name in words && alert[name] !== words[name],
+  );

@@ -1,0 +1,322 @@
+import { describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { nobodyAsked } from "#testing/data/known-conditions.ts";
+import type { Known } from "./condition.ts";
+import { type ConditionName, conditionNames, findConditions } from "./find-conditions.ts";
+import { outcomeOf } from "./outcomes.ts";
+import { toMessage } from "./to-message.ts";
+
+const nowMs = Date.parse("2027-03-01T12:00:00Z");
+const ago = (hours: number): string => new Date(nowMs - hours * hourMs).toISOString();
+const dc = { clusterId: "c-1", clusterName: "prod", datacenter: "dc1" };
+const good = (hours: number) => ({ lastGood: { id: "s-1", takenAt: ago(hours), verifiedAt: ago(hours) } });
+const gives = (value: unknown) => async () => value;
+const disk = {
+  id: "d-1",
+  name: "disk",
+  enabled: true,
+  heldFor: null,
+  failingSince: null,
+  clusterId: null,
+  datacenter: null,
+};
+
+/** What differs from an installation in which all is well. Rows have only the fields that their condition reads. */
+type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
+
+function knownWith({ facts, health, own, ask, datacenters }: Change): Known {
+  const well = {
+    ...{
+      ...dc,
+      ...good(0),
+      objectiveMinutes: 1_440,
+      removal: null,
+      lastAttempt: null,
+      ahead: null,
+      sizes: [],
+    },
+    ...{ lastProven: { at: ago(0) }, copies: { bad: 0 }, unlocked: { count: 0 } },
+    health: { state: "ok", since: ago(0.1), problem: null, serversHealthy: 3, serversTotal: 3, ...health },
+  };
+  const lists = { certificates: [], tokens: [], unreached: [], destinations: [], listings: [] };
+  return {
+    nowMs,
+    datacenters: datacenters ?? [{ ...well, ...facts }],
+    own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
+    ask: {
+      ...nobodyAsked,
+      alerts: { ...nobodyAsked.alerts, actorOf: gives("ada") },
+      clusters: { list: gives([{ id: "c-1" }]) },
+      copies: { destinations: gives([disk]) },
+      backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
+      ...ask,
+    },
+  } as Known;
+}
+
+const asked = (source: keyof Known["ask"], answers: object): Change => ({
+  ask: { [source]: { ...nobodyAsked[source], ...answers } },
+});
+const diskIs = (change: object): Change => ({
+  ask: { copies: { destinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
+});
+const noDisk = asked("copies", {});
+const pending = asked("alerts", { hasPendingCopies: gives(true) });
+const down = { health: { state: "unreachable", serversHealthy: null } };
+const leaderless = { health: { state: "no_leader", serversHealthy: null } };
+const rejected = { health: { tokenProblem: "ACL not found", serversHealthy: null } };
+const noSnapshot = { facts: { lastGood: null } };
+const oldProof = { facts: { lastProven: { at: ago(900) } } };
+const noDrills = { ...oldProof, ...asked("drills", { isScheduled: gives(false) }) };
+const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
+const listed = (change: object) => ({
+  own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
+});
+const expiring = (hours: number, lifetimeMs: number) => [{ ...dc, validUntil: ago(-hours), lifetimeMs }];
+const live = (checkedAt: string, losses: object[] = []) =>
+  asked("losses", { of: gives({ check: { state: "checked", checkedAt }, losses }) });
+
+/** `ends`: a later situation, and `works`, `stays`, `no message` or a part of the reason that channels get. */
+type Row = { fault: Change; ends: Record<string, [Change, string]>; canWait?: true };
+const works: Row["ends"] = { "all is well": [{}, "works"] };
+const outageEnds: Row["ends"] = {
+  "the records are there": [live(ago(0)), "works"],
+  "an older loss is open": [live(ago(0), [{ isCritical: true, firstSeenAt: ago(9) }]), "works"],
+  "the live check stays away": [{ ...live(ago(2)), health: { since: ago(0.6) } }, "works"],
+  "the records aren't checked yet": [live(ago(2)), "stays"],
+  "new servers are empty": [live(ago(0), [{ isCritical: true, firstSeenAt: ago(0) }]), "stays"],
+  "a snapshot of them is empty": [{ facts: { removal: { before: ago(0) } } }, "stays"],
+  "new servers reject the token": [rejected, "stays"],
+  "Snapkeep has just started": [{ health: { state: "unknown" } }, "stays"],
+  "the datacenter is removed": [{ datacenters: [] }, "ada removed the datacenter"],
+};
+const diskEnds: Row["ends"] = {
+  ...works,
+  "it is the wrong location": [diskIs({ heldFor: "missing" }), "stays"],
+  "it is disabled": [diskIs({ enabled: false }), "ada "],
+  "it is removed": [noDisk, "ada removed the destination"],
+};
+const lossRow = (loss: object): Row => ({
+  fault: asked("losses", {
+    alerting: gives([
+      {
+        ...dc,
+        id: "l-1",
+        isSeenTwice: true,
+        level: "critical",
+        startedAt: new Date(nowMs),
+        snapshotAt: null,
+        ...loss,
+      },
+    ]),
+  }),
+  ends: {
+    "the records are back": [
+      asked("losses", { ofAlert: gives({ markedBy: null, endedAt: new Date(nowMs) }) }),
+      "are back",
+    ],
+    "it is marked": [asked("losses", { ofAlert: gives({ markedBy: "ada" }) }), "ada marked"],
+    "it is forgotten": [{}, "no message"],
+  },
+});
+
+const table: Record<ConditionName, Row[]> = {
+  "no-snapshot": [{ fault: noSnapshot, ends: works }],
+  overdue: [
+    { fault: { facts: good(25.6) }, ends: { ...works, "no snapshot is left": [noSnapshot, "stays"] } },
+  ],
+  failing: [
+    {
+      fault: { facts: { lastAttempt: { id: "s-2", state: "failed" } } },
+      ends: { ...works, "the snapshot is deleted": [{ facts: good(5) }, "stays"] },
+    },
+    {
+      fault: { facts: { lastAttempt: { id: "s-1", state: "corrupt" } } },
+      ends: { "the archive is repaired": [{ facts: good(5) }, "works"] },
+    },
+  ],
+  "no-leader": [{ fault: leaderless, ends: { ...outageEnds, "the last server dies": [down, "stays"] } }],
+  unreachable: [{ fault: down, ends: { ...outageEnds, "one server returns": [leaderless, "stays"] } }],
+  servers: [
+    {
+      fault: { health: { serversHealthy: 1 } },
+      ends: { ...works, "all die": [down, "stays"], "they can't be read": [rejected, "stays"] },
+    },
+  ],
+  removal: [lossRow({ parts: [], falls: [{ name: "keys", usual: 60, left: 0 }] })],
+  loss: [lossRow({ parts: [{ kind: "acl-policy", count: 12, place: null }], falls: [] })],
+  size: [
+    {
+      fault: { facts: { sizes: [2e10, 2e9, 2e9, 2e9, 2e9] } },
+      ends: { "it is usual": [{}, "no longer stands out"], "no snapshot is left": [noSnapshot, "stays"] },
+    },
+  ],
+  clock: [
+    {
+      fault: { facts: { ahead: { id: "s-2", takenAt: ago(-9) } } },
+      ends: { "its time has come": [{}, "any more"] },
+    },
+  ],
+  drill: [{ fault: asked("drills", { newestEnded: gives({ id: "d-1", state: "failed" }) }), ends: works }],
+  proof: [{ fault: oldProof, ends: { ...works, "the schedule is removed": [noDrills, "stays"] } }],
+  restore: [
+    {
+      fault: asked("restores", { unsettled: gives(restore) }),
+      ends: {
+        "it is compared": [{}, "found the outcome"],
+        "a week passes": [
+          asked("restores", { unsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
+          "no message",
+        ],
+      },
+    },
+  ],
+  repairs: [{ fault: asked("restores", { withOpenRepairs: gives(restore) }), ends: works }],
+  approval: [
+    {
+      fault: asked("restores", { waiting: gives(restore) }),
+      ends: {
+        "it is approved": [{}, "ada approved"],
+        "it expires": [asked("alerts", {}), "no longer waits"],
+      },
+    },
+  ],
+  copies: [
+    {
+      fault: { facts: { copies: { bad: 1 } } },
+      ends: { "it is replaced": [{}, "good again"], "it is tried again": [pending, "stays"] },
+    },
+    {
+      fault: { own: { destinations: [{ ...disk, held: "It is empty." }] } },
+      ends: {
+        ...diskEnds,
+        "it fails in another way": [diskIs({ failingSince: new Date(nowMs) }), "stays"],
+        "copies still wait": [pending, "stays"],
+      },
+    },
+    {
+      fault: listed({ fault: "Access denied." }),
+      ends: {
+        ...diskEnds,
+        "Snapkeep has just started": [asked("listingTimes", { hasSucceeded: () => false }), "stays"],
+      },
+    },
+    { fault: listed({ unchecked: 1 }), ends: { "it is enabled": [{}, "ada enabled"] } },
+    { fault: listed({ unaccepted: 1 }), canWait: true, ends: { "they are released": [{}, "ada released"] } },
+  ],
+  locks: [
+    {
+      fault: { facts: { unlocked: { count: 1 } } },
+      ends: { "it is extended": [{}, "was extended"], "the copy is in doubt": [pending, "stays"] },
+    },
+  ],
+  store: [
+    {
+      fault: { own: { store: { state: "full", freeBytes: 0 } } },
+      ends: {
+        ...works,
+        "the disk is gone": [{ own: { store: { state: "missing", freeBytes: null } } }, "stays"],
+      },
+    },
+  ],
+  records: [
+    {
+      fault: { own: { recordsFault: "It is malformed." } },
+      ends: { ...works, "it isn't checked yet": [{ ask: { isChecked: () => false } }, "stays"] },
+    },
+    { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
+    {
+      fault: asked("oldDatabase", { view: gives({ snapshots: 1, since: ago(1) }) }),
+      canWait: true,
+      ends: { "they are released": [{}, "ada released"] },
+    },
+  ],
+  backup: [
+    {
+      fault: { ask: { backups: gives([{ ...disk, lastAt: ago(2), fault: "Access denied." }]) } },
+      ends: diskEnds,
+    },
+  ],
+  "audit-feed": [
+    {
+      fault: asked("audit", { feeds: { failing: () => [{ name: "siem", fault: { since: ago(1) } }] } }),
+      ends: {
+        ...works,
+        "the receiver is removed": [
+          asked("audit", { feeds: { failing: () => [], has: () => false } }),
+          "was removed",
+        ],
+      },
+    },
+  ],
+  exposure: [
+    {
+      fault: { ask: { databaseUses: gives([{ ...disk, use: "inherited" }]) } },
+      canWait: true,
+      ends: { "it is decided": [{}, "ada decided"], "it is removed": [noDisk, "can still be read"] },
+    },
+  ],
+  certificate: [{ fault: { own: { certificates: expiring(600, 365 * dayMs) } }, ends: works }],
+  token: [
+    { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
+    { fault: rejected, ends: { ...works, "the servers die": [down, "stays"] } },
+  ],
+  settings: [{ fault: asked("managed", { doubt: () => "A field is unknown." }), canWait: true, ends: works }],
+  proxy: [
+    { fault: { ask: { proxyFault: gives("Set it.") } }, ends: { "it is trusted": [{}, "is trusted now"] } },
+  ],
+};
+
+const find = (change: Change) =>
+  findConditions(knownWith(change), (_, error) => {
+    throw error;
+  });
+
+async function raise(name: ConditionName, fault: Change) {
+  const found = (await find(fault)).conditions.find(({ condition }) => condition === name);
+  if (found === undefined) throw new Error(`The fault doesn't raise ${name}.`);
+  return {
+    ...found,
+    id: "a-1",
+    actionJson: JSON.stringify(found.action),
+    since: new Date(ago(1)),
+    endedAt: null,
+    toldJson: "{}",
+  };
+}
+
+async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): Promise<string> {
+  const { conditions, isAsBefore } = await find(later);
+  if (isAsBefore(alert) || conditions.some(({ key }) => key === alert.key)) return "stays";
+  const outcome = await outcomeOf(alert, knownWith(later));
+  if (outcome === "works") return outcome;
+  return "stays" in outcome ? "stays" : (outcome.why ?? "no message");
+}
+
+describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name, ...row }))))(
+  "$name",
+  ({ name, fault, ends, canWait }) => {
+    it.each(Object.entries(ends))("tells the truth if %s", async (_, [later, outcome]) => {
+      expect(await endOf(await raise(name, fault), later)).toContain(outcome);
+    });
+
+    it("links to its remedy, reminds unless it can wait, and names who removed its cluster", async () => {
+      const alert = await raise(name, fault);
+      const { link } = toMessage("raised", [alert], "https://snapkeep.test/alerts");
+      expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
+      expect(alert.canWait).toBe(canWait);
+      const end = await endOf(alert, { datacenters: [], ...asked("clusters", {}) });
+      expect(end.startsWith("ada removed the cluster")).toBe(alert.clusterId !== null);
+    });
+  },
+);
+
+it.each<[string, Change]>([
+  ["a daily snapshot that takes ten minutes when the clocks change", { facts: good(25.17) }],
+  ["an hourly snapshot with an objective of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
+  ["one manual drill long ago", noDrills],
+  ["a token for a day with four hours left", { own: { tokens: expiring(4, dayMs) } }],
+  ["a certificate for a month with five days left", { own: { certificates: expiring(120, 30 * dayMs) } }],
+])("ordinary life raises nothing: %s", async (_, change) => {
+  expect((await find(change)).conditions).toEqual([]);
+});

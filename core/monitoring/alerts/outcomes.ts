@@ -1,0 +1,104 @@
+import type { Known, OpenAlert, Outcome, OutcomeRule } from "./condition.ts";
+import { afterDrills, afterFailure, afterOutage, datacenterOf, once } from "./datacenter-outcomes.ts";
+import {
+  afterBackups,
+  afterCopies,
+  afterExposure,
+  afterLocks,
+  releaseActions,
+} from "./destination-outcomes.ts";
+import { type ConditionName, kindOf } from "./find-conditions.ts";
+
+const lastPart = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
+/** For conditions whose every check sees the subject itself, or keeps the alert as before. */
+const seen: OutcomeRule = () => "works";
+const hasGoodSnapshot = once(({ lastGood }) => lastGood !== null, "No good snapshot is left.");
+const acceptsToken = once(({ health }) => health.state === "ok", "Snapkeep can't check the token now.");
+
+const rules: Record<ConditionName, OutcomeRule> = {
+  "no-snapshot": seen,
+  overdue: hasGoodSnapshot,
+  failing: afterFailure,
+  "no-leader": afterOutage("had no leader"),
+  unreachable: afterOutage("was unreachable"),
+  servers: once(
+    ({ health }) => health.serversHealthy !== null && health.state === "ok",
+    "Snapkeep can't check the servers now.",
+  ),
+  removal: seen,
+  loss: seen,
+  async size(alert, known) {
+    const outcome = await hasGoodSnapshot(alert, known);
+    return outcome === "works"
+      ? { why: "The size no longer stands out from that of recent snapshots." }
+      : outcome;
+  },
+  clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
+  drill: seen,
+  proof: afterDrills,
+  async restore(alert, { ask }) {
+    const unsettled = await ask.restores.unsettled(new Date(0));
+    if (unsettled.some(({ id }) => id === lastPart(alert))) return { why: null };
+    return { why: "A comparison has found the outcome, or a later restore has run." };
+  },
+  repairs: seen,
+  async approval(alert, { ask }) {
+    const decisions = {
+      approved: ["approval.agree", "restore.approve"],
+      declined: ["approval.decline", "restore.decline"],
+      cancelled: ["restore.cancel"],
+    };
+    for (const [verb, actions] of Object.entries(decisions)) {
+      const who = await ask.alerts.actorOf(actions, alert.since, { targetId: lastPart(alert) });
+      if (who !== null) return { why: `${who} ${verb} the request.` };
+    }
+    return { why: "The request no longer waits. The audit log says what became of it." };
+  },
+  copies: afterCopies,
+  locks: afterLocks,
+  store: seen,
+  async records({ key, since }, { ask }) {
+    if (key !== "old") return "works";
+    const who = await ask.alerts.actorOf(releaseActions, since);
+    return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
+  },
+  backup: afterBackups,
+  "audit-feed": ({ key }, { ask }) =>
+    ask.audit.feeds.has(key.slice("audit-feed/".length))
+      ? "works"
+      : { why: "The receiver was removed from Snapkeep's settings." },
+  exposure: afterExposure,
+  certificate: seen,
+  token: acceptsToken,
+  settings: seen,
+  proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
+};
+
+/** Decides what becomes of an open alert whose problem is no longer found. */
+export async function outcomeOf(
+  alert: OpenAlert & { condition: ConditionName },
+  known: Known,
+): Promise<Outcome> {
+  const removal = await afterRemoval(alert, known);
+  if (removal !== null) return removal;
+  const { whyEnded } = kindOf(alert.condition);
+  return whyEnded ? { why: await whyEnded(alert.key, known) } : rules[alert.condition](alert, known);
+}
+
+/** null: Snapkeep still monitors the alert's cluster and datacenter. */
+async function afterRemoval(alert: OpenAlert, known: Known): Promise<Outcome | null> {
+  const { clusterId, datacenter, since } = alert;
+  if (clusterId === null || datacenterOf(alert, known) !== undefined) return null;
+  const { alerts, clusters } = known.ask;
+  const rest = "from Snapkeep. The problem may still exist.";
+  if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
+    const who = await alerts.actorOf(["cluster.remove"], since, { targetId: clusterId });
+    return { why: `${who ?? "A change of the settings"} removed the cluster ${rest}` };
+  }
+  if (datacenter === null) return null;
+  const who = await alerts.actorOf(["cluster.remove_datacenter"], since, { clusterId, datacenter });
+  if (who !== null) return { why: `${who} removed the datacenter ${rest}` };
+  // After a start, the list of datacenters can be late.
+  if (!known.datacenters.some((one) => one.clusterId === clusterId)) return { stays: {} };
+  return { why: "Consul no longer lists the datacenter." };
+}

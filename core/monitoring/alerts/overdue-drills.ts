@@ -1,0 +1,22 @@
+import { dayMs } from "#core/kernel/durations.ts";
+import type { Found, Known } from "./condition.ts";
+import { link, nameOf, utc } from "./condition-words.ts";
+import { proofDaysMost } from "./names.ts";
+
+/** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
+export async function overdueDrills({ datacenters, nowMs, ask }: Known): Promise<Found[]> {
+  const found: Found[] = [];
+  for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
+    if (lastProven === null || nowMs - Date.parse(lastProven.at) <= proofDaysMost * dayMs) continue;
+    const dc = { clusterId, clusterName, datacenter };
+    if (!(await ask.drills.isScheduled(dc))) continue;
+    const said = {
+      severity: "warning",
+      title: `No restore or drill of ${nameOf(dc)} has succeeded since ${utc(lastProven.at)}.`,
+      detail: `Run a drill of the latest snapshot at least every ${proofDaysMost} days.`,
+      action: link("Restore drills", "/drills"),
+    } as const;
+    found.push({ ...dc, said });
+  }
+  return found;
+}

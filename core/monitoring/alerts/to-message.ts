@@ -1,0 +1,44 @@
+import { newDeliveryId } from "#core/kernel/ids.ts";
+import { topicHref } from "#core/kernel/manual.ts";
+import type { Message } from "#core/monitoring/channels/index.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
+import type { ConditionAction } from "./condition.ts";
+import { commonScope } from "./names.ts";
+import type { AlertRecord } from "./store.ts";
+
+/** @param alertsUrl the page with all alerts. */
+export function toMessage(kind: Message["kind"], alerts: readonly AlertRecord[], alertsUrl: string): Message {
+  return {
+    id: newDeliveryId(),
+    kind,
+    link: linkOf(alerts, alertsUrl),
+    alarms: alerts.map((alert) => ({
+      key: alert.key,
+      severity: alert.severity,
+      title: alert.title,
+      detail: alert.detail,
+      since: alert.since.toISOString(),
+      link: linkOf([alert], alertsUrl),
+      ...(kind === "resolved"
+        ? {}
+        : { manual: new URL(topicHref("alert", alert.condition), alertsUrl).href }),
+    })),
+  };
+}
+
+/** The page that helps with all these alerts: that of their action, otherwise that of their datacenter. */
+function linkOf(alerts: readonly AlertRecord[], alertsUrl: string): string {
+  const [href = null, ...others] = new Set(alerts.map(hrefOf));
+  const { clusterId, datacenter } = commonScope(alerts);
+  const page =
+    clusterId === null || datacenter === null ? alertsUrl : datacenterHref({ clusterId, datacenter });
+  const url = new URL(href === null || others.length > 0 ? page : href, alertsUrl);
+  // Snapkeep can't check who reads a channel, so no message names a folder of keys.
+  url.searchParams.delete("prefix");
+  return url.href;
+}
+
+function hrefOf({ actionJson }: AlertRecord): string | null {
+  const action = JSON.parse(actionJson ?? "null") as ConditionAction | null;
+  return action?.kind === "link" ? action.href : null;
+}

@@ -1,0 +1,29 @@
+import { keyOf } from "#core/kernel/permission.ts";
+import { sentence } from "#core/kernel/sentence.ts";
+import { datacenterHref } from "#core/platform/clusters/names.ts";
+import type { Found, Known } from "./condition.ts";
+import { endings, inEach, link } from "./condition-words.ts";
+
+/** Finds the datacenters that reject their cluster's ACL token, and the tokens that expire. */
+export async function tokenProblems(known: Known): Promise<Found[]> {
+  const { ask, own, nowMs } = known;
+  // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
+  const restored = new Set([
+    ...(await ask.restores.busyDatacenters()),
+    ...(await ask.restores.withOpenRepairs()).map(keyOf),
+  ]);
+  const rejected = inEach(({ health: { tokenProblem }, ...dc }, name) => {
+    if (tokenProblem === undefined) return null;
+    if (restored.has(keyOf(dc))) return "as before";
+    return {
+      severity: "critical",
+      title: `${name} rejects Snapkeep's ACL token.`,
+      detail: `${sentence(tokenProblem)} No snapshots can be taken. If the servers were rebuilt, restore a snapshot. Otherwise, replace the token.`,
+      action: link("Open", datacenterHref(dc)),
+    };
+  });
+  return [
+    ...rejected(known),
+    ...endings(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
+  ];
+}
