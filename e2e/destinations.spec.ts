@@ -230,13 +230,13 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     mkdirSync(folder);
     await page.goto("/destinations");
     await expect(locations).toContainText("The folder is empty. Is the disk mounted?");
-    await expect(locations).toContainText("On hold");
+    await expect(locations).toContainText("Wrong location");
     expect(await copyOf()).toBe("waiting");
     expect(readdirSync(folder)).toEqual([]);
     await locations.getByRole("button", { name: "Confirm location…" }).click();
     await expect(dialog).toContainText("Confirm it only if the disk or bucket is the right one");
     await dialog.getByRole("button", { name: "Use this location" }).click();
-    await expect(locations).not.toContainText("On hold");
+    await expect(locations).not.toContainText("Wrong location");
     await expect.poll(() => copyOf()).toBe("good");
     expect(readdirSync(folder)).toContain("snapkeep-destination.json");
     await page.getByRole("button", { name: "Actions for backup disk" }).click();
@@ -267,9 +267,12 @@ test("snapshots that another instance may need wait for an administrator's decis
     await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
     const locations = page.getByRole("table", { name: "Destinations" });
     await expect(locations).toContainText("1 unknown snapshot found here.");
-    await locations.getByRole("button", { name: "Accept…" }).click();
-    await dialog.getByRole("button", { name: "Accept 1 snapshot" }).click();
-    await expect(locations).not.toContainText("unknown snapshot");
+    await locations.getByRole("link", { name: "Show list" }).click();
+    const kept = page.getByRole("table", { name: "Kept beyond the rules" });
+    await expect(kept).toContainText("Snapkeep found it in old disk");
+    await page.getByRole("button", { name: "Release…" }).click();
+    await dialog.getByRole("button", { name: "Release", exact: true }).click();
+    await expect(kept).toBeHidden();
 
     // The marker of a rehearsal that has run for a while.
     const marker = path.join(folder, "snapkeep-destination.json");
@@ -279,7 +282,7 @@ test("snapshots that another instance may need wait for an administrator's decis
       JSON.stringify({ ...own, number: "99/rehearsal", home: "elsewhere", isCopy: true }),
     );
     await page.goto("/schedules");
-    const note = page.getByText("Another instance has used a destination");
+    const note = kept.getByText("Another instance has used a destination").first();
     await expect(note).toBeVisible();
     await page.getByRole("button", { name: "Release…" }).click();
     await dialog.getByRole("button", { name: "Release", exact: true }).click();

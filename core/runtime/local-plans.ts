@@ -6,6 +6,8 @@ import {
   createDrivers,
 } from "#core/backup/destinations/index.ts";
 import {
+  createKeptOperations,
+  createOldDatabase,
   createRetentionOperations,
   createRetentionService,
   createRetentionStore,
@@ -21,6 +23,7 @@ import { databaseUrl } from "#core/engine/db/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { noSuch } from "#core/kernel/errors.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { createClusterOperations } from "#core/platform/clusters/index.ts";
 import type { createRecords } from "./records.ts";
@@ -84,4 +87,11 @@ export function createLocalPlans({
     ...createScheduleOperations({ schedules, clusters, retention, reschedule: () => undefined }),
     ...createRetentionOperations({ retention, clusters, snapshots }),
   };
+}
+
+/** For `snapkeep release`. The server notices the change in its next round. */
+export function createLocalRelease(deps: { db: Database; clock: SeenClock; log: Logger }) {
+  const stores = { retention: createRetentionStore(deps.db), copies: createCopyStore(deps.db) };
+  const oldDatabase = createOldDatabase({ ...deps, store: stores.retention });
+  return createKeptOperations({ stores, oldDatabase, onReleased: () => undefined });
 }

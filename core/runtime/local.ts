@@ -34,7 +34,7 @@ import { createAuditOperations, verifyArchive } from "#core/platform/audit/index
 import { createTokenOperations } from "#core/platform/tokens/index.ts";
 import { createExecute } from "./execute.ts";
 import { createFailureLog } from "./failure-log.ts";
-import { createLocalPlans } from "./local-plans.ts";
+import { createLocalPlans, createLocalRelease } from "./local-plans.ts";
 import { keyOfCommand } from "./master-key.ts";
 import { named } from "./named.ts";
 import { openBesideServer } from "./open-records.ts";
@@ -110,7 +110,7 @@ export async function openLocal({
   };
   const run = createExecute(executing);
   const planning = { db, env, records, deletion, archivesFolder, box, clock };
-  const planned = createLocalPlans(planning);
+  const planned = { ...createLocalPlans(planning), ...createLocalRelease({ db, clock, log }) };
   const requestHere = () => ({
     requestId: newRequestId(),
     address: "local",

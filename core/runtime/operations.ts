@@ -1,6 +1,10 @@
 import type { z } from "zod";
 import { createDestinationOperations } from "#core/backup/destinations/index.ts";
-import { createOutlookOperations, createRetentionOperations } from "#core/backup/retention/index.ts";
+import {
+  createKeptOperations,
+  createOutlookOperations,
+  createRetentionOperations,
+} from "#core/backup/retention/index.ts";
 import { createScheduleOperations } from "#core/backup/schedules/index.ts";
 import { createSnapshotOperations, snapshotTarget } from "#core/backup/snapshots/index.ts";
 import {
@@ -64,6 +68,7 @@ export function createOperations(deps: OperationDeps) {
     ...createScheduleOperations(deps),
     ...createRetentionOperations(deps),
     ...createOutlookOperations({ ...deps, onReleased: () => deps.changes.tell(["snapshots"]) }),
+    ...createKeptOperations({ ...deps, onReleased: () => deps.changes.tell(["snapshots", "copies"]) }),
     ...createAlertOperations(deps),
     ...createSilenceOperations({ ...deps, onChanged: () => deps.changes.tell(["alerts", "datacenters"]) }),
     ...createContentsOperations(deps),

@@ -8,6 +8,7 @@ import { systemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import type { RuntimeOptions } from "./base.ts";
 import type { Topic } from "./changes.ts";
+import { isOnlyMoved } from "./moved-database.ts";
 import type { ExecuteByName } from "./operations.ts";
 import type { Services } from "./services.ts";
 
@@ -47,6 +48,10 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: stores.retention,
     waitingForFirstCopy: stores.copies.waitingForFirst,
     remove: (id, request) => execute("snapshots.delete", as("retention"), { id }, request),
+    async endHolds() {
+      if (await isOnlyMoved(services))
+        await execute("retention.release", as("move check"), {}, systemRequest());
+    },
     unpin: (id, request) => execute("snapshots.pin", as("retention"), { id, pinned: false }, request),
     restoringDatacenters,
     searchLosses: losses.search.catchUp,

@@ -6,6 +6,7 @@ const recordsCommands = [
   "user",
   "audit",
   "destination",
+  "release",
   "changes",
   "evidence",
   "import",

@@ -134,6 +134,8 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "copies.preview": { id: "e-nothing", last: 9 },
     "copies.removeDestination": { id: "e-nothing" },
     "retention.release": {},
+    "retention.kept": {},
+    "retention.releaseKept": {},
     "copies.accept": { id: "e-nothing" },
     "copies.confirmDestination": { id: "e-nothing" },
     "copies.copyOlder": { id: "e-nothing" },

@@ -108,6 +108,8 @@ export const operationTable: Record<OperationName, Line> = {
   "retention.why": ["none", "retention.why", all, "target", "preview"],
   "retention.save": ["change", "retention.set", administrator, "target"],
   "retention.remove": ["change", "retention.remove", administrator, "target"],
+  "retention.kept": ["none", "retention.kept", all, "somewhere"],
+  "retention.releaseKept": ["change", "retention.release_kept", administrator, "everywhere"],
   "retention.release": ["change", "retention.release", administrator, "everywhere"],
   "alerts.list": ["none", "alert.list", all, "somewhere"],
   "alerts.channels": ["none", "channel.list", administrator, "everywhere"],

@@ -9,7 +9,6 @@ export const makeRecoveryKit = action("copies.beginKeys");
 export const encryptCopies = action("copies.confirmKeys");
 export const chooseDatabase = action("copies.chooseDatabase");
 export const confirmDestination = action("copies.confirmDestination");
-export const acceptSnapshots = action("copies.accept");
 export const retryCopies = action("copies.retry");
 export const copyOlder = action("copies.copyOlder");
 export const bringBack = action("copies.bringBack");

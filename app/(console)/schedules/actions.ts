@@ -7,4 +7,4 @@ export const saveRetention = action("retention.save");
 export const approveChange = action("approvals.agree");
 export const declineChange = action("approvals.decline");
 export const removeSchedule = action("schedules.remove");
-export const releaseSnapshots = action("retention.release");
+export const releaseSnapshots = action("retention.releaseKept");

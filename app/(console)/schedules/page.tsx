@@ -6,7 +6,7 @@ import { Prefetch } from "#app/_server/prefetch.tsx";
 import { readUrl, type Search } from "#app/_server/read-url.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
-import { answerQuery, approvalsQuery, outlookQuery, recentQuery } from "./queries.ts";
+import { answerQuery, approvalsQuery, keptQuery, outlookQuery, recentQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Schedules" };
 
@@ -16,6 +16,7 @@ const queries = [
   outlookQuery(false),
   drillSchedulesQuery,
   answerQuery,
+  keptQuery,
   approvalsQuery,
 ];
 

@@ -2,6 +2,7 @@ import { apiListQuery, apiQuery } from "#app/_client/api-query.ts";
 import { schedulesQuery } from "#app/_client/schedule-queries.ts";
 import { type Timetable, timetableQuery } from "#app/_client/timetable-query.ts";
 import type {
+  KeptList,
   Outlook,
   PreviewInput,
   RetentionList,
@@ -25,6 +26,8 @@ export const outlookQuery = (isAll: boolean) =>
     input: { limit: isAll ? 200 : 4 },
     every: 15_000,
   });
+
+export const keptQuery = apiQuery<KeptList>("snapshots", "/retention/kept", { every: 15_000 });
 
 export const retentionsQuery = apiQuery<RetentionList>("retention", "/retention");
 

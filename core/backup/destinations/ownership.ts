@@ -25,7 +25,7 @@ export type Ownership = ReturnType<typeof createOwnership>;
  */
 export function createOwnership(deps: {
   store: CopyStore;
-  oldDatabase: Pick<OldDatabase, "note" | "noteOriginal" | "read">;
+  oldDatabase: Pick<OldDatabase, "doubtMove" | "note" | "noteOriginal" | "read">;
   /** Called if a location may not contain what the database says. */
   onSurprise: (destinationId: string) => void;
   /** Identifies this instance, see `homeOf`. */
@@ -93,6 +93,8 @@ export function createOwnership(deps: {
       written.delete(id);
       return hold(destination, wrong);
     }
+    if (marker === null || ![destination.marker, destination.nextMarker].includes(marker.number))
+      await oldDatabase.doubtMove(id);
     if (heldFor !== null || (marker?.number ?? null) !== destination.marker) deps.onSurprise(id);
     const read = { sealedConfig, atMs: clock.monotonicMs(), isWritten: false };
     if (heldFor !== inUse.reason) lastRead.set(id, read);

@@ -18,7 +18,7 @@ export type ReconcileDeps = {
   found: FoundStore;
   drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<Ownership, "isRight" | "whyHeld">;
-  oldDatabase: Pick<OldDatabase, "noteNewer">;
+  oldDatabase: Pick<OldDatabase, "doubtMove" | "noteNewer">;
   snapshots: Pick<SnapshotService, "get">;
   clock: Clock;
   log: Logger;
@@ -163,7 +163,10 @@ async function mustRead(deps: ReconcileDeps, destination: DestinationRecord, fil
   if (own === null || parseCopyName(name) === null) return destination.adopts && known === "unknown";
   // It was written while this destination was in use, so this database has forgotten it.
   const isForgotten = known === "unknown" && own.takenAt > (destination.placedAt ?? destination.createdAt);
-  if (isForgotten) await deps.oldDatabase.noteNewer(own.takenAt);
+  if (isForgotten) {
+    await deps.oldDatabase.doubtMove(destination.id);
+    await deps.oldDatabase.noteNewer(own.takenAt);
+  }
   // Without keys, Snapkeep can't tell what an encrypted file contains.
   if (name.endsWith(encryptedSuffix) && !deps.drivers.isEncrypted(destination)) return false;
   if (known !== "in the history") return known !== "has a row";

@@ -116,6 +116,8 @@ describe("an older database that is put back", () => {
     for (const ms of [hourMs, hourMs]) await fixture.pass(ms);
     expect(fixture.onDisk()).toEqual([latest]);
     expect(await fixture.alerts()).toEqual([]);
+    const { alarms } = await fixture.snapkeep.execute("alerts.list", {});
+    expect(alarms.map(({ detail }) => detail).join()).toMatch(/\w released the snapshots/);
   });
 });
 

@@ -83,7 +83,7 @@ export function createDestinationService(deps: {
       managed.assertFree(id);
       const { length } = await store.onlyThere(id);
       const advice =
-        "Turn off “Remove older local archives” (if it is off, turn it on first), accept any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
+        "Turn off “Remove older local archives” (if it is off, turn it on first), release any unknown snapshots, and wait until the archives are back, or delete those snapshots.";
       if (length > 0) throw conflict(`${onlyThereText(length)} ${advice}`);
       return store.removeDestination(id, tx);
     },

@@ -175,3 +175,21 @@ export const outlook = z.object({
   ),
 });
 export type Outlook = z.infer<typeof outlook>;
+
+/** The snapshots that no rule deletes until an administrator releases them. */
+export const keptList = z.object({
+  count: z.number(),
+  bytes: z.number(),
+  /** The latest 200, newest first. */
+  rows: z.array(
+    z.object({
+      id: z.string(),
+      clusterName: z.string(),
+      datacenter: z.string().nullable(),
+      takenAt: z.string(),
+      bytes: z.number(),
+      reason: z.string(),
+    }),
+  ),
+});
+export type KeptList = z.infer<typeof keptList>;

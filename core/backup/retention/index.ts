@@ -1,5 +1,6 @@
 export { assertKeepsSomething } from "./assert-rules.ts";
 export { type LossHolds, type SharedHoldDeps, sharedHolds } from "./holds.ts";
+export { createKeptOperations } from "./kept-operations.ts";
 export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";

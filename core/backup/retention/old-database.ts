@@ -23,6 +23,8 @@ const finding = z.object({
   /** The original may still be in use, and then keeps its destinations. */
   isCopy: z.boolean(),
   isReleased: z.boolean().default(false),
+  /** The destinations that can still prove that a copied database was only moved. */
+  witnesses: z.array(z.string()).default([]),
 });
 
 type Finding = z.infer<typeof finding>;
@@ -30,10 +32,14 @@ export type OldDatabase = ReturnType<typeof createOldDatabase>;
 
 /**
  * Remembers that this database may lack changes: a pin, longer rules, or the fact that another instance needs a copy.
- * The snapshots from before then stay, with their copies, until an administrator releases them.
+ * The snapshots from before then stay, with their copies, until an administrator releases them, or the
+ * destinations prove that the database was only moved (core/runtime/moved-database.ts).
  */
 export function createOldDatabase(deps: {
-  store: Pick<RetentionStore, "countBefore" | "destinationInUse" | "oldDatabase" | "putOldDatabase">;
+  store: Pick<
+    RetentionStore,
+    "countBefore" | "destinationIds" | "destinationInUse" | "oldDatabase" | "putOldDatabase"
+  >;
   clock: SeenClock;
   log: Logger;
 }) {
@@ -54,13 +60,24 @@ export function createOldDatabase(deps: {
     const { text, isCopy } = before?.isCopy
       ? before
       : { text: causeTexts[cause], isCopy: cause === "restored" || cause === "copied" };
-    await store.putOldDatabase(JSON.stringify({ text, isCopy, atMs: clock.nowMs(), seenMs: clock.seenMs() }));
+    const witnesses = cause === "copied" ? (before?.witnesses ?? (await store.destinationIds())) : [];
+    await store.putOldDatabase(
+      JSON.stringify({ text, isCopy, witnesses, atMs: clock.nowMs(), seenMs: clock.seenMs() }),
+    );
     log.warn({ cause }, "database may be outdated, so earlier snapshots are kept");
+  }
+
+  /** Call it if a destination isn't as this database left it. Then only an administrator can end the hold. */
+  async function doubtMove(destinationId: string): Promise<void> {
+    const found = await read();
+    if (found?.witnesses.includes(destinationId))
+      await store.putOldDatabase(JSON.stringify({ ...found, witnesses: [] }));
   }
 
   return {
     read,
     note,
+    doubtMove,
     /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
     async noteNewer(takenAt: Date): Promise<void> {
       const explainedMs = (await last())?.atMs ?? Number.NEGATIVE_INFINITY;

@@ -6,6 +6,17 @@ export type RetentionRecord = Retention;
 export type RunRecord = RetentionRun;
 export type RetentionStore = ReturnType<typeof createRetentionStore>;
 
+type KeptRow = {
+  id: string;
+  clusterName: string;
+  datacenter: string | null;
+  takenAt: Date | string;
+  bytes: bigint | null;
+  foundIn: string | null;
+  count: bigint;
+  allBytes: bigint | null;
+};
+
 const oldDatabaseKey = "database.old";
 
 export function createRetentionStore({ prisma }: Database) {
@@ -23,6 +34,8 @@ export function createRetentionStore({ prisma }: Database) {
 
     oldDatabase: (tx: Tx = prisma) => readSetting(tx, oldDatabaseKey),
     putOldDatabase: (text: string, tx: Tx = prisma) => writeSetting(tx, oldDatabaseKey, text),
+    destinationIds: async () =>
+      (await prisma.destination.findMany({ select: { id: true } })).map(({ id }) => id),
     /** The name of a destination that another instance with this database is using, or null. */
     destinationInUse: async (tx: Tx): Promise<string | null> =>
       (await tx.destination.findFirst({ where: { heldFor: "outdated" }, select: { name: true } }))?.name ??
@@ -37,6 +50,21 @@ export function createRetentionStore({ prisma }: Database) {
             AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})) AS "before"`;
       return Number(found?.count ?? 0n);
     },
+    /** Those snapshots, and the unknown ones with Snapkeep's names that destinations have. Each row has the totals. */
+    kept: (at: Date, seenAt: Date, limit: number) => prisma.$queryRaw<KeptRow[]>`
+      SELECT "id", MAX("clusterName") AS "clusterName", MAX("datacenter") AS "datacenter", MAX("takenAt") AS "takenAt",
+        MAX("bytes") AS "bytes", MAX("foundIn") AS "foundIn",
+        COUNT(*) OVER () AS "count", CAST(SUM(MAX("bytes")) OVER () AS BIGINT) AS "allBytes"
+      FROM (
+        SELECT "id", "clusterName", "datacenter", "takenAt", "archiveBytes" AS "bytes", CAST(NULL AS TEXT) AS "foundIn"
+          FROM "Snapshot" WHERE "state" IN ('verified', 'stale', 'corrupt') AND "foundIn" IS NULL
+            AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})
+        UNION ALL SELECT "snapshotId", "clusterName", "datacenter", "takenAt", "bytes", NULL
+          FROM "Copy" WHERE "copiedAt" IS NOT NULL AND NOT "isFound" AND ("takenAt" <= ${at} OR "seenAt" <= ${seenAt})
+        UNION ALL SELECT "s"."id", "s"."clusterName", "s"."datacenter", "s"."takenAt", "s"."archiveBytes", "d"."name"
+          FROM "Snapshot" AS "s" CROSS JOIN "Destination" AS "d" WHERE "s"."foundIn" >= ''
+            AND EXISTS (SELECT 1 FROM "Copy" WHERE "id" = "d"."id" || '/' || "s"."id")
+      ) AS "kept" GROUP BY "id" ORDER BY MAX("takenAt") DESC LIMIT ${limit}`,
 
     createRun: (row: Prisma.RetentionRunUncheckedCreateInput) => prisma.retentionRun.create({ data: row }),
     lastRun: ({ clusterId, datacenter }: Datacenter) =>

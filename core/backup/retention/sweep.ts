@@ -26,6 +26,8 @@ export type SweepDeps = HoldDeps & {
   /** Run the operations as Snapkeep itself, with their audit entries. */
   remove: (id: string, request: RequestContext) => Promise<unknown>;
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
+  /** Ends the holds that are no longer needed, before each round. */
+  endHolds?: () => Promise<void>;
   /** Datacenters with a running restore, by `keyOf`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Searches the new snapshots of a datacenter for losses. */
@@ -51,6 +53,7 @@ export function createSweep(deps: SweepDeps) {
       await deps.unpin(id, systemRequest()).catch((error: unknown) => {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
+    await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
     const rounds: Round[] = [];
     for (const held of await retention.datacenters()) {
       const rules = held.retention;

@@ -2,12 +2,14 @@ import path from "node:path";
 import { backupPrefix, type Deletion } from "#core/backup/deletion/index.ts";
 import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
 import { getsDatabase } from "#core/backup/destinations/names.ts";
-import { markOf } from "#core/engine/db/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import { type Database, markOf } from "#core/engine/db/index.ts";
 import type { Driver, Listed } from "#core/engine/storage/index.ts";
 import { conflict } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { countOf } from "#core/kernel/words.ts";
 import { createHeldFiles, hasValues } from "./held-files.ts";
+import { knowsLastPart, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
 import { heldObject, newSeries, ownerName } from "./series.ts";
 import { unwantedObjects, type Wanted } from "./unwanted.ts";
@@ -17,6 +19,8 @@ export type InDestinationDeps = WritingDeps & {
   drivers: Pick<ReturnType<typeof createDrivers>, "kitOf" | "isEncrypted">;
   ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "whyHeld">;
   deletion: Pick<Deletion, "removeBackup">;
+  db: Database;
+  oldDatabase: Pick<OldDatabase, "doubtMove">;
   log: Logger;
 };
 type Visit = { destination: DestinationRecord; driver: Driver; owner: OwnSeries };
@@ -91,6 +95,8 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
       if ((await isHeld(visit)) || ownership.mayHaveOriginal(destination)) return false;
       const { isEncrypted, files, wanted } = await wantedIn(visit);
       const listed = await backupsIn(driver);
+      if (!(await knowsLastPart(deps.db, destination.id, listed)))
+        await deps.oldDatabase.doubtMove(destination.id);
       const before = seriesFor(visit, listed, isEncrypted);
       const isNew = before.parts.length === 0;
       // Deleting comes first, because a full disk gets no space otherwise.
@@ -103,6 +109,7 @@ export function createInDestination(deps: InDestinationDeps, folder: string) {
         return false;
       }
       written.set(destination.id, { ...after, terms: before.terms });
+      await noteLastPart(deps.db, destination.id, after);
       if (isNew) await removeUnwanted(visit, await backupsIn(driver), { ...wanted, current: after.series });
       return true;
     },

@@ -5,6 +5,7 @@ export const adminCommands: Commands = {
   user: () => import("./user.ts"),
   audit: () => import("./audit.ts"),
   destination: () => import("./destination.ts"),
+  release: () => import("./release.ts"),
   changes: () => import("./changes.ts"),
   evidence: () => import("./evidence.ts"),
   import: () => import("./import.ts"),

@@ -1,7 +1,7 @@
 import type { Action, Command } from "./definition.ts";
 import { browse, diff, drill, inspect, restore, verify } from "./files.ts";
 import { backup, completion, demo, doctor, key, records, serve, service } from "./host.ts";
-import { audit, changes, destination, evidence, importCommand, token, user } from "./records.ts";
+import { audit, changes, destination, evidence, importCommand, release, token, user } from "./records.ts";
 import { list, take } from "./server.ts";
 
 type Commands = { readonly [name: string]: Command };
@@ -10,7 +10,7 @@ type Commands = { readonly [name: string]: Command };
 export const commandGroups: readonly Commands[] = [
   { take, list },
   { verify, inspect, diff, browse, drill, restore },
-  { changes, token, user, audit, evidence, destination, import: importCommand },
+  { changes, token, user, audit, evidence, destination, release, import: importCommand },
   { demo, serve, service, doctor, backup, records, key, completion },
 ];
 

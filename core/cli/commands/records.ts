@@ -140,14 +140,24 @@ previous quarter, but nothing before the installation. The audit log records the
 
 export const destination = {
   summary: "where copies go: list, confirm",
-  about: `A destination is on hold when Snapkeep finds something unexpected there: an empty folder where copies were, another
-installation, or another running instance. Nothing is written or deleted there until that ends or you confirm the
-location.`,
+  about: `A destination may be the wrong location if Snapkeep finds something unexpected there: an empty folder where copies
+were, another installation, or another running instance. Nothing is written or deleted there until that ends or you
+confirm the location.`,
   actions: {
     list: { summary: "list all destinations", usage: [""], flags: textOrJson("a JSON list") },
-    confirm: { summary: "confirm the location of one that is on hold", usage: ["NAME"], flags: {} },
+    confirm: { summary: "confirm that a location is the right one", usage: ["NAME"], flags: {} },
   },
   examples: ["snapkeep destination confirm offsite"],
+  notes,
+} as const satisfies Command;
+
+export const release = {
+  summary: "list or release the snapshots that are kept beyond the rules",
+  usage: [""],
+  about: `Lists the snapshots from before Snapkeep's database was restored or copied, and unknown ones that it found in
+destinations. Once they are released, retention deletes those that no rule keeps. Pin what you need first.`,
+  flags: { yes: toggle("release them"), ...textOrJson("the list as a JSON object") },
+  examples: ["snapkeep release", "snapkeep release --yes"],
   notes,
 } as const satisfies Command;
 

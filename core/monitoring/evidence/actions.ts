@@ -19,6 +19,7 @@ export const rulesActions = [
   "destination.confirm",
   "destination.accept",
   "retention.release",
+  "retention.release_kept",
   "removal.confirm",
   "loss.intended",
   "setup.first_admin",

@@ -115,6 +115,7 @@ const others: Record<string, readonly string[]> = {
   "Only a datacenter that Consul no longer lists can be removed.": ["clusters.removeDatacenter"],
   "They end a hold, and the approved settings apply again.": [
     "retention.release",
+    "retention.releaseKept",
     "copies.confirmDestination",
     "copies.accept",
   ],

@@ -156,10 +156,12 @@ export const actionWords: Readonly<Record<string, Words>> = {
       : "ask for approval to restore {restore}",
   "restore.run": ({ target }) =>
     / \(rollback of \S+\)$/.test(target) ? "roll back {rollback}" : "restore {restore}",
+  "retention.kept": "list the snapshots that are kept beyond the rules",
   "retention.list": "list the retention rules",
   "retention.outlook": "view what retention deletes next",
   "retention.preview": "preview retention rules",
   "retention.release": "release the hold on retention",
+  "retention.release_kept": "release the snapshots that were kept beyond the rules",
   "retention.remove": "remove the retention rules of {datacenter}",
   "retention.set": setOrChange("the retention rules of {datacenter}"),
   "retention.why": "view why {snapshot} is kept",

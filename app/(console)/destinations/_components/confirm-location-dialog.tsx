@@ -11,7 +11,7 @@ const checks = {
   missing:
     "Confirm it only if the disk or bucket is the right one and is empty on purpose. To use the old copies, mount it again instead.",
   foreign:
-    "Confirm it only if the other installation no longer uses this location. It will be put on hold there.",
+    "Confirm it only if the other installation no longer uses this location. It will stop copying there.",
   shared:
     "Two destinations in one location delete each other's copies. Choose another folder or prefix, or remove the other destination first.",
   outdated:

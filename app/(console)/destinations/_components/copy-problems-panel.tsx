@@ -79,6 +79,6 @@ function quietWords({ datacenters, destinations }: Coverage): string {
   );
   const isMade = datacenters.some(({ copies }) => copies.some(({ latestAt }) => latestAt !== null));
   const names = destinations.filter(({ id }) => held.has(id)).map(({ name }) => name);
-  if (names.length > 0) return `Copies in ${names.join(", ")} can't be checked while it is on hold.`;
+  if (names.length > 0) return `Copies in ${names.join(", ")} can't be checked now.`;
   return isMade ? "Every copy that was made is good." : "No copies yet.";
 }

@@ -71,7 +71,9 @@ function DestinationName({ destination: { name, kind, place: location, lostWith,
     <Name icon={<Icon aria-hidden />} location={location}>
       <b className="med">{name}</b>
       {!enabled && <b className="c-warn med"> Disabled</b>}
-      {hold !== null && <b className="c-warn med"> On hold</b>}
+      {hold !== null && (
+        <b className="c-warn med"> {hold.reason === "unreachable" ? "Can't be used" : "Wrong location"}</b>
+      )}
       {lostWith !== null && <small className="c-late">{lostWithWords[lostWith]}</small>}
     </Name>
   );

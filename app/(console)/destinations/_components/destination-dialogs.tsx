@@ -8,9 +8,6 @@ import type { Enable } from "./encrypt-dialog.tsx";
 const DestinationDialog = lazy(() =>
   import("./destination-dialog.tsx").then((module) => ({ default: module.DestinationDialog })),
 );
-const AcceptDialog = lazy(() =>
-  import("./accept-dialog.tsx").then((module) => ({ default: module.AcceptDialog })),
-);
 const ConfirmLocationDialog = lazy(() =>
   import("./confirm-location-dialog.tsx").then((module) => ({ default: module.ConfirmLocationDialog })),
 );
@@ -27,7 +24,7 @@ const RemoveDestinationDialog = lazy(() =>
   import("./remove-destination-dialog.tsx").then((module) => ({ default: module.RemoveDestinationDialog })),
 );
 
-export type Act = "accept" | "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
+export type Act = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
 /** `encrypt first`: a new destination stays disabled until it is encrypted. */
 export type Asked =
   | { act: "add" }
@@ -72,8 +69,6 @@ export function DestinationDialogs({
             return <DestinationDialog saved={asked.destination} {...common} />;
           case "older":
             return <CopyOlderDialog destination={asked.destination} {...common} />;
-          case "accept":
-            return <AcceptDialog destination={asked.destination} {...common} />;
           case "confirm":
             return <ConfirmLocationDialog destination={asked.destination} {...common} />;
           case "encrypt":

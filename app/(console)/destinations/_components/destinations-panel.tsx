@@ -3,6 +3,7 @@ import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
 import { snapshotStatusQuery } from "#app/_client/snapshot-queries.ts";
+import { Link } from "#app/_ui/controls/link.tsx";
 import type { Dialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
@@ -72,7 +73,7 @@ export function DestinationsPanel({ dialog, test }: { dialog: Dialog<Asked>; tes
 function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
   const { hold, fault, searchText, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
-  const lines: { text: string; act?: Act; label?: string }[] = [];
+  const lines: { text: string; act?: Act; href?: string; label?: string }[] = [];
   if (hold !== null && hold.reason !== "unreachable")
     lines.push({ text: hold.text, act: "confirm", label: "Confirm location…" });
   else if (problem !== null) lines.push({ text: problem });
@@ -83,13 +84,18 @@ function problemsOf(destination: Destination, onAsk: (act: Act) => void) {
       label: "Copy…",
     });
   if (unaccepted > 0) {
-    const text = `${formatCount(unaccepted, "unknown snapshot")} found here. No rule applies until you accept what was found.`;
-    lines.push({ text, act: "accept", label: "Accept…" });
+    const text = `${formatCount(unaccepted, "unknown snapshot")} found here. No rule applies until you release what was found.`;
+    lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (lines.length === 0) return null;
-  return lines.map(({ text, act, label }) => (
+  return lines.map(({ text, act, href, label }) => (
     <div key={text} className={css.more}>
       <span className="t2">{text}</span>
+      {href !== undefined && (
+        <Button size="xs" component={Link} href={href}>
+          {label}
+        </Button>
+      )}
       {act !== undefined && (
         <Button size="xs" onClick={() => onAsk(act)}>
           {label}

@@ -97,11 +97,11 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
         />
       );
     case "damaged":
-      return <StateText state="corrupt" word="unusable" />;
+      return <StateText state="corrupt" word="can't be used" />;
     case "none":
       return <StateText state="failed" word="no copy" />;
     case "held":
-      return <StateText state="warning" word="on hold" />;
+      return <StateText state="warning" word="can't be used" />;
     default:
       return state satisfies never;
   }

@@ -2,13 +2,15 @@ import type { Shown, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
 import type { ListedCopyState, LostWith } from "#core/backup/destinations/names.ts";
 
+/** The text of the copy has the reason. */
+const unusable = ["corrupt", "Can't be used"] as const;
 const stateNames = {
   waiting: ["todo", "Waiting"],
   copying: ["running", "Copying"],
   good: ["verified", "Verified"],
-  damaged: ["corrupt", "Damaged"],
-  gone: ["missing", "Missing"],
-  unreadable: ["failed", "Unreadable"],
+  damaged: unusable,
+  gone: unusable,
+  unreadable: unusable,
 } as const satisfies Record<ListedCopyState, readonly [StateName, string]>;
 
 export function copyState(state: ListedCopyState): Shown {

@@ -2,19 +2,18 @@
 import { useAction } from "#app/_client/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatCount } from "#app/_ui/text/format.ts";
-import type { OldDatabaseView } from "#core/backup/retention/contract.ts";
 import { releaseSnapshots } from "../actions.ts";
 
-type Props = { old: OldDatabaseView; opened: boolean; onClose: () => void };
+type Props = { count: number; opened: boolean; onClose: () => void };
 
-/** Asks whether the rules may delete the snapshots that an outdated database keeps. */
-export function ReleaseDialog({ old, ...common }: Props) {
+/** Asks whether the rules may delete the snapshots that are kept beyond them. */
+export function ReleaseDialog({ count, ...common }: Props) {
   const releasing = useAction(() => releaseSnapshots({}), common.onClose);
   return (
     <ActionDialog
       {...common}
       danger
-      title={`Release ${formatCount(old.snapshots, "earlier snapshot")}?`}
+      title={`Release ${formatCount(count, "snapshot")}?`}
       act={releasing}
       onAct={releasing.mutate}
       verb="Release"
@@ -22,9 +21,9 @@ export function ReleaseDialog({ old, ...common }: Props) {
     >
       <p>
         Retention then deletes those that no rule keeps, here and in the destinations. Check the rules first,
-        and pin again what was pinned after this database was saved.
+        and pin what you need: this database may lack earlier pins.
       </p>
-      <p>Don't release them in a test instance. It would delete copies that production needs.</p>
+      <p>Don't release them in a test instance, or if another Snapkeep still needs their copies.</p>
     </ActionDialog>
   );
 }

@@ -11,8 +11,8 @@ import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import { Answer } from "./answer.tsx";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { DatacentersPanel } from "./datacenters-panel.tsx";
+import { KeptPanel } from "./kept-panel.tsx";
 import { NextDeletionsPanel } from "./next-deletions-panel.tsx";
-import { OldDatabaseNote } from "./old-database-note.tsx";
 import { PendingApprovals } from "./pending-approvals.tsx";
 import css from "./watch.module.css";
 
@@ -35,7 +35,6 @@ export function SchedulesView() {
         }
       />
       <PendingApprovals />
-      <OldDatabaseNote />
       <ListFrame
         list={schedules}
         failed="Could not load schedules"
@@ -58,6 +57,7 @@ export function SchedulesView() {
           )
         }
       </ListFrame>
+      <KeptPanel />
       <div className={css.pair}>
         <NextDeletionsPanel />
         <BadRunsPanel />

@@ -1,0 +1,79 @@
+"use client";
+import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { lazy, useState } from "react";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
+import { Link } from "#app/_ui/controls/link.tsx";
+import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
+import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import type { Column } from "#app/_ui/table/column.ts";
+import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { formatBytes, formatCount } from "#app/_ui/text/format.ts";
+import { Utc } from "#app/_ui/text/time.tsx";
+import type { KeptList } from "#core/backup/retention/contract.ts";
+import { keptQuery } from "../queries.ts";
+
+const ReleaseDialog = lazy(() =>
+  import("./release-dialog.tsx").then((module) => ({ default: module.ReleaseDialog })),
+);
+
+const title = "Kept beyond the rules";
+const firstRows = 4;
+const columns: Column<KeptList["rows"][number]>[] = [
+  {
+    head: "Snapshot",
+    className: "tn",
+    cell: ({ id, takenAt }) => (
+      <Link href={`/snapshots/${id}`} prefetch={false} data-opens>
+        <Utc at={takenAt} as="short" />
+      </Link>
+    ),
+  },
+  {
+    head: "Datacenter",
+    cell: ({ clusterName, datacenter }) => [datacenter, clusterName].filter(Boolean).join(" in ") || null,
+  },
+  { head: "Size", numeric: true, phone: "side", cell: ({ bytes }) => formatBytes(bytes) },
+  { head: "Reason", className: "t2", wraps: true, phone: "line", cell: ({ reason }) => reason },
+];
+
+/** The snapshots that no rule deletes until an administrator releases them. */
+export function KeptPanel() {
+  const { data } = useQuery(keptQuery);
+  const [isLong, setLong] = useState(false);
+  const dialog = useDialog<KeptList>();
+  return (
+    <>
+      {data !== undefined && data.count > 0 && (
+        <Panel id="kept">
+          <PanelHeader
+            title={title}
+            sub={`${formatCount(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
+            actions={
+              <>
+                {data.rows.length > firstRows && (
+                  <Button size="xs" variant="ghost" onClick={() => setLong(!isLong)}>
+                    {isLong ? "Show less" : "Show more"}
+                  </Button>
+                )}
+                <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
+                  Release…
+                </GuardedButton>
+              </>
+            }
+          />
+          <DataTable
+            label={title}
+            columns={columns}
+            rows={isLong ? data.rows : data.rows.slice(0, firstRows)}
+            rowKey={({ id }) => id}
+          />
+        </Panel>
+      )}
+      <DialogSlot dialog={dialog}>
+        {(common, { count }) => <ReleaseDialog count={count} {...common} />}
+      </DialogSlot>
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+import { z } from "zod";
+import { operation, type Tx } from "#core/engine/db/index.ts";
+import { conflict } from "#core/kernel/errors.ts";
+import { everywhere } from "#core/kernel/permission.ts";
+import { type KeptList, keptList } from "./contract.ts";
+import type { OldDatabase } from "./old-database.ts";
+import type { RetentionStore } from "./store.ts";
+
+type Deps = {
+  stores: {
+    retention: Pick<RetentionStore, "destinationIds" | "kept">;
+    copies: {
+      accept: (destinationId: string, tx: Tx) => Promise<number>;
+      unaccepted: (destinationId: string) => Promise<number>;
+    };
+  };
+  oldDatabase: Pick<OldDatabase, "read" | "release">;
+  /** Updates open pages and the alerts. */
+  onReleased: () => void;
+};
+
+const rowsMax = 200;
+const nothing: KeptList = { count: 0, bytes: 0, rows: [] };
+const target = { kind: "retention", id: null, label: "retention" };
+
+async function listKept({ stores: { retention, copies }, oldDatabase }: Deps): Promise<KeptList> {
+  const old = await oldDatabase.read();
+  // The list reads all snapshots and copies, and is usually empty.
+  const unknown = await Promise.all((await retention.destinationIds()).map(copies.unaccepted));
+  if (old === null && unknown.every((count) => count === 0)) return nothing;
+  const rows = await retention.kept(new Date(old?.atMs ?? -1), new Date(old?.seenMs ?? -1), rowsMax);
+  return {
+    count: Number(rows[0]?.count ?? 0),
+    bytes: Number(rows[0]?.allBytes ?? 0),
+    rows: rows.map(({ id, clusterName, datacenter, takenAt, bytes, foundIn }) => ({
+      ...{ id, clusterName, datacenter },
+      takenAt: new Date(takenAt).toISOString(),
+      bytes: Number(bytes),
+      reason: foundIn === null ? (old?.text ?? "") : `Snapkeep found it in ${foundIn}, and didn't know it.`,
+    })),
+  };
+}
+
+async function releaseKept({ stores, oldDatabase }: Deps, tx: Tx): Promise<void> {
+  const isOld = (await oldDatabase.read(tx)) !== null;
+  if (isOld) await oldDatabase.release(tx);
+  let accepted = 0;
+  for (const id of await stores.retention.destinationIds()) accepted += await stores.copies.accept(id, tx);
+  if (!isOld && accepted === 0) throw conflict("No snapshots are waiting to be released.");
+}
+
+/** Lists and releases what an outdated database keeps, together with the unknown snapshots in destinations. */
+export const createKeptOperations = (deps: Deps) => ({
+  "retention.kept": operation({
+    api: ["GET /retention/kept", "List the snapshots that are kept beyond the rules"],
+    output: keptList,
+    permission: "snapshot.read",
+    audit: "none",
+    auditAction: "retention.kept",
+    target: () => target,
+    // The list covers all clusters.
+    run: async ({ reach }) => (reach === null ? listKept(deps) : nothing),
+  }),
+  "retention.releaseKept": operation({
+    api: ["POST /retention/kept/release", "Apply the rules to all snapshots that are kept beyond them"],
+    output: z.object({}),
+    permission: "destination.manage",
+    signIn: "recent",
+    audit: "change",
+    auditAction: "retention.release_kept",
+    target: () => ({ ...target, scopes: [everywhere] }),
+    run: async (context) => {
+      await releaseKept(deps, context.tx);
+      context.afterCommit(deps.onReleased);
+      return {};
+    },
+  }),
+});

@@ -1,0 +1,42 @@
+import type { KeptList } from "#core/backup/retention/contract.ts";
+import { bytesText, countOf } from "#core/kernel/words.ts";
+import { formatOf, names, parseArguments } from "../arguments.ts";
+import { release } from "../commands/records.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { writeTable } from "../table.ts";
+import { withRecords } from "./with-records.ts";
+
+/** snapkeep release */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, release.flags);
+  names(positionals, 0, 0, "none");
+  const format = formatOf(values, release.flags);
+  return withRecords(async (local) => {
+    const kept = await local.plan("retention.kept", {});
+    const isReleased = values.yes === true && kept.count > 0;
+    if (isReleased) await local.plan("retention.releaseKept", {});
+    if (format === "json") await io.out.write(`${JSON.stringify({ ...kept, isReleased })}\n`);
+    else await writeText(kept, isReleased, io);
+    return exitCodes.fine;
+  });
+}
+
+async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, { out }: CommandIo) {
+  if (count === 0) return out.write("No snapshots are kept beyond the rules.\n");
+  const cells = rows.map((row) => [
+    row.id,
+    row.clusterName,
+    row.datacenter ?? "",
+    row.takenAt,
+    bytesText(row.bytes),
+    row.reason,
+  ]);
+  await writeTable(
+    (text) => out.write(text),
+    ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"],
+    cells,
+  );
+  const all = `${countOf(count, "snapshot")} (${bytesText(bytes)})`;
+  return out.write(isReleased ? `Released ${all}.\n` : `To release ${all}, run snapkeep release --yes.\n`);
+}

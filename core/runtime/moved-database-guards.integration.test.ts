@@ -1,0 +1,98 @@
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/durations.ts";
+import { type CopyFixture, copyDataFolder, prepareCopyFixtures } from "#testing/fixtures/copy-fixture.ts";
+import type { TestRuntime } from "#testing/runtime.ts";
+
+const newFixture = prepareCopyFixtures();
+
+type Act = (fixture: CopyFixture) => unknown;
+type Story = {
+  /** What the original does before and after its data folder is copied. */
+  before?: Act;
+  after?: Act;
+  /** What happens while the copy runs. */
+  later?: (fixture: CopyFixture, moved: TestRuntime) => unknown;
+};
+
+async function work(fixture: CopyFixture, ms: number, instance = fixture.snapkeep): Promise<void> {
+  await fixture.pass(ms, instance);
+  await instance.runtime.backUp();
+  await instance.runtime.sweep();
+}
+
+/** Starts a copy of a data folder with two snapshots, and runs it for 31 days. */
+async function move({ before, after, later }: Story) {
+  const fixture = await newFixture();
+  await fixture.take(2);
+  await work(fixture, hourMs);
+  await before?.(fixture);
+  const copy = path.join(fixture.folder, "bigger");
+  copyDataFolder(fixture.dataFolder, copy);
+  await after?.(fixture);
+  await fixture.snapkeep.stop();
+  const moved = await fixture.startOther(copy);
+  const kept = () => moved.execute("retention.kept", {});
+  await moved.runtime.watch();
+  for (const ms of [hourMs, 29 * dayMs]) await work(fixture, ms, moved);
+  expect((await kept()).count).toBeGreaterThanOrEqual(2);
+  await later?.(fixture, moved);
+  for (const ms of [dayMs, dayMs]) await work(fixture, ms, moved);
+  await moved.runtime.watch();
+  const { alarms } = await moved.execute("alerts.list", {});
+  return {
+    fixture,
+    moved,
+    kept,
+    alert: alarms.find(({ condition, endedAt }) => condition === "records" && endedAt === null),
+  };
+}
+
+it("a database that was only moved releases its snapshots after 30 days", async () => {
+  const { kept, alert } = await move({});
+  expect(await kept()).toEqual({ count: 0, bytes: 0, rows: [] });
+  expect(alert).toBeUndefined();
+});
+
+it.each<[string, Story]>([
+  [
+    "it has no destination",
+    { before: ({ snapkeep, id }) => snapkeep.execute("copies.removeDestination", { id }) },
+  ],
+  ["the marker is newer", { after: (fixture) => fixture.restart() }],
+  ["the marker is gone", { later: ({ disk }) => rmSync(path.join(disk, "snapkeep-destination.json")) }],
+  ["a copy is newer", { after: (fixture) => fixture.take() }],
+  [
+    "the destination is removed",
+    { later: ({ id }, moved) => moved.execute("copies.removeDestination", { id }) },
+  ],
+  ["the destination can't be read", { later: ({ disk }) => rmSync(disk, { recursive: true }) }],
+])("a copied database keeps them, with a notice, until they are released if %s", async (_, story) => {
+  const { moved, kept, alert } = await move(story);
+  expect(alert?.severity).toBe("notice");
+  const { count, bytes, rows } = await kept();
+  expect([count, bytes]).toEqual([rows.length, rows.reduce((sum, row) => sum + row.bytes, 0)]);
+  expect(rows.at(-1)?.reason).toBe("Snapkeep's database is a copy of another one.");
+  await moved.execute("retention.releaseKept", {});
+  expect((await kept()).count).toBe(0);
+});
+
+it("and if the original starts again", async () => {
+  const { kept } = await move({
+    later: async (fixture) => (await fixture.startOther(fixture.dataFolder)).stop(),
+  });
+  expect((await kept()).count).toBe(2);
+});
+
+it("and if the original has backed up a later pin", async () => {
+  const { fixture, moved, kept } = await move({
+    async after(original) {
+      await original.snapkeep.execute("snapshots.pin", { id: original.onDisk()[0] ?? "", pinned: true });
+      await work(original, hourMs);
+    },
+  });
+  // Snapkeep doesn't back up PostgreSQL.
+  const hasBackups = (await fixture.destination(moved))?.backup !== null;
+  expect((await kept()).count).toBe(hasBackups ? 2 : 0);
+});
