@@ -6,6 +6,7 @@ import { randomInt } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
+import { findProgram } from "../testing/programs/find-program.mjs";
 import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
 import { codeFolders, inRepo } from "./lib/paths.mjs";
 import { endOnSignals, runNode, stopAll } from "./lib/run.mjs";
@@ -47,6 +48,8 @@ await runMain(async () => {
   const files = propertyTests(filters);
   if (files.length === 0) throw new Trouble(`No property test matches ${filters.join(" or ")}.`);
   await findConsul({ fetch: true, say });
+  const needsS3 = files.some((file) => readFileSync(inRepo(file), "utf8").includes("startS3Server"));
+  if (needsS3 && !process.env.S3_TEST_ENDPOINT) await findProgram("s3", { fetch: true, say });
   await ensurePackages();
   await ensureGenerated();
   const sandbox = new TestSandbox();

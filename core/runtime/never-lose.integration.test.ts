@@ -1,7 +1,10 @@
 import fc from "fast-check";
-import { afterAll, beforeAll, describe, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { isSoaking } from "#testing/seed.ts";
+import { bucketStory, calmMonth, checkAllArchives } from "#testing/simulation/bucket-steps.ts";
+import { startBucketWorld } from "#testing/simulation/bucket-world.ts";
 import { checkCalmDays } from "#testing/simulation/ordinary-calm.ts";
 import { stories } from "#testing/simulation/ordinary-steps.ts";
 import { newModel } from "#testing/simulation/ordinary-truths.ts";
@@ -65,4 +68,29 @@ describe("in any order of actions and misfortunes, no archive is lost, every pro
     },
     isSoaking ? 7_200_000 : 600_000,
   );
+});
+
+describe("with a bucket that has versions", () => {
+  let s3: S3Server;
+  beforeAll(async () => {
+    s3 = await startS3Server();
+  });
+  afterAll(() => s3?.stop());
+
+  it("no archive is lost, and no alert is resolved while its fault lasts", async () => {
+    const world = await startBucketWorld(consul, s3, "all in the bucket");
+    onTestFinished(world.end);
+    for (const step of fc.sample(bucketStory, { numRuns: 1, unbiased: true }).flat()) await step(world);
+    await checkAllArchives(world);
+  });
+
+  it("a calm month with the suggested settings sends no message", async () => {
+    const world = await startBucketWorld(consul, s3, "as suggested");
+    onTestFinished(world.end);
+    for (const { hours, restarts } of fc.sample(calmMonth, { numRuns: 1, unbiased: true }).flat()) {
+      if (restarts) await world.restart();
+      await world.live(hours);
+    }
+    expect(world.messages).toEqual([]);
+  });
 });

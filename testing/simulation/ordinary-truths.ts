@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect } from "vitest";
 import type { DestinationList } from "#core/backup/destinations/contract.ts";
+import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { waitFor } from "../wait-for.ts";
 import { archivesIn, copied, type Disk, disks, type OrdinaryWorld, theirs } from "./ordinary-world.ts";
 
@@ -36,6 +37,8 @@ export type Model = {
   calmSinceHours: number;
   /** The locations where each destination worked. */
   used: Set<string>;
+  /** The alerts about unmounted disks that were open after the last step. */
+  unmountedAlerts: string[];
   /** The latest snapshot at the time when a destination was added. */
   addedAfter: Map<string, number>;
 };
@@ -48,6 +51,7 @@ export const newModel = (clusterId: string): Model => ({
   replicas: 0,
   calmSinceHours: 0,
   used: new Set(),
+  unmountedAlerts: [],
   addedAfter: new Map(),
 });
 
@@ -93,6 +97,7 @@ export async function checkTruths(model: Model, world: OrdinaryWorld): Promise<v
   for (const one of model.taken) one.wasCopied ||= isStored(one.sha256);
   await checkGone(view, here);
   checkDisks(view);
+  checkUnresolved(view, alerts);
   if (isCalm) {
     await checkCopied(view);
     checkFound(view);
@@ -149,6 +154,19 @@ function checkDisks({ model, world, destinations, isTold }: View): void {
     if (model.used.has(key) && folder === world.mountPoint(disk))
       expect(hold, `${disk} is missing unnoticed`).not.toBeNull();
   }
+}
+
+/** No alert of a destination ends while its disk stays unmounted. */
+function checkUnresolved({ model, world, destinations }: View, alerts: readonly AlertView[]): void {
+  const causes = destinations
+    .filter(({ disk }) => !world.isMounted(disk))
+    .map(({ id }) => `destination/${id}`);
+  const theirAlerts = alerts.filter(({ cause = "" }) => causes.includes(cause));
+  const ended = theirAlerts.filter(
+    ({ id, endedAt }) => endedAt !== null && model.unmountedAlerts.includes(id),
+  );
+  expect(ended, "resolved while the fault lasts").toEqual([]);
+  model.unmountedAlerts = theirAlerts.filter(({ endedAt }) => endedAt === null).map(({ id }) => id);
 }
 
 /** Datacenters with snapshots stay listed. A new one may need a moment. */
