@@ -38,6 +38,11 @@ export type S3Server = {
   stop(): void;
 };
 
+/**
+ * Whether the environment names a program or a server. Scripts outside this repository import it.
+ * @public
+ */
+export const hasS3 = Boolean(process.env.S3_BIN || process.env.S3_TEST_ENDPOINT);
 /** False if `S3_TEST_ENDPOINT` names a running server, which can't be given a certificate or a domain. */
 export const hasOwnS3 = !process.env.S3_TEST_ENDPOINT;
 /** versitygw gives no temporary keys. */
