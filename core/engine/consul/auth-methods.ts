@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { isAppError } from "#core/kernel/errors.ts";
 import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
@@ -24,7 +24,7 @@ export async function listAuthMethods(client: ConsulClient, where: Where): Promi
       .parse(answer)
       .map(({ Name, Type }) => ({ name: Name, type: Type }));
   } catch (error) {
-    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage)) return [];
+    if (consulSays("aclsDisabled", error)) return [];
     throw error;
   }
 }

@@ -1,4 +1,5 @@
 import type { ErrorCode } from "#core/kernel/errors.ts";
+import { withoutForwarding } from "./consul-texts.ts";
 
 /** The advice for every token without the permission for snapshots, whatever Consul's words were. */
 export const tokenHelp =
@@ -10,10 +11,7 @@ export type Refusal = { code: ErrorCode; help: string; retryable: boolean };
 /** `snapshotHelp`: what to do if the refused request was one for a snapshot or a restore. */
 type Row = { said: RegExp; code: ErrorCode; help: string; snapshotHelp?: string; retryable?: true };
 
-/**
- * Consul's texts from 1.8 to 2.1. The first match counts. They come alone or after "rpc error making call: ". The text
- * is more reliable than the status: the same refusal is a 403 from one server and a 500 from another.
- */
+/** What Consul's texts from 1.8 to 2.1 mean for users. The first match counts. */
 const rows: readonly Row[] = [
   {
     said: /no cluster leader|raft leader not found|leadership has not been established/i,
@@ -115,7 +113,7 @@ const rows: readonly Row[] = [
  * @returns null if the text isn't one of Consul's refusals.
  */
 export function toRefusal(said: string, isSnapshot: boolean): Refusal | null {
-  const row = rows.find((candidate) => candidate.said.test(said));
+  const row = rows.find((candidate) => candidate.said.test(withoutForwarding(said)));
   if (row === undefined) return null;
   const help = isSnapshot ? (row.snapshotHelp ?? row.help) : row.help;
   return { code: row.code, help, retryable: row.retryable ?? false };

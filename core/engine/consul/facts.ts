@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 
 /**
  * Requests for Consul's data about itself. Each function gets the client and the datacenter, and validates the response
@@ -158,7 +159,7 @@ export async function readTokenSelf(
       expiresAt: self.ExpirationTime ?? null,
     };
   } catch (error) {
-    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage)) return null;
+    if (consulSays("aclsDisabled", error)) return null;
     throw error;
   }
 }

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { consulSays } from "./consul-texts.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 
 /**
  * A server writes each requested snapshot among its own, of which it keeps two (one with -dev), and opens it
  * afterwards. With several requests at once, the first snapshot may already be deleted (hashicorp/consul#12078).
  */
-const overtaken = /failed to open snapshot/i;
 const triesMax = 4;
 const longestPauseMs = 600;
 
@@ -16,7 +16,7 @@ export async function retryIfOvertaken<Outcome extends { refusal?: ConsulAnswer 
 ): Promise<Outcome> {
   for (let tries = 1; ; tries += 1) {
     const outcome = await ask();
-    if (tries === triesMax || !overtaken.test(outcome.refusal?.text ?? "")) return outcome;
+    if (tries === triesMax || !consulSays("snapshotOvertaken", outcome.refusal?.text)) return outcome;
     // A random pause, so that the same requests don't collide again.
     await sleep(Math.random() * longestPauseMs, undefined, { signal });
   }

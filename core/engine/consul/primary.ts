@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { isAppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 
 /**
  * The datacenter that owns the ACLs and config entries of another one, and replicates them there whenever they differ.
@@ -39,8 +39,7 @@ export async function readPrimary(client: ConsulClient, datacenter: string): Pro
       isReplicating: Date.parse(LastSuccess) >= Date.parse(LastError),
     };
   } catch (error) {
-    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage))
-      return readPrimaryWithoutAcls(client, datacenter);
+    if (consulSays("aclsDisabled", error)) return readPrimaryWithoutAcls(client, datacenter);
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { z } from "zod";
-import { isAppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 import { parseAs } from "./facts.ts";
 import { readRights } from "./rights.ts";
 
@@ -27,7 +27,7 @@ export async function readFullyReadable(
     return parseAs(ruled, await client.getJson(path), path);
   };
   const token = await read("token/self").catch((error: unknown) => {
-    if (isAppError(error) && /ACL support disabled/i.test(error.userMessage)) return null;
+    if (consulSays("aclsDisabled", error)) return null;
     throw error;
   });
   if (token === null) return new Set(resources);

@@ -6,6 +6,7 @@ import { borrowChunks } from "#core/kernel/free-buffer.ts";
 import { faultWords } from "#core/kernel/network-faults.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { ConsulClient } from "./client.ts";
+import { consulSays } from "./consul-texts.ts";
 import { fromAnswer, fromFault } from "./errors.ts";
 import { type ConsulAnswer, gatewayWords } from "./gateway-answers.ts";
 import {
@@ -155,8 +156,7 @@ function fromStatus(answer: ConsulAnswer, sent: Sent): Outcome {
     gatewayWords(answer) ??
       `Consul responded with ${consulStatus}${said === "" ? " and no message" : `: ${said}`}`,
   );
-  // Go's error for a body that didn't arrive in time.
-  const cut = /i\/o timeout/.test(said) ? limitThatCut(sent, true) : null;
+  const cut = consulSays("timedOut", said) ? limitThatCut(sent, true) : null;
   const why = cut === null ? "" : ` That is because ${cut.cutBy}. ${cut.help}`;
   return {
     state: "unknown",

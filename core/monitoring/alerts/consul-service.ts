@@ -1,6 +1,7 @@
 import {
   assertTarget,
   type ConsulClient,
+  consulSays,
   createConsulClient,
   fromAnswer,
   parseConsulAddress,
@@ -118,7 +119,7 @@ async function reportTo(client: ConsulClient, service: string, fault: string | n
   for (const check of [alive, saving]) {
     const answer = await update(check);
     // The registration existed a moment ago, so requests go to different agents.
-    if (/unknown check|associated TTL/i.test(answer.text)) throw conflict(spreadText);
+    if (consulSays("checkNotFound", answer.text)) throw conflict(spreadText);
     if (answer.status !== 200) throw fromAnswer(answer);
   }
   const filter = encodeURIComponent(`CheckID == "${alive.CheckID}"`);

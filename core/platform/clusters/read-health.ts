@@ -1,4 +1,10 @@
-import { type ConsulClient, parseGoDuration, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  consulSays,
+  parseGoDuration,
+  readAutopilot,
+  readLeader,
+} from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { DatacenterHealth } from "./contract.ts";
 
@@ -50,7 +56,7 @@ export async function readHealth(client: ConsulClient, datacenter: string): Prom
     const failure = toAppError(error);
     if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
     // Without operator:read, only the leader is known. Such a token can still take snapshots.
-    const isRejected = failure.code === "consul_denied" && !/permission denied/i.test(failure.userMessage);
+    const isRejected = failure.code === "consul_denied" && !consulSays("denied", failure);
     return { state: "ok", leader, ...(isRejected ? { tokenProblem: failure.userMessage } : {}) };
   }
 }

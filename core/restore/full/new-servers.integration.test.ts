@@ -28,9 +28,9 @@ let newerSession: string;
 
 const rules =
   'acl = "write" operator = "read" node_prefix "" { policy = "read" } session_prefix "" { policy = "read" } service_prefix "" { policy = "read" }';
-const connection = ({ cluster }: Generation, token: string) => ({
+const connection = ({ client }: Generation, token: string) => ({
   name: "prod",
-  addresses: cluster.servers.map(({ httpAddress }) => httpAddress),
+  addresses: [client.httpAddress],
   token,
 });
 const consul = (): ConsulTarget => ({ ...rebuilt.cluster.target(), token: old.management });

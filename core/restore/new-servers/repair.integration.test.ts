@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { createConsulClient, renewedConnectionFromEnv } from "#core/engine/consul/index.ts";
 import { readEnv } from "#core/kernel/env.ts";
 import { createTargetPolicy } from "#core/kernel/target-policy.ts";
+import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { startConsulClient } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
@@ -12,13 +13,15 @@ import { planRepair, type ReplacedNode, repairNodes, type Where } from "./index.
 // Through an agent of dc1, which doesn't know the members of dc2. So dc2's nodes are those that the preflight found.
 
 let consul: Federation;
+let agent: ConsulAgent;
 let proxy: FaultProxy;
 let where: Where;
 const archived = { nodes: new Map(), sessions: new Map() };
 
 beforeAll(async () => {
   consul = await startConsulFederation({ dev: true });
-  proxy = await startFaultProxy({ target: consul.primary.target().httpAddress });
+  agent = await startConsulClient(consul.primary, "local-agent");
+  proxy = await startFaultProxy({ target: agent.httpAddress });
   const connection = renewedConnectionFromEnv(readEnv({ CONSUL_HTTP_ADDR: proxy.address }));
   if (connection === null) throw new Error("An address was given.");
   where = {
@@ -30,6 +33,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await where?.client.close();
   await proxy?.stop();
+  await agent?.stop();
   await consul?.stop();
 });
 beforeEach(() => proxy.clear());

@@ -1,4 +1,4 @@
-import { faultWords, isBeforeWork, isNeverConnected } from "#core/engine/consul/index.ts";
+import { consulSays, faultWords, isBeforeWork, isNeverConnected } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { KeyChange } from "./key-changes.ts";
@@ -44,7 +44,8 @@ export function toLost(error: unknown): Answer {
 export function toOtherAnswer({ status, text }: { status: number; text: string }): Answer {
   const said = cleanText(text) || `Consul responded with ${status} and no message`;
   if (status === 413 || isNameRefused(said)) return { kind: "apart", text: said };
-  const isRefusal = (status >= 400 && status < 500 && status !== 429) || /no path to datacenter/i.test(said);
+  const isRefusal =
+    (status >= 400 && status < 500 && status !== 429) || consulSays("unknownDatacenter", said);
   // Without a leader, nothing can have been written.
   if (!isRefusal && (isRateLimited({ status, text }) || isBeforeWork({ status, text })))
     return { kind: "unsent", text: said };

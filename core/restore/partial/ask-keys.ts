@@ -1,3 +1,4 @@
+import { consulSays } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { type Answer, toLost, toOtherAnswer, toOutcome } from "./answers.ts";
 import { goesAlone } from "./chunks.ts";
@@ -32,7 +33,7 @@ function toAnswer(chunk: readonly KeyChange[], said: { status: number; text: str
     const outcomes = answer.errors.flatMap(({ at, what }) => {
       const change = chunk[at];
       if (change === undefined) return [];
-      const isStale = /index is stale/.test(what);
+      const isStale = consulSays("indexStale", what);
       return [toOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what))];
     });
     return outcomes.length > 0

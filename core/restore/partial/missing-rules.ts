@@ -1,9 +1,6 @@
-import { type Right, readRights } from "#core/engine/consul/index.ts";
+import { consulSays, type Right, readRights } from "#core/engine/consul/index.ts";
 import { sentence } from "#core/kernel/sentence.ts";
 import type { Reading } from "./read-keys.ts";
-
-/** Consul names the missing permission only since 1.12, and not for every endpoint. */
-const isBareDenial = (text: string): boolean => /permission denied\.?$/i.test(text.trim());
 
 function toRule({ Resource, Segment, Access }: Right): string {
   if (Segment === undefined) return `${Resource} = "${Access}"`;
@@ -13,7 +10,7 @@ function toRule({ Resource, Segment, Access }: Right): string {
 
 /** Adds the rules to a denial that doesn't name them. */
 export function withRules(text: string, lacking: readonly Right[]): string {
-  if (!isBareDenial(text) || lacking.length === 0) return text;
+  if (!consulSays("deniedWithoutRule", text) || lacking.length === 0) return text;
   return `${sentence(text.trim())} The ACL token needs ${[...new Set(lacking.map(toRule))].join(" and ")}.`;
 }
 
@@ -23,7 +20,7 @@ export async function withMissingRules(
   text: string,
   needed: readonly Right[],
 ): Promise<string> {
-  if (!isBareDenial(text)) return text;
+  if (!consulSays("deniedWithoutRule", text)) return text;
   const allowed = await readRights(reading.client, reading, needed).catch(() => null);
   return withRules(
     text,

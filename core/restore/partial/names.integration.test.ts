@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
-import { startConsulServer } from "#testing/consul-cluster.ts";
+import { startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import {
   deleteTree,
@@ -132,7 +132,8 @@ it.skipIf(!isAtLeast(version, 2, 0))(
     const extraConfig = { disable_kv_key_validation: true };
     const consul = await startConsulServer({ dev: true, acl: true, extraConfig });
     const target = consul.target();
-    const snapkeep = await startRuntime({ consulAddress: target.httpAddress, token: target.token });
+    const agent = await startConsulClient(consul, "client-1", extraConfig);
+    const snapkeep = await startRuntime({ consulAddress: agent.httpAddress, token: target.token });
     try {
       const names = [" first", "a%20b", "last ", "plain"];
       const words = await snapshotOf(names, snapkeep);
@@ -144,6 +145,7 @@ it.skipIf(!isAtLeast(version, 2, 0))(
       expect(await words.undo(plan.id)).toMatchObject({ state: "undone", counts: { undone: 4 } });
     } finally {
       await snapkeep.remove();
+      await agent.stop();
       await consul.stop();
     }
   },

@@ -1,3 +1,4 @@
+import { consulSays, withoutForwarding } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { ValueReader } from "./files.ts";
@@ -169,8 +170,10 @@ function idIn(said: Said): string | undefined {
 
 const toSaid = (error: unknown): Said => ({ status: 0, text: toAppError(error).userMessage });
 
-/** Consul also responds with 500 to invalid records. Without a response, the result is unknown. */
-function refusedOr(said: Said, otherwise: "unknown"): ItemResult {
-  const text = cleanText(said.text) || `Consul responded with ${said.status} and no message`;
-  return { result: said.status === 0 ? otherwise : "refused", index: 0, text };
+/** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
+function refusedOr({ status, text }: Said, otherwise: "unknown"): ItemResult {
+  if (status === 0 || consulSays("serverLost", text))
+    return { result: otherwise, index: 0, text: cleanText(text) };
+  const words = cleanText(withoutForwarding(text)) || `Consul responded with ${status} and no message`;
+  return { result: "refused", index: 0, text: words };
 }

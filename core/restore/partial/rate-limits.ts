@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ConsulClient } from "#core/engine/consul/index.ts";
+import { type ConsulClient, consulSays } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 
 /** Consul's limits count by the second. */
@@ -21,7 +21,7 @@ export type RetryOptions = {
  * before any work, so nothing was written. A 503 with another text can come after a write.
  */
 export function isRateLimited({ status, text }: Answer): boolean {
-  return status === 429 || (status === 503 && /rate limit exceeded/i.test(text));
+  return status === 429 || (status >= 500 && consulSays("rateLimited", text));
 }
 
 /** A client that waits if Consul asks to slow down, and then repeats the request. */
@@ -69,5 +69,7 @@ export function createRetryingClient(client: ConsulClient, { stopped, onWait }: 
 /** For reads, the rate limit is an error without a status. */
 function isLimit(error: unknown): boolean {
   if (!isAppError(error) || error.code !== "consul_error") return false;
-  return /rate limit exceeded|too many (concurrent connections|requests)|slow down/i.test(error.userMessage);
+  if (consulSays("rateLimited", error) || consulSays("tooManyConnections", error)) return true;
+  // A gateway's words, or the client's for a status without a known text.
+  return /rate limit|too many requests|slow down/i.test(error.userMessage);
 }

@@ -1,4 +1,4 @@
-import { type ConsulClient, fromAnswer } from "#core/engine/consul/index.ts";
+import { type ConsulClient, consulSays, fromAnswer } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "./contract.ts";
 import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
@@ -67,8 +67,8 @@ async function readBatch(
     for (const { at, what } of answer.errors) {
       const key = left[at];
       if (key === undefined) continue;
-      if (!/doesn't exist/.test(what) && !/permission denied/i.test(what)) throw unclear(what);
-      found.set(key.toString("latin1"), /doesn't exist/.test(what) ? "absent" : "hidden");
+      if (!consulSays("keyNotFound", what) && !consulSays("denied", what)) throw unclear(what);
+      found.set(key.toString("latin1"), consulSays("keyNotFound", what) ? "absent" : "hidden");
     }
     if (answer.errors.length === 0) throw unclear("409 without a reason");
     left = left.filter((key) => !found.has(key.toString("latin1")));
@@ -84,15 +84,16 @@ async function readByPath({ client, datacenter, token, signal }: Reading, key: B
     return "absent";
   } catch (error) {
     if (isHidden(error)) return "hidden";
+    if (consulSays("keyNameInvalid", error)) return "refused";
     // For a path with unprintable characters, Consul responds with 400 and no text.
-    if (isAppError(error) && /invalid key name|responded with 400/i.test(error.userMessage)) return "refused";
+    if (isAppError(error) && /responded with 400/i.test(error.userMessage)) return "refused";
     throw error;
   }
 }
 
 /** Whether Consul knows the token but denies the permission. */
 export function isHidden(error: unknown): boolean {
-  return isAppError(error) && error.code === "consul_denied" && /permission denied/i.test(error.userMessage);
+  return isAppError(error) && error.code === "consul_denied" && consulSays("denied", error);
 }
 
 function unclear(what: string): AppError {

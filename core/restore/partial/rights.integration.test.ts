@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul-version.ts";
+import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul } from "#testing/consul-http.ts";
 import {
   deleteTree,
@@ -15,6 +16,7 @@ import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 
 const keys = ["app/a", "app/b", "app/secret/one", "app/secret/two"].map((key) => ({ key, value: key }));
 let consul: SingleServer;
+let agent: ConsulAgent;
 let target: ConsulTarget;
 let snapkeep: TestRuntime;
 let words: ReturnType<typeof partialRestoreWords>;
@@ -45,11 +47,13 @@ beforeAll(async () => {
   intention = isAtLeast(version, 1, 9)
     ? { kind: "config-entry", identity: "service-intentions/db" }
     : { kind: "intention", identity: intentionId };
-  snapkeep = await startRuntime({ consulAddress: target.httpAddress, token });
+  agent = await startConsulClient(consul);
+  snapkeep = await startRuntime({ consulAddress: agent.httpAddress, token });
   words = partialRestoreWords(() => snapkeep, (await snapkeep.take()).id);
 });
 afterAll(async () => {
   await snapkeep?.remove();
+  await agent?.stop();
   await consul?.stop();
 });
 

@@ -1,3 +1,4 @@
+import { consulSays } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { type Answer, toLost, toOtherAnswer } from "./answers.ts";
 import { type KeyChange, settle } from "./key-changes.ts";
@@ -24,7 +25,7 @@ export async function sendByPath(reading: Reading, change: KeyChange): Promise<A
           });
     const word = said.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
-    if (said.status === 400 || /permission denied/i.test(said.text))
+    if (said.status === 400 || consulSays("denied", said.text))
       return { kind: "apart", text: cleanText(said.text) || pathText };
     if (said.status !== 200 || (word !== "true" && word !== "false")) return toOtherAnswer(said);
     if (word === "false")

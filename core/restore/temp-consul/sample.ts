@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/engine/archive/identity/index.ts";
+import { consulSays } from "#core/engine/consul/index.ts";
 import { DrillFailed, oneLine } from "./failure.ts";
 import type { TempConsulApi } from "./http.ts";
 
@@ -41,7 +42,7 @@ async function readSome(api: TempConsulApi, keys: readonly SampledKey[]): Promis
   const gets = keys.map(({ key }) => ({ KV: { Verb: "get", Key: key } }));
   const { status, text } = await api.putJson("/v1/txn?consistent", gets);
   // A single such name makes Consul reject the whole transaction, without saying which it is.
-  if (status === 400 && /invalid key name/i.test(text)) {
+  if (status === 400 && consulSays("keyNameInvalid", text)) {
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };
     return sumOf([await readSome(api, keys.slice(0, half)), await readSome(api, keys.slice(half))]);

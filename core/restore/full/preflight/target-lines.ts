@@ -1,4 +1,10 @@
-import { type ConsulClient, readChecks, readClusterId, readRights } from "#core/engine/consul/index.ts";
+import {
+  type ConsulClient,
+  consulSays,
+  readChecks,
+  readClusterId,
+  readRights,
+} from "#core/engine/consul/index.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
@@ -21,7 +27,7 @@ export function healthLines(now: DatacenterHealth): CheckResult[] {
       return [
         block("target", `${datacenter} is unreachable`, {
           detail: problem ?? "No response.",
-          todo: /no path to datacenter/i.test(problem ?? "")
+          todo: consulSays("unknownDatacenter", problem)
             ? "If the datacenter was renamed, choose its new name as the target."
             : "Check the cluster's addresses, then run the checks again.",
         }),

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { tokenRulesGone } from "#core/engine/archive/loadable/index.ts";
-import { type ConsulClient, type Primary, readRights } from "#core/engine/consul/index.ts";
+import { type ConsulClient, consulSays, type Primary, readRights } from "#core/engine/consul/index.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul-version.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { countOf } from "#core/kernel/words.ts";
@@ -48,7 +48,7 @@ export async function readTokenInUse(
     };
   } catch (error) {
     const { userMessage: problem } = toAppError(error);
-    if (/ACL support disabled/i.test(problem))
+    if (consulSays("aclsDisabled", problem))
       return { acl: false, ...nobody, mayRestore: true, problem: null };
     const isDenied = isAppError(error) && error.code === "consul_denied";
     return { acl: true, ...nobody, mayRestore: isDenied ? false : null, problem };

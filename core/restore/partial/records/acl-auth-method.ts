@@ -1,4 +1,4 @@
-import { sendAuthMethod } from "#core/engine/consul/index.ts";
+import { consulSays, sendAuthMethod } from "#core/engine/consul/index.ts";
 import { aclRights, getIfExists, unknownFields } from "./acl.ts";
 import { rulesOf } from "./acl-binding-rule.ts";
 import { indexOf, send } from "./ask.ts";
@@ -32,7 +32,7 @@ export const aclAuthMethod: KindEndpoint = {
   // Consul checks the fields before the name, and creates no method without one.
   tryOut: async (reading, body) => {
     const said = await sendAuthMethod(reading.client, reading, { ...body, Name: "", Config: {} });
-    return /no Name is set/i.test(said.text) ? accepted : said;
+    return consulSays("authMethodWithoutName", said.text) ? accepted : said;
   },
   put: (reading, body, live) => sendAuthMethod(reading.client, reading, { ...live?.unknown, ...body }),
   remove: async (reading, live) =>

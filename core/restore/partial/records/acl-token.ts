@@ -1,3 +1,4 @@
+import { consulSays } from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { Reading } from "../read-keys.ts";
@@ -60,7 +61,7 @@ export const aclToken: KindEndpoint = {
       ...rest,
       Policies: [{ Name: nobodysId() }],
     });
-    return /no such ACL policy/i.test(said.text)
+    return consulSays("linkedPolicyNotFound", said.text)
       ? accepted
       : { ...said, text: said.text.replace(/ \(was [^)]*\)/, "") };
   },

@@ -1,5 +1,5 @@
 import { globalManagementId } from "#core/engine/archive/index.ts";
-import type { Right } from "#core/engine/consul/index.ts";
+import { consulSays, type Right } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getOne } from "./ask.ts";
@@ -62,7 +62,8 @@ export async function getIfExists(reading: Reading, path: string): Promise<Plain
   try {
     return await getOne(reading, path);
   } catch (error) {
-    if (!isAppError(error) || !/ACL not found|responded with 404/i.test(error.userMessage)) throw error;
+    const isBare404 = isAppError(error) && /responded with 404/i.test(error.userMessage);
+    if (!isBare404 && !consulSays("aclNotFound", error)) throw error;
     await getOne(reading, `/v1/acl/policy/${globalManagementId}`);
     return null;
   }

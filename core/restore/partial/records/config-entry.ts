@@ -1,5 +1,4 @@
-import type { Right } from "#core/engine/consul/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { consulSays, type Right } from "#core/engine/consul/index.ts";
 import type { Reading } from "../read-keys.ts";
 import { getOne, indexOf, send } from "./ask.ts";
 import {
@@ -88,7 +87,7 @@ export const configEntry: KindEndpoint = {
       // Consul updates the status of gateways and routes whenever another one changes.
       return "Status" in found ? { ...live, mark: markOf(entry) } : live;
     } catch (error) {
-      if (isAppError(error) && /^config entry not found/i.test(error.userMessage)) return null;
+      if (consulSays("configEntryNotFound", error)) return null;
       throw error;
     }
   },

@@ -1,4 +1,10 @@
-import { fromAnswer } from "#core/engine/consul/index.ts";
+import {
+  consulSays,
+  fromAnswer,
+  isBeforeWork,
+  unknownFieldsIn,
+  withoutForwarding,
+} from "#core/engine/consul/index.ts";
 import { cleanText } from "#core/kernel/clean-text.ts";
 import type { Reading } from "../read-keys.ts";
 import { isFields, isZero, type Json, type KindEndpoint, type PlainFields, type Said } from "./kind.ts";
@@ -14,8 +20,7 @@ export async function fitted(
 ): Promise<{ body: PlainFields } | { refusal: string }> {
   const said = await endpoint.tryOut(reading, body);
   const smaller = structuredClone(body);
-  const paths = [...said.text.matchAll(/invalid config key "([^"]+)"/g)].map(([, path = ""]) => path);
-  const [, name] = /json: unknown field "([^"]+)"/.exec(said.text) ?? [];
+  const { paths, name } = unknownFieldsIn(said.text);
   const gone = paths.filter((path) => removeAt(smaller, path.split(/[.[\]]+/)));
   if (gone.length > 0 || (name !== undefined && removeNamed(smaller, name)))
     return fitted(endpoint, reading, smaller);
@@ -25,17 +30,17 @@ export async function fitted(
     refusal:
       unknown.length > 0
         ? `this Consul version doesn't support ${unknown.sort().join(", ")}`
-        : `this Consul rejects it: ${cleanText(said.text)}`,
+        : `this Consul rejects it: ${cleanText(withoutForwarding(said.text))}`,
   };
 }
 
 /** @throws AppError if the response isn't about the record. */
 function isTaken(said: Said): boolean {
-  if (said.status === 200 || /^cannot (find|modify non-existent)/i.test(said.text)) return true;
+  if (said.status === 200 || consulSays("nothingToUpdate", said.text)) return true;
   const error = fromAnswer(said);
   // Another token may be used for applying the plan.
   if (error.code === "consul_denied") return true;
-  if (error.code !== "consul_error") throw error;
+  if (error.code !== "consul_error" || isBeforeWork(said) || consulSays("serverLost", said.text)) throw error;
   return false;
 }
 

@@ -1,3 +1,4 @@
+import { consulSays } from "#core/engine/consul/index.ts";
 import { isHidden, type Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, markOf, type PlainFields, pick, textIn } from "./kind.ts";
@@ -34,7 +35,7 @@ export const intention: KindEndpoint = {
     if (live === null) {
       const said = await send(reading, "POST", "/v1/connect/intentions", body);
       // An intention with an ID can't be added to a config entry with intentions from the new API.
-      const mayHaveNoId = said.status !== 200 && /legacy/i.test(said.text);
+      const mayHaveNoId = said.status !== 200 && consulSays("legacyIntentionRefused", said.text);
       return mayHaveNoId ? send(reading, "PUT", exactPath(body), body) : said;
     }
     const isExact = live.ref.startsWith("/");

@@ -1,4 +1,5 @@
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { consulSays } from "#core/engine/consul/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
 import type { Reading } from "../read-keys.ts";
 import { getList, getOne, indexOf, nobodysId, send } from "./ask.ts";
 import { type KindEndpoint, type PlainFields, pick, textIn } from "./kind.ts";
@@ -56,6 +57,6 @@ export const preparedQuery: KindEndpoint = {
 async function assertNotHidden(reading: Reading, idsOrNames: readonly string[]): Promise<void> {
   for (const one of idsOrNames.filter((text) => text !== ""))
     await getOne(reading, `/v1/query/${encodeURIComponent(one)}/explain`).catch((error: unknown) => {
-      if (!isAppError(error) || !/query not found/i.test(error.userMessage)) throw error;
+      if (!consulSays("queryNotFound", error)) throw error;
     });
 }

@@ -1,0 +1,31 @@
+import { describe, expect, it } from "vitest";
+import { type ConsulText, consulSays } from "./consul-texts.ts";
+import { fromAnswer } from "./errors.ts";
+
+describe.each([0, 1, 2, 3])("an error that was forwarded %i times", (times) => {
+  const forward = (text: string) => `${"rpc error making call: ".repeat(times)}${text}\n`;
+
+  it.each<[ConsulText, string]>([
+    ["nothingToUpdate", "cannot find policy 0f6c1a52"],
+    ["nothingToUpdate", "Cannot modify non-existent prepared query: '0f6c1a52'"],
+    ["configEntryNotFound", 'Config entry not found for "service-defaults" / "web"'],
+    ["notStarted", "No cluster leader"],
+    ["rateLimited", "rate limit exceeded for operation that can only be performed by the leader"],
+    ["deniedWithoutRule", "Permission denied"],
+    ["serverLost", "EOF"],
+    ["serverLost", "rpc error getting client: failed to get conn: connection refused"],
+    ["serverLost", "raft apply failed: leadership lost while committing log"],
+  ])("is recognized as %s: %s", (name, said) => {
+    const text = forward(said);
+    expect(consulSays(name, text)).toBe(true);
+    expect(consulSays(name, fromAnswer({ status: 500, text }))).toBe(true);
+  });
+
+  it.each<ConsulText>(["nothingToUpdate", "notStarted", "rateLimited", "serverLost"])(
+    "isn't %s because it quotes such words",
+    (name) => {
+      const said = 'Invalid Policy: invalid Name "cannot find No cluster leader, rate limit exceeded: EOF"';
+      expect(consulSays(name, forward(said))).toBe(false);
+    },
+  );
+});

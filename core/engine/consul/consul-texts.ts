@@ -1,0 +1,59 @@
+import { isAppError } from "#core/kernel/errors.ts";
+
+/** Each agent that forwards a request adds this: a client, a follower, and a server that asks another datacenter. */
+const forwarded = /rpc error making call: /gi;
+
+/** An error as the server that handled the request wrote it. */
+export const withoutForwarding = (text: string): string => text.replace(forwarded, "").trim();
+
+/**
+ * The errors of Consul 1.8 to 2.1 that Snapkeep acts on. Only the text identifies them: forwarding loses the type of an
+ * error, so the same one can be a 404 from the leader and a 500 from any other agent.
+ */
+const texts = {
+  aclsDisabled: /ACL support disabled/i,
+  aclNotFound: /ACL not found/i,
+  denied: /permission denied/i,
+  /** Consul names the missing permission only since 1.12, and not for every endpoint. */
+  deniedWithoutRule: /permission denied\.?$/i,
+  unknownDatacenter: /no path to datacenter/i,
+  rateLimited: /^(?:RPC )?rate limit exceeded/i,
+  tooManyConnections: /too many concurrent connections/i,
+  /** No server has started the work. */
+  notStarted:
+    /^(?:No cluster leader|Raft leader not found in server lookup mapping|No path to datacenter|No known Consul servers|Not ready to serve consistent reads|node is not the leader|(?:RPC )?rate limit exceeded)/i,
+  /** The agent lost its server, or the leader its role. A write may have happened. */
+  serverLost:
+    /^rpc error\b|(?:^|: )(?:(?:unexpected )?EOF|stream closed|session shutdown|connection is shut down|i\/o (?:timeout|deadline reached)|connection reset(?: by peer)?|broken pipe|leadership lost while committing log)$/i,
+  /** Go's error for a body that didn't arrive in time. */
+  timedOut: /i\/o timeout/,
+  snapshotOvertaken: /failed to open snapshot/i,
+  keyNameInvalid: /invalid key name/i,
+  keyNotFound: /doesn't exist/,
+  indexStale: /index is stale/,
+  /** The policy, role, binding rule, query or intention that an update names doesn't exist. */
+  nothingToUpdate: /^cannot (?:find|modify non-existent)/i,
+  configEntryNotFound: /^config entry not found/i,
+  queryNotFound: /query not found/i,
+  linkedPolicyNotFound: /no such ACL policy/i,
+  authMethodWithoutName: /no Name is set/i,
+  legacyIntentionRefused: /legacy/i,
+  checkNotFound: /unknown check|associated TTL/i,
+} satisfies Record<string, RegExp>;
+
+export type ConsulText = keyof typeof texts;
+
+/**
+ * Whether Consul has responded with this error, through however many agents.
+ * @param said the text of a response, or the error that the client has made of it.
+ */
+export function consulSays(name: ConsulText, said: unknown): boolean {
+  const text = isAppError(said) ? said.userMessage : said;
+  return typeof text === "string" && texts[name].test(withoutForwarding(text));
+}
+
+/** The fields of a request that this Consul doesn't know: all paths for a config entry, otherwise the first name. */
+export function unknownFieldsIn(text: string): { paths: string[]; name: string | undefined } {
+  const paths = [...text.matchAll(/invalid config key "([^"]+)"/g)].map(([, path = ""]) => path);
+  return { paths, name: /json: unknown field "([^"]+)"/.exec(text)?.[1] };
+}
