@@ -1,6 +1,10 @@
 import type { Readable } from "node:stream";
+import { AppError } from "#core/kernel/errors.ts";
+import { bytesText } from "#core/kernel/words.ts";
+import type { QueryOptions } from "./client-types.ts";
 import type { ConsulAnswer } from "./gateway-answers.ts";
 import { headerOf, pairsOf } from "./headers.ts";
+import { jsonItems } from "./json-items.ts";
 import type { Answer, createSender } from "./sender.ts";
 
 const errorBytesMax = 64 * 1024;
@@ -22,7 +26,7 @@ export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>
   return { toRefusal, refusalIn };
 }
 
-export function toJson(text: string): unknown {
+function toJson(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -42,4 +46,46 @@ export async function readText(body: Readable, bytesMax: number): Promise<string
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");
+}
+
+/**
+ * Reads a response that should be JSON. With `keepOfItem`, a list is read item by item.
+ * @param bytesMax the limit for the response, or for each item of such a list.
+ * @returns `json` is undefined if it isn't JSON.
+ * @throws AppError if it is too large, or if a list is incomplete.
+ */
+export async function readJson(
+  body: AsyncIterable<Buffer>,
+  bytesMax: number,
+  keepOfItem: QueryOptions["keepOfItem"],
+): Promise<{ json: unknown; text: string }> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  const rest = startingWith([], body);
+  for await (const chunk of rest) {
+    if (keepOfItem !== undefined && bytes === 0 && chunk.toString("latin1", 0, 1) === "[")
+      return { json: await keepItems(startingWith([chunk], rest), bytesMax, keepOfItem), text: "" };
+    bytes += chunk.length;
+    if (bytes > bytesMax) {
+      const userMessage = `The response is larger than ${bytesText(bytesMax)}, which is Snapkeep's limit for this request.`;
+      throw new AppError({ code: "consul_error", userMessage });
+    }
+    chunks.push(chunk);
+  }
+  const text = Buffer.concat(chunks).toString("utf8");
+  return { json: toJson(text), text };
+}
+
+async function* startingWith(first: readonly Buffer[], rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  yield* first;
+  yield* rest;
+}
+
+async function keepItems(list: AsyncIterable<Buffer>, bytesMax: number, keep: (item: unknown) => unknown) {
+  const items: unknown[] = [];
+  for await (const text of jsonItems(list, bytesMax)) {
+    const kept = keep(toJson(text));
+    if (kept !== undefined) items.push(kept);
+  }
+  return items;
 }

@@ -3,6 +3,7 @@ import { withoutSecrets } from "#core/kernel/foreign-text.ts";
 import type { ConsulClient } from "./client.ts";
 import { consulSays } from "./consul-texts.ts";
 import { fromAnswer } from "./errors.ts";
+import { readList } from "./lists.ts";
 
 export const authMethodName = z.object({ name: z.string(), type: z.string() });
 type AuthMethodName = z.output<typeof authMethodName>;
@@ -16,13 +17,11 @@ const inDatacenter = ({ datacenter }: Where) => `dc=${encodeURIComponent(datacen
 /** `/v1/acl/auth-methods`; none where ACLs are off. */
 export async function listAuthMethods(client: ConsulClient, where: Where): Promise<AuthMethodName[]> {
   try {
-    const answer = await client.getJson(`/v1/acl/auth-methods?${inDatacenter(where)}`, {
-      token: where.token,
-    });
-    return authMethod
-      .array()
-      .parse(answer)
-      .map(({ Name, Type }) => ({ name: Name, type: Type }));
+    const path = `/v1/acl/auth-methods?${inDatacenter(where)}`;
+    return (await readList(client, path, authMethod, where.token)).map(({ Name, Type }) => ({
+      name: Name,
+      type: Type,
+    }));
   } catch (error) {
     if (consulSays("aclsDisabled", error)) return [];
     throw error;

@@ -70,6 +70,11 @@ export type QueryOptions = {
   timeoutMs?: number;
   /** Statuses besides 200 whose body is an answer all the same. */
   acceptStatuses?: number[];
+  /**
+   * For a list that grows with the cluster. It is read as a stream of any length, and the result has only what this
+   * returns for each item. undefined leaves the item out.
+   */
+  keepOfItem?: ((item: unknown) => unknown) | undefined;
   /** Whether another address may know more than this response contains. */
   isPoor?: (json: unknown) => boolean;
 };

@@ -3,7 +3,7 @@ import { isNeverConnected } from "#core/kernel/network-faults.ts";
 import type { TargetPolicy } from "#core/kernel/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
 import { createAddressOrder, isSilence, noAddress, readFromFirst } from "./address-order.ts";
-import { bodyBufferBytes, createRefusalReader, readText, toJson } from "./answer-bodies.ts";
+import { bodyBufferBytes, createRefusalReader, readJson, readText } from "./answer-bodies.ts";
 import type { ChangeRequest, FreshAnswer, ItemsOptions, QueryOptions } from "./client-types.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { fromAnswer } from "./errors.ts";
@@ -13,9 +13,11 @@ import { type Answer, createSender, toFailure } from "./sender.ts";
 import { pageTitle } from "./server-text.ts";
 import { createSnapshotEndpoint } from "./snapshot-endpoint.ts";
 
-/** Small answers (status, catalog, autopilot) are far below this; more is not Consul. */
+/** Answers of a fixed size and single items of a list are far below this. */
 const jsonBytesMax = 16 * 1024 * 1024;
 const queryTimeoutMs = 10_000;
+/** For a whole list, as long as it keeps arriving. */
+const listTimeoutMs = 120_000;
 const leaderTimeoutMs = 3_000;
 /** A transaction waits for raft, which a busy leader makes wait. */
 const changeTimeoutMs = 30_000;
@@ -82,11 +84,12 @@ export function createConsulClient(
       token: options.token,
       headersTimeout: timeoutMs,
       bodyTimeout: timeoutMs,
-      signal: AbortSignal.timeout(timeoutMs),
+      signal: AbortSignal.timeout(options.keepOfItem === undefined ? timeoutMs : listTimeoutMs),
     });
-    const text = await readText(answer.body, jsonBytesMax);
     const { statusCode: status } = answer;
-    const json = status === 200 || options.acceptStatuses?.includes(status) ? toJson(text) : undefined;
+    if (status !== 200 && !options.acceptStatuses?.includes(status))
+      throw fromAnswer(await refusalIn(answer, options.token));
+    const { json, text } = await readJson(answer.body, jsonBytesMax, options.keepOfItem);
     if (json !== undefined) {
       const headers = pairsOf(answer);
       const date = headerOf(headers, "date");

@@ -195,16 +195,3 @@ export async function readClusterId(client: ConsulClient, datacenter: string): P
   const [id = ""] = (roots.TrustDomain ?? "").split(".");
   return id === "" ? null : id;
 }
-
-export type HealthCheckState = { node: string; checkId: string; status: string };
-const checksSchema = z.array(z.object({ Node: z.string(), CheckID: z.string(), Status: z.string() }));
-/** `/v1/health/state/any`: every check of the datacenter that the token can read. */
-export async function readChecks(
-  client: ConsulClient,
-  datacenter: string,
-  token?: string,
-): Promise<HealthCheckState[]> {
-  const path = `/v1/health/state/any?${dcQuery(datacenter)}`;
-  const checks = parseAs(checksSchema, await client.getJson(path, { token }), path);
-  return checks.map(({ Node, CheckID, Status }) => ({ node: Node, checkId: CheckID, status: Status }));
-}

@@ -22,7 +22,6 @@ export {
   readAgentSelf,
   readAuthorized,
   readAutopilot,
-  readChecks,
   readClock,
   readClusterId,
   readDatacenters,
@@ -33,6 +32,7 @@ export {
 export type { HeaderPair } from "./headers.ts";
 export { jsonItems } from "./json-items.ts";
 export { readJsonTexts } from "./json-texts.ts";
+export { type CheckCounts, countChecks, readAgentNodes, readChecksIndex, readList } from "./lists.ts";
 export { isBeforeWork } from "./no-work.ts";
 export { type Primary, readPrimary } from "./primary.ts";
 export { type Proxies, readProxies } from "./proxies.ts";

@@ -38,6 +38,7 @@ export async function askAgent(
   const { json, index, knownLeader, lastContactMs } = await client.getFresh(url, {
     // Autopilot's status if a server is unhealthy.
     acceptStatuses: path === "operator/autopilot/health" ? [429] : [],
+    keepOfItem: path === "agent/members" ? (member) => member : undefined,
     isPoor: (found) => found === "",
   });
   parseAs(forms[path], json, url);

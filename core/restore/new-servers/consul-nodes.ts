@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ConsulClient, parseAs } from "#core/engine/consul/index.ts";
+import { type ConsulClient, parseAs, readList } from "#core/engine/consul/index.ts";
 
 /** A datacenter, and the token to use there. undefined is the token of the connection. */
 export type Where = { client: ConsulClient; datacenter: string; token: string | undefined };
@@ -10,16 +10,15 @@ export type Member = LiveNode & { isAlive: boolean; segment: string };
 export const inDatacenter = ({ datacenter }: Where): string => `dc=${encodeURIComponent(datacenter)}`;
 const texts = z.record(z.string(), z.string()).nullish();
 
-async function read<Schema extends z.ZodType>(where: Where, path: string, schema: Schema) {
-  const json = await where.client.getJson(`${path}?${inDatacenter(where)}&consistent`, {
-    token: where.token,
-  });
-  return parseAs(schema, json, path);
-}
+const fromLeader = (where: Where, path: string): string => `${path}?${inDatacenter(where)}&consistent`;
 
-const membersSchema = z.array(
-  z.object({ Name: z.string(), Addr: z.string(), Status: z.number(), Tags: texts }),
-);
+const memberTags = z.object({ dc: z.string(), id: z.string(), segment: z.string() }).partial();
+const member = z.object({
+  Name: z.string(),
+  Addr: z.string(),
+  Status: z.number(),
+  Tags: memberTags.nullish(),
+});
 /** Serf's statuses. The leader removes members that have left from the catalog. */
 const [alive, failed] = [1, 4];
 
@@ -30,7 +29,7 @@ const [alive, failed] = [1, 4];
 export async function readMembers({ client, datacenter, token }: Where): Promise<Member[] | null> {
   const path = "/v1/agent/members";
   const membersIn = (json: unknown): Member[] =>
-    parseAs(membersSchema, json, path)
+    parseAs(z.array(member), json, path)
       .filter(({ Status, Tags }) => [alive, failed].includes(Status) && Tags?.dc === datacenter)
       .map(({ Name, Addr, Status, Tags }) => ({
         name: Name,
@@ -40,7 +39,8 @@ export async function readMembers({ client, datacenter, token }: Where): Promise
         segment: Tags?.segment ?? "",
       }));
   const isPoor = (json: unknown): boolean => membersIn(json).length === 0;
-  const members = membersIn(await client.getJson(path, { token, isPoor }));
+  const keepOfItem = (item: unknown) => parseAs(member, item, path);
+  const members = membersIn(await client.getJson(path, { token, isPoor, keepOfItem }));
   return members.length === 0 ? null : members;
 }
 
@@ -56,7 +56,7 @@ export type CatalogNode = z.output<typeof catalogNode>;
 
 /** The nodes that the token can read. */
 export const readCatalog = (where: Where): Promise<CatalogNode[]> =>
-  read(where, "/v1/catalog/nodes", z.array(catalogNode));
+  readList(where.client, fromLeader(where, "/v1/catalog/nodes"), catalogNode, where.token);
 
 const servicesSchema = z.object({
   Services: z.record(z.string(), z.object({ Address: z.string() })).nullish(),
@@ -64,14 +64,14 @@ const servicesSchema = z.object({
 
 /** The addresses that the services of a node have instead of the node's. */
 export async function readServiceAddresses(where: Where, node: string): Promise<string[]> {
-  const found = await read(where, `/v1/catalog/node/${encodeURIComponent(node)}`, servicesSchema.nullable());
+  const path = `/v1/catalog/node/${encodeURIComponent(node)}`;
+  const json = await where.client.getJson(fromLeader(where, path), { token: where.token });
+  const found = parseAs(servicesSchema.nullable(), json, path);
   return Object.values(found?.Services ?? {}).map(({ Address }) => Address);
 }
 
-const sessionsSchema = z.array(
-  z.object({ ID: z.string(), Name: z.string(), Node: z.string(), Behavior: z.string() }),
-);
+const session = z.object({ ID: z.string(), Name: z.string(), Node: z.string(), Behavior: z.string() });
 
 /** The sessions that the token can read. */
-export const readSessions = (where: Where): Promise<z.output<typeof sessionsSchema>> =>
-  read(where, "/v1/session/list", sessionsSchema);
+export const readSessions = (where: Where): Promise<z.output<typeof session>[]> =>
+  readList(where.client, fromLeader(where, "/v1/session/list"), session, where.token);

@@ -1,4 +1,4 @@
-import { readChecks } from "#core/engine/consul/index.ts";
+import { readAgentNodes } from "#core/engine/consul/index.ts";
 import {
   type CatalogNode,
   type LiveNode,
@@ -64,9 +64,7 @@ async function findAbsent(
   if (absent.length === 0) return [];
   // External nodes have no agent, and therefore no such check.
   const passing = new Set(
-    (await readChecks(where.client, where.datacenter, where.token))
-      .filter(({ checkId, status }) => checkId === "serfHealth" && status === "passing")
-      .map(({ node }) => node),
+    (await readAgentNodes(where.client, where)).filter(({ isPassing }) => isPassing).map(({ node }) => node),
   );
   return absent.filter((name) => passing.has(name));
 }

@@ -1,10 +1,12 @@
 import {
   type ConsulClient,
   consulSays,
-  readChecks,
+  readAgentNodes,
   readClusterId,
   readRights,
 } from "#core/engine/consul/index.ts";
+import { isAppError, toAppError } from "#core/kernel/errors.ts";
+import { sentence } from "#core/kernel/sentence.ts";
 import { countOf, formatCount, someOf } from "#core/kernel/words.ts";
 import { type DatacenterHealth, troubleOf } from "#core/platform/clusters/contract.ts";
 import { block, type CheckResult, pass, warning } from "./line.ts";
@@ -108,9 +110,11 @@ export async function nodesLine(
   facts: Pick<SnapshotFacts, "agentNodes">,
   token: string | undefined,
 ): Promise<CheckResult> {
-  const checks = await readChecks(client, datacenter, token).catch(() => null);
-  if (checks === null) return unseenLine("Could not read the catalog.");
-  const agents = checks.filter(({ checkId }) => checkId === "serfHealth");
+  const agents = await readAgentNodes(client, { datacenter, token }).catch(toAppError);
+  if (isAppError(agents)) {
+    const detail = `Could not read the catalog. ${sentence(agents.userMessage)}`;
+    return unseenLine(detail, agents.code === "consul_denied" ? otherToken : "run the checks again");
+  }
   // Consul ignores the case of node names.
   const members = new Set(agents.map(({ node }) => node.toLowerCase()));
   const missing = facts.agentNodes.filter((node) => !members.has(node.toLowerCase()));
@@ -129,7 +133,7 @@ export async function nodesLine(
   const hidden = missing.filter((_, at) => rights?.[at] === false);
   const gone = missing.filter((_, at) => rights?.[at] !== false);
   const unseen = `The token can't read ${countOf(hidden.length, "node")} in the snapshot: ${someOf(hidden)}.`;
-  if (gone.length === 0) return unseenLine(unseen);
+  if (gone.length === 0) return unseenLine(unseen, otherToken);
   return warning(
     "nodes",
     `${countOf(gone.length, "node")} in the snapshot ${gone.length === 1 ? "is no longer a member" : "are no longer members"}`,
@@ -142,11 +146,13 @@ export async function nodesLine(
   );
 }
 
-const unseenLine = (detail: string) =>
+const otherToken = "use a token that can read all nodes";
+
+const unseenLine = (detail: string, remedy: string) =>
   warning("nodes", "Current members unknown", {
     reason: "unknown",
     detail,
-    todo: "Compare the members with the snapshot manually, or use a token that can read all nodes.",
+    todo: `Compare the members with the snapshot manually, or ${remedy}.`,
     accept: "Nodes that no longer exist may be reaped",
   });
 

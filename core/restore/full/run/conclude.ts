@@ -11,6 +11,7 @@ import {
 import type { RestoreSample } from "../contract.ts";
 import { readPreviousToken } from "../repairs/previous-token.ts";
 import type { RestoreRecord } from "../store.ts";
+import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
 import { createMonitoring } from "./monitoring.ts";
@@ -21,6 +22,7 @@ import { sample } from "./watch.ts";
 
 /** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
 const leaderForMs = 30_000;
+const withoutChecks: CheckCounter = async () => null;
 
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
 export function createConclusion(deps: RunDeps) {
@@ -47,7 +49,8 @@ export function createConclusion(deps: RunDeps) {
     const untilMs = clock.monotonicMs() + leaderForMs;
     const work = steps.take("leader", `Waiting for a leader of ${row.datacenter}`, async (say) => {
       for (;;) {
-        const { problem, leader, serversHealthy, serversTotal } = await lookAt(row, secrets.tokenAfter);
+        const seen = await lookAt(row, secrets.tokenAfter, withoutChecks);
+        const { problem, leader, serversHealthy, serversTotal } = seen;
         const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
         if (problem === null) return say(`Leader: ${leader}${servers}`);
         say(problem);
@@ -124,14 +127,18 @@ export function createConclusion(deps: RunDeps) {
     return fromExamination(row, found);
   }
 
-  async function lookAt(row: RestoreRecord, token: string | undefined) {
+  async function lookAt(row: RestoreRecord, token: string | undefined, count?: CheckCounter) {
     const client = await clusters.client(row.clusterId ?? "");
-    return sample(client, row.datacenter, token, clock.nowMs());
+    return sample(client, row.datacenter, token, clock.nowMs(), count);
   }
 
   /** Checks the datacenter and saves the result for the chart. Returns the result even if saving fails. */
-  async function keepSample(row: RestoreRecord, token: string | undefined): Promise<RestoreSample> {
-    const seen = await lookAt(row, token);
+  async function keepSample(
+    row: RestoreRecord,
+    token: string | undefined,
+    count?: CheckCounter,
+  ): Promise<RestoreSample> {
+    const seen = await lookAt(row, token, count);
     const { at, raftIndex, ...rest } = seen;
     const index = raftIndex === null ? null : BigInt(raftIndex);
     await store

@@ -3,10 +3,11 @@ import type { RestoreSample } from "../contract.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { duration } from "../preflight/line.ts";
 import type { RestoreRecord } from "../store.ts";
+import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, Restoring, RunDeps } from "./deps.ts";
 import { stateLine, watch } from "./watch.ts";
 
-type Look = (row: RestoreRecord, token: string | undefined) => Promise<RestoreSample>;
+type Look = (row: RestoreRecord, token: string | undefined, count: CheckCounter) => Promise<RestoreSample>;
 
 /** Monitors a datacenter until the time is over, a user ends it, or another restore starts there. */
 export function createMonitoring(deps: RunDeps, keepSample: Look) {
@@ -18,10 +19,11 @@ export function createMonitoring(deps: RunDeps, keepSample: Look) {
     const leftMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
     const forMs = Math.max(0, Math.min(deps.watchMs, leftMs));
     const ended = await steps.beginOrGoOn("watch");
+    const count = createCheckCounter(clock);
     const last = await watch({
       look: async () => {
         if (await isOtherConsul(clusters, row)) watching.abort(conflict(`${otherConsulText}.`));
-        const seen = await keepSample(row, secrets.tokenAfter);
+        const seen = await keepSample(row, secrets.tokenAfter, count);
         if (seen.problem === null) await deps.checkRepairs(row.id, secrets.tokenAfter);
         return seen;
       },

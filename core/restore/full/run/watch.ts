@@ -1,9 +1,10 @@
-import { type ConsulClient, readAutopilot, readChecks, readLeader } from "#core/engine/consul/index.ts";
+import { type ConsulClient, countChecks, readAutopilot, readLeader } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { formatCount } from "#core/kernel/words.ts";
 import { pause } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
+import type { CheckCounter } from "./check-counter.ts";
 
 const sampleEveryMs = 5_000;
 
@@ -13,6 +14,7 @@ export async function sample(
   datacenter: string,
   token: string | undefined,
   nowMs: number,
+  count: CheckCounter = countChecks,
 ): Promise<RestoreSample> {
   const at = new Date(nowMs).toISOString();
   const empty = {
@@ -31,15 +33,15 @@ export async function sample(
   const answer = await readAutopilot(client, datacenter, token).catch(() => null);
   // A newly elected leader has no data about the servers yet.
   const health = answer?.Servers.length === 0 ? null : answer;
-  const checks = await readChecks(client, datacenter, token).catch(() => null);
+  const checks = await count(client, { datacenter, token }).catch(() => null);
   const index = Math.max(0, ...(health?.Servers ?? []).map((server) => server.LastIndex ?? 0));
   return {
     at,
     leader,
     serversTotal: health?.Servers.length ?? null,
     serversHealthy: health?.Servers.filter((server) => server.Healthy).length ?? null,
-    checksTotal: checks?.length ?? null,
-    checksPassing: checks?.filter(({ status }) => status === "passing").length ?? null,
+    checksTotal: checks?.total ?? null,
+    checksPassing: checks?.passing ?? null,
     raftIndex: index === 0 ? null : index,
     problem: leader === null ? "No cluster leader" : null,
   };

@@ -15,13 +15,14 @@ export const aclPolicy: KindEndpoint = {
   label: (body) => `ACL policy ${textIn(body, "Name")}`,
   rights: aclRights,
   find: async (reading, body) => {
-    const all = await getList(reading, "/v1/acl/policies");
-    const id = textIn(all.find((one) => textIn(one, "Name") === textIn(body, "Name")) ?? {}, "ID");
+    const [listed = {}] = await getList(reading, "/v1/acl/policies", ({ Name }) => Name === body.Name);
+    const id = textIn(listed, "ID");
     if (id === "") return null;
     const found = await getOne(reading, `/v1/acl/policy/${encodeURIComponent(id)}`);
     return { body: toBody(found), index: indexOf(found), ref: id };
   },
-  hasId: async (reading, id) => (await getList(reading, "/v1/acl/policies")).some(({ ID }) => ID === id),
+  hasId: async (reading, id) =>
+    (await getList(reading, "/v1/acl/policies", ({ ID }) => ID === id)).length > 0,
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/policy/${ID}`, { ...body, ID });

@@ -16,14 +16,14 @@ export const aclRole: KindEndpoint = {
   label: (body) => `ACL role ${textIn(body, "Name")}`,
   rights: aclRights,
   find: async (reading, body) => {
-    const all = await getList(reading, "/v1/acl/roles");
-    const id = textIn(all.find((one) => textIn(one, "Name") === textIn(body, "Name")) ?? {}, "ID");
+    const [listed = {}] = await getList(reading, "/v1/acl/roles", ({ Name }) => Name === body.Name);
+    const id = textIn(listed, "ID");
     if (id === "") return null;
     const found = await getOne(reading, `/v1/acl/role/${encodeURIComponent(id)}`);
     const unknown = unknownFields(found, [...own, ...permissionFields]);
     return { body: toBody(found), index: indexOf(found), ref: id, unknown };
   },
-  hasId: async (reading, id) => (await getList(reading, "/v1/acl/roles")).some(({ ID }) => ID === id),
+  hasId: async (reading, id) => (await getList(reading, "/v1/acl/roles", ({ ID }) => ID === id)).length > 0,
   tryOut: (reading, body) => {
     const ID = nobodysId();
     return send(reading, "PUT", `/v1/acl/role/${ID}`, { ...body, ID });

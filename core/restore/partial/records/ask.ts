@@ -9,18 +9,19 @@ const withDc = ({ datacenter }: Reading, path: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}dc=${encodeURIComponent(datacenter)}`;
 
 /** Reads from the leader, if the endpoint supports it. */
-function get(reading: Reading, path: string): Promise<unknown> {
+function get(reading: Reading, path: string, keepOfItem?: (item: unknown) => unknown): Promise<unknown> {
   const asked = `${path}${path.includes("?") ? "&" : "?"}consistent=`;
-  return reading.client.getJson(withDc(reading, asked), { token: reading.token });
+  return reading.client.getJson(withDc(reading, asked), { token: reading.token, keepOfItem });
 }
 
-export async function getList(reading: Reading, path: string): Promise<PlainFields[]> {
-  return (
-    z
-      .array(plain)
-      .nullable()
-      .parse(await get(reading, path)) ?? []
-  );
+/** Reads a list of any length, and keeps only the wanted records in memory. */
+export async function getList(
+  reading: Reading,
+  path: string,
+  isWanted: (record: PlainFields) => boolean = () => true,
+): Promise<PlainFields[]> {
+  const wanted = await get(reading, path, (item) => (isWanted(plain.parse(item)) ? item : undefined));
+  return z.array(plain).nullable().parse(wanted) ?? [];
 }
 
 export async function getOne(reading: Reading, path: string): Promise<PlainFields> {

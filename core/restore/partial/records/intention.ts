@@ -20,8 +20,8 @@ export const intention: KindEndpoint = {
   label: (body) => `Intention ${textIn(body, "SourceName")} to ${textIn(body, "DestinationName")}`,
   rights: (body) => [{ Resource: "intention", Segment: textIn(body, "DestinationName"), Access: "write" }],
   find: async (reading, body) => {
-    const all = await getList(reading, "/v1/connect/intentions");
-    const found = all.find((one) => toEndpoints(one) === toEndpoints(body));
+    const isSame = (one: PlainFields) => toEndpoints(one) === toEndpoints(body);
+    const [found] = await getList(reading, "/v1/connect/intentions", isSame);
     if (found === undefined) {
       await assertNotHidden(reading, body);
       return null;

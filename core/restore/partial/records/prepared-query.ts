@@ -14,11 +14,10 @@ export const preparedQuery: KindEndpoint = {
   label: (body) => `Prepared query ${textIn(body, "Name") || "without a name"}`,
   rights: (body) => [{ Resource: "query", Segment: textIn(body, "Name"), Access: "write" }],
   find: async (reading, body, ref) => {
-    const all = await getList(reading, "/v1/query");
     const name = textIn(body, "Name");
-    const found =
-      all.find((one) => textIn(one, "ID") === ref) ??
-      all.find((one) => name !== "" && textIn(one, "Name") === name);
+    const isSame = ({ ID, Name }: PlainFields) => ID === ref || (name !== "" && Name === name);
+    const same = await getList(reading, "/v1/query", isSame);
+    const found = same.find(({ ID }) => ID === ref) ?? same[0];
     if (found === undefined) {
       await assertNotHidden(reading, [ref, name]);
       return null;
