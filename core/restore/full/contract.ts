@@ -4,6 +4,7 @@ import { recordKinds } from "#core/engine/archive/contract.ts";
 import { typedString } from "#core/kernel/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
+import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   impactChanges,
   impactGroups,
@@ -369,15 +370,7 @@ export const restoreDetail = restoreRow.extend({
   /** steady: leader and servers are as before. unsettled: something is not. null: not watched. */
   watch: z.enum(["steady", "unsettled"]).nullable(),
   /** What to do next, in sentences: agent tokens, the service mesh, Vault, a lost token. */
-  nextSteps: z.array(
-    z.object({
-      title: z.string(),
-      text: z.string(),
-      command: z.string().nullable(),
-      /** The path of its section in the manual that Snapkeep serves. */
-      manual: z.string(),
-    }),
-  ),
+  nextSteps: z.array(explainedStep),
   canReturn: z.boolean(),
   /** The reason for the disabled button. */
   whyNoReturn: z.string().nullable(),

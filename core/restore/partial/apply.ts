@@ -1,7 +1,7 @@
 import type { ChangeOutcome } from "./answers.ts";
 import { createChunks } from "./chunks.ts";
 import { toApplyChange } from "./key-changes.ts";
-import { parsePlanItem } from "./plan-item.ts";
+import { type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { putRecord } from "./put-record.ts";
 import { type ItemResult, type Journal, openJournal } from "./results.ts";
 import { type Ended, movedText, type RunDeps, unknownIndexText } from "./run.ts";
@@ -20,23 +20,24 @@ export async function applyPlan(
   const journal = await openJournal(files, id, false);
   const writing = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
+  const records: PlanItem[] = [];
   try {
     for await (const { text } of files.lines(id, "items")) {
       if (isStopping()) return { stoppedBy: null };
       const item = parsePlanItem(text);
       if (item.want === null) continue;
       if (item.kind !== "kv") {
-        const left =
-          (await writing.keys(chunks.rest())) ??
-          (await writing.record(item.n, () => putRecord(reading, item, values)));
-        if (left !== null) return { stoppedBy: left };
+        records.push(item);
         continue;
       }
       const change = await toApplyChange(item, values);
       const stoppedBy = change === null ? null : await writing.keys(chunks.add(change));
       if (stoppedBy !== null) return { stoppedBy };
     }
-    return { stoppedBy: isStopping() ? null : await writing.keys(chunks.rest()) };
+    const left = isStopping() ? null : await writing.keys(chunks.rest());
+    return {
+      stoppedBy: left ?? (await writing.records(records, (item) => putRecord(reading, item, values))),
+    };
   } finally {
     await journal.close();
     await values.close();

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { keyName } from "#core/inspect/contents/contract.ts";
+import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   consulsOwn,
   partialRestoreActions,
@@ -99,6 +100,14 @@ const counts = z.object({
   undoConflict: z.number(),
 });
 export type PartialRestoreCounts = z.infer<typeof counts>;
+const missing = z.object({
+  count: z.number(),
+  /** The first ten. */
+  names: z.array(z.string()),
+  /** What to do, once for each cause. */
+  todos: z.array(z.string()),
+});
+export type Missing = z.infer<typeof missing>;
 export const partialRestore = z.object({
   id: z.string(),
   state: z.enum(partialRestoreStates),
@@ -121,6 +130,10 @@ export const partialRestore = z.object({
   counts,
   /** What the plan leaves out, and why: locks, sessions, kinds that this Consul doesn't support. */
   notes: z.array(z.string()),
+  /** What was selected, but is left out of the plan or wasn't written. Locks in a selected folder don't count. */
+  missing,
+  /** What to do if applications still fail after it was applied. */
+  nextSteps: z.array(explainedStep),
   /** As they were when the plan was created. */
   warnings: z.array(planWarning),
   outcomeText: z.string().nullable(),

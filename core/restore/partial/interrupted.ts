@@ -3,6 +3,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditSubject, systemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { type EndDeps, endOf } from "./end.ts";
+import { withLeftToDo } from "./left-to-do.ts";
 import type { PartialRestoreState } from "./names.ts";
 import { toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import type { PlanCleanup } from "./plan-cleanup.ts";
@@ -52,8 +53,11 @@ export async function outcomeOfInterrupted(
   await readTransactionResult(deps, { row, token }, stopping);
   const counts = await deps.planCleanup.count(row.id, facts.counts);
   const how = { stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.", stopped: isStop };
-  const outcome = row.state === "undoing" ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how);
-  return endOf(deps, { row, outcome, facts: { ...facts, counts }, subject });
+  const isUndo = row.state === "undoing";
+  const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
+  // An unreadable plan can be the reason for the interruption.
+  const ended = isUndo ? facts : await withLeftToDo(files, row.id, facts).catch(() => facts);
+  return endOf(deps, { row, outcome, facts: { ...ended, counts }, subject });
 }
 
 const brokeOffText = "Snapkeep had an internal error";

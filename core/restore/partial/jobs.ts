@@ -21,6 +21,7 @@ import {
   readTransactionResult,
   subjectOfInterrupted,
 } from "./interrupted.ts";
+import { withLeftToDo } from "./left-to-do.ts";
 import { updateOlderPlan } from "./older-plan.ts";
 import { type How, toApplyOutcome, toUndoOutcome } from "./outcome.ts";
 import { makePlan } from "./plan.ts";
@@ -123,10 +124,10 @@ export function createPartialRestoreJobs(deps: Deps) {
     const isStopping = () => stopping.aborted;
     progress.counts = facts.counts;
     progress.progress = 0;
-    let firstRefusal: string | null = null;
+    let latest: Journal["results"] | null = null;
     const count = async ({ results }: Journal) => {
       progress.counts = countResults(facts.counts, results.of.values());
-      firstRefusal ??= firstRefusalIn(results);
+      latest = results;
     };
     const sent = async (): Promise<How> => {
       // Sent requests aren't aborted, so that their responses arrive.
@@ -143,7 +144,7 @@ export function createPartialRestoreJobs(deps: Deps) {
       };
       const run = { files, id: row.id, reading, isStopping, onProgress };
       const ended = isUndo ? await undoPlan(run, count) : await applyPlan(run, count);
-      return { ...ended, stopped: isStopping(), firstRefusal };
+      return { ...ended, stopped: isStopping(), firstRefusal: latest && firstRefusalIn(latest) };
     };
     const how = await sent().catch(async (error: unknown): Promise<How> => {
       const { code, message, userMessage } = toAppError(error);
@@ -152,8 +153,9 @@ export function createPartialRestoreJobs(deps: Deps) {
       return { stoppedBy: code === "internal" ? message : userMessage, stopped: false };
     });
     const counts = await planCleanup.count(row.id, facts.counts);
-    const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how);
+    const outcome = isUndo ? toUndoOutcome(counts, how) : toApplyOutcome(counts, how, facts.missing.count);
     log.info({ recoveryId: row.id, state: outcome.state, counts }, "partial restore finished");
+    if (!isUndo) facts = await withLeftToDo(files, row.id, facts);
     await job.end(await endOf(deps, { row, outcome, facts: { ...facts, counts }, subject }));
   }
 

@@ -23,9 +23,8 @@ export const consulsOwn = {
 
 /**
  * - `planning`, `planned`: nothing was written.
- * - `applied`: the datacenter has everything from the plan. `partial`: some items were skipped because of other
- * changes, or
- * refused; the items show which.
+ * - `applied`: the datacenter has everything that was selected. `partial`: some of it was left out of the plan, skipped
+ * because of other changes, or refused; `missing` names it.
  * - `failed`: nothing was written; the text says why. `interrupted`: it ended early, because Snapkeep stopped or Consul
  * stopped responding; the items show what is known.
  * - `undone`, `undone-partial`: it was undone, completely or partly.

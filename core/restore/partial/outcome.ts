@@ -9,12 +9,16 @@ export type How = Ended & { stopped: boolean; firstRefusal?: string | null };
 
 const stoppedWords = "Interrupted because Snapkeep stopped.";
 
-/** Describes the result of applying a plan: what was written and what wasn't. */
-export function toApplyOutcome(counts: PartialRestoreCounts, how: How): Outcome {
+/**
+ * Describes the result of applying a plan: what was written and what wasn't.
+ * @param leftOut how many of the selected keys and records the plan doesn't have.
+ */
+export function toApplyOutcome(counts: PartialRestoreCounts, how: How, leftOut: number): Outcome {
   const { stoppedBy, stopped } = how;
-  const total = counts.create + counts.update;
+  const total = counts.create + counts.update + leftOut;
   const words = [
     `${formatCount(counts.applied)} of ${formatCount(total)} restored.`,
+    leftOut > 0 ? `${formatCount(leftOut)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of changes in the meantime.` : "",
     counts.refused > 0 ? refusedWords(counts.refused, how) : "",
     counts.unknown > 0 ? `For ${formatCount(counts.unknown)} of them, the result is unknown.` : "",
@@ -30,6 +34,7 @@ export function toApplyOutcome(counts: PartialRestoreCounts, how: How): Outcome 
     };
   if (counts.applied === total) return { state: "applied", text, audit: "ok" };
   if (counts.unknown > 0) return { state: "interrupted", text, audit: "unknown" };
+  if (total === leftOut && counts.unchanged > 0) return { state: "partial", text, audit: "ok" };
   if (counts.applied === 0) return { state: "failed", text: `Nothing was written. ${text}`, audit: "failed" };
   return stopped ? { state: "interrupted", text, audit: "failed" } : { state: "partial", text, audit: "ok" };
 }

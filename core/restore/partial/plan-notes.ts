@@ -14,7 +14,7 @@ export type PlanNotes = {
   hidden: readonly string[];
   refused: readonly string[];
   unreachable: readonly string[];
-  missing: number;
+  missing: readonly string[];
   emptyPrefixes: readonly string[];
   /** Records without check-and-set in Consul. */
   withoutCas: number;
@@ -52,7 +52,7 @@ export function toNotes(notes: PlanNotes): string[] {
       `${keys(liveOnly, "exists", "exist")} only in the live data. A partial restore doesn't delete or change them.`,
     ],
     [left, `${keys(left, "isn't", "aren't")} missing in the live data and won't be changed.`],
-    [missing, `${keys(missing, "you selected isn't", "you selected aren't")} in the snapshot.`],
+    [missing.length, `${keys(missing.length, "you selected isn't", "you selected aren't")} in the snapshot.`],
     [emptyPrefixes.length, `The snapshot has no keys that start with ${listed(emptyPrefixes)}.`],
     [hidden.length, leftOut(hidden, "because the ACL token can't read their current value")],
     [

@@ -19,10 +19,17 @@ export type Compared = {
   /** The fields that differ. */
   parts: string[];
 };
-/** The rest of the sentence "… is not included". */
-export type LeftOut = { why: string };
+export type LeftOut = {
+  /** The rest of the sentence "… is not included". */
+  why: string;
+  /** The datacenter lacks nothing without it. */
+  isNeedless?: boolean;
+};
 
-export const because = (reason: string): LeftOut => ({ why: `, because ${sentence(reason)}` });
+export const because = (reason: string, isNeedless = false): LeftOut => ({
+  why: `, because ${sentence(reason)}`,
+  isNeedless,
+});
 export const isWritten = ({ live, parts }: Compared): boolean => live === null || parts.length > 0;
 
 /**

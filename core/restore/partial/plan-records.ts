@@ -16,7 +16,7 @@ import {
   toRecordItem,
 } from "./plan-record.ts";
 import type { Reading } from "./read-keys.ts";
-import { endpointOf, orderOf } from "./records/index.ts";
+import { differingFields, endpointOf, orderOf } from "./records/index.ts";
 import type { PlainFields } from "./records/kind.ts";
 import { type Choice, recordKey } from "./selection.ts";
 
@@ -31,11 +31,11 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
   const { reading } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
   const primary = wanted.records.length === 0 ? null : await primaryOf(reading);
-  const { records, compared, remarks, existing } = await compareAll(
+  const { records, compared, remarks, leftOut, existing } = await compareAll(
     { reading, choice, acls, primary },
     wanted,
   );
-  const { links, losing, notes } = await acls.links(records, compared, primary !== null);
+  const { links, losing, unlinked, notes } = await acls.links(records, compared, primary !== null);
   const linked = new Set(links.map(({ kind, identity }) => recordKey(kind, identity)));
   const own = compared.filter(({ kind, live }) => !linked.has(recordKey(kind, live?.ref ?? "")));
   const items: NewItem[] = [];
@@ -43,13 +43,10 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
     items.push({ ...toRecordItem(one, plan), ...acls.describe(one) });
     if (plan.isFull()) await plan.flush();
   }
-  const found = wanted.records.filter(({ kind, identity }) => choice.records.has(recordKey(kind, identity)));
+  const found = new Set(wanted.records.map(({ kind, identity }) => recordKey(kind, identity)));
+  const notInSnapshot = [...choice.records].filter((key) => !found.has(key));
   const counted = [
-    [
-      choice.records.size - found.length,
-      "you selected isn't in the snapshot",
-      "you selected aren't in the snapshot",
-    ],
+    [notInSnapshot.length, "you selected isn't in the snapshot", "you selected aren't in the snapshot"],
     [existing, "isn't missing in the live data", "aren't missing in the live data"],
   ] as const;
   return {
@@ -58,6 +55,8 @@ export async function planRecords(sources: RecordSources, choice: Choice, wanted
     restored: own.filter(isWritten),
     acls,
     losingLinks: losing,
+    notInSnapshot,
+    leftOut: [...leftOut, ...unlinked],
     notes: [
       ...counted.flatMap(([count, one, many]) =>
         count > 0 ? `${countOf(count, `record ${one}`, `records ${many}`)}.` : [],
@@ -72,6 +71,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
   const { acls, reading } = planning;
   const compared: Compared[] = [];
   const remarks: Remark[] = [];
+  const leftOut: string[] = [];
   let existing = 0;
   // Grows in the loop. The value names the record that needs it.
   const queue = new Map<WantedRecord, string | null>(inOrder(wanted.records).map((one) => [one, null]));
@@ -86,8 +86,10 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       existing += neededBy === null ? 1 : 0;
       // A needed record that exists isn't part of the plan, so it gets no links, unless a needed role has lost it.
       if (neededBy !== null && !lost.has(record)) queue.delete(record);
-    } else if ("why" in found) remarks.push({ label, why: ` is not included${found.why}` });
-    else {
+    } else if ("why" in found) {
+      remarks.push({ label, why: ` is not included${found.why}` });
+      if (!found.isNeedless) leftOut.push(label);
+    } else {
       compared.push(found);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
@@ -97,7 +99,7 @@ async function compareAll(planning: Planning, wanted: Wanted) {
       for (const needed of [...needs, ...ofRoles]) if (!queue.has(needed)) queue.set(needed, label);
     }
   }
-  return { records: [...queue.keys()], compared: inOrder(compared), remarks, existing };
+  return { records: [...queue.keys()], compared: inOrder(compared), remarks, leftOut, existing };
 }
 
 async function compare(
@@ -109,10 +111,23 @@ async function compare(
   const mayChange = choice.mayChangeRecord(kind, identity);
   const exists = acls.exists(record);
   if (!mayChange && (exists === true || isConsulsOwn(kind, identity))) return null;
-  if (primary !== null && !isLocal(record)) return because(`it belongs to ${primary}. Restore it there`);
-  if (isConsulsOwn(kind, identity)) return because("Consul creates it automatically");
+  if (primary !== null && !isLocal(record))
+    return because(`it belongs to ${primary}. Restore it there`, await isInPlace(reading, record, body));
+  if (isConsulsOwn(kind, identity)) return because("Consul creates it automatically", true);
   const leftOut = isAclKind(kind) ? acls.leftOut(record, body) : null;
   return leftOut ?? compareRecord(reading, record, body, { mayChange, isMissing: exists === false });
+}
+
+/** A policy of the primary datacenter is also selected only to link local tokens to it. */
+async function isInPlace(
+  reading: Reading,
+  { kind, identity }: WantedRecord,
+  body: PlainFields,
+): Promise<boolean> {
+  const live = await endpointOf(kind)
+    .find(reading, body, identity)
+    .catch(() => null);
+  return live !== null && differingFields(body, live.body).length === 0;
 }
 
 const inOrder = <One extends Pick<WantedRecord, "kind" | "identity">>(all: readonly One[]): One[] =>

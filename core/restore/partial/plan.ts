@@ -2,23 +2,25 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { shortKey, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { credentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { isAclKind, type PlanWarning, type Selection } from "./contract.ts";
+import { isAclKind, type Missing, type PlanWarning, type Selection } from "./contract.ts";
 import type { PartialRestoreFiles } from "./files.ts";
 import { isPathKey, isTransactionKey, transactionValueBytesMax } from "./keys.ts";
+import { toMissing } from "./missing.ts";
 import { readWanted, type Wanted } from "./plan-archive.ts";
 import type { NewItem } from "./plan-item.ts";
 import { type LiveKeys, readLive } from "./plan-live.ts";
-import { toNotes } from "./plan-notes.ts";
-import { planRecords, type RecordSources } from "./plan-records.ts";
+import { type PlanNotes, toNotes } from "./plan-notes.ts";
+import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findWarnings, type Origin } from "./plan-warnings.ts";
 import type { Reading } from "./read-keys.ts";
 import type { Facts } from "./rows.ts";
 import { type Choice, keyOfName, listedName, toChoice } from "./selection.ts";
 
-type Planned = Pick<Facts, "notes" | "keys" | "created"> & {
+type Planned = Pick<Facts, "notes" | "missing" | "keys" | "created"> & {
   counts: Record<NewItem["action"], number>;
   warnings: PlanWarning[];
 };
+type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
 type PlanDeps = RecordSources & {
   files: PartialRestoreFiles;
   id: string;
@@ -57,6 +59,7 @@ export async function makePlan(deps: PlanDeps, selections: readonly Selection[])
     return {
       counts,
       notes: toNotes({ ...keys.notes, withoutCas, records: records.notes }),
+      missing: missingOf(keys.notes, records, wanted),
       warnings,
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {
@@ -69,6 +72,17 @@ export async function makePlan(deps: PlanDeps, selections: readonly Selection[])
     await items.abandon();
     throw isAppError(reading.signal.reason) ? reading.signal.reason : error;
   }
+}
+
+/** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */
+function missingOf(keys: KeyNotes, records: PlannedRecords, { elsewhere }: Wanted): Missing {
+  const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
+  return toMissing([
+    ["leftOut", [...records.leftOut, ...keys.refused]],
+    ["hidden", keys.hidden],
+    ["unsupported", [...keys.unreachable, ...[...elsewhere].map(labelOf)]],
+    ["notInSnapshot", [...records.notInSnapshot, ...keys.missing, ...prefixes]],
+  ]);
 }
 
 /**
@@ -143,12 +157,12 @@ function toKeyItem(name: string, wanted: Wanted, live: LiveKeys): NewItem | null
   return { ...common, action, index, liveBytes, snapshotBytes, parts, want: before && want.value, before };
 }
 
-/** How many of the keys that were selected one by one the snapshot doesn't have. */
-function missingKeys(choice: Choice, wanted: Wanted): number {
+/** The keys that were selected one by one, and that the snapshot doesn't have. */
+function missingKeys(choice: Choice, wanted: Wanted): string[] {
   const missing = new Set(choice.keys);
   for (const names of [wanted.keys, wanted.elsewhere])
     for (const name of names.keys()) missing.delete(listedName(name));
-  return missing.size;
+  return [...missing].map(labelOf);
 }
 
 const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

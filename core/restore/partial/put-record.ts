@@ -17,8 +17,12 @@ import { accepted } from "./records/kind.ts";
 import type { ItemResult } from "./results.ts";
 import { movedSinceText, movedText, unknownIndexText } from "./run.ts";
 
-/** `stops`: Consul doesn't respond, so each further record would only wait for that, too. */
-export type RecordResult = ItemResult & { stops?: boolean };
+export type RecordResult = ItemResult & {
+  /** Consul doesn't respond, so each further record would only wait for that, too. */
+  stops?: boolean;
+  /** Also set for an undo, whose item then stays `applied`. */
+  isRefused?: boolean;
+};
 
 async function open(reading: Reading, item: PlanItem, values: ValueReader) {
   if (item.kind === "kv" || item.want === null) throw new Error("Not a record to write.");
@@ -37,7 +41,8 @@ async function open(reading: Reading, item: PlanItem, values: ValueReader) {
         return { result: "refused", index: 0, text, stops: code === "consul_unreachable" };
       });
       if (found.result !== "refused") return found;
-      return { ...found, text: await withMissingRules(reading, found.text, endpoint.rights(wanted.body)) };
+      const text = await withMissingRules(reading, found.text, endpoint.rights(wanted.body));
+      return { ...found, text, isRefused: true };
     },
   };
 }
@@ -105,7 +110,7 @@ export async function undoRecord(
     return undone(applied, before !== null && isWritten(now, before, applied.index) ? now : null);
   });
   // If Consul refuses to undo it, the record is still there, and another attempt is possible.
-  return found.result === "refused" ? { ...applied, text: found.text, stops: found.stops === true } : found;
+  return found.result === "refused" ? { ...found, ...applied, text: found.text } : found;
 }
 
 /** Its ID and its index tell later plans which links it had. */

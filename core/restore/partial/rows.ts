@@ -1,6 +1,8 @@
 import { toJson } from "#core/engine/db/index.ts";
 import { dayMs } from "#core/kernel/durations.ts";
+import { type NextStepName, toNextSteps } from "#core/restore/verdict/index.ts";
 import {
+  type Missing,
   type PartialRestore,
   type PartialRestoreCounts,
   type PlanWarning,
@@ -9,6 +11,7 @@ import {
   type Selection,
   valuesKeptDays,
 } from "./contract.ts";
+import { nothingMissing } from "./missing.ts";
 import type { PartialRestoreState } from "./names.ts";
 import { noCounts } from "./run.ts";
 import type { PartialRestoreRecord } from "./store.ts";
@@ -24,6 +27,9 @@ export const undoableStates: readonly PartialRestoreState[] = [
 export type Facts = {
   counts: PartialRestoreCounts;
   notes: string[];
+  missing: Missing;
+  /** Known once the plan was applied. */
+  steps: NextStepName[];
   warnings: PlanWarning[];
   /** The warnings that the caller who applied it didn't have to accept, for the audit log. Empty if there are none. */
   unacceptedText: string;
@@ -40,11 +46,23 @@ export type Facts = {
 
 /** Written by Snapkeep alone. */
 export function parseFacts(row: Pick<PartialRestoreRecord, "countsJson">): Facts {
-  const { notes, warnings, unacceptedText, created, keys, snapshotTakenAt, snapshotDatacenter, ...counts } =
-    JSON.parse(row.countsJson) as Partial<PartialRestoreCounts & Omit<Facts, "counts">>;
+  const {
+    notes,
+    missing,
+    steps,
+    warnings,
+    unacceptedText,
+    created,
+    keys,
+    snapshotTakenAt,
+    snapshotDatacenter,
+    ...counts
+  } = JSON.parse(row.countsJson) as Partial<PartialRestoreCounts & Omit<Facts, "counts">>;
   return {
     counts: { ...noCounts, ...counts },
     notes: notes ?? [],
+    missing: missing ?? nothingMissing,
+    steps: steps ?? [],
     warnings: warnings ?? [],
     unacceptedText: unacceptedText ?? "",
     created: created ?? null,
@@ -78,7 +96,15 @@ export function toPartialRestore(
   live: PartialRestoreProgress | null,
   nowMs: number,
 ): PartialRestore {
-  const { counts: stored, notes, warnings, snapshotTakenAt, snapshotDatacenter } = parseFacts(row);
+  const {
+    counts: stored,
+    notes,
+    missing,
+    steps,
+    warnings,
+    snapshotTakenAt,
+    snapshotDatacenter,
+  } = parseFacts(row);
   const counts = live?.counts ?? stored;
   const { state } = row;
   const isKept = valuesKeptUntilMs(row) > nowMs;
@@ -93,6 +119,9 @@ export function toPartialRestore(
     selections: parseSelections(row),
     counts,
     notes,
+    missing,
+    nextSteps:
+      row.undoneAt === null ? toNextSteps(Object.fromEntries(steps.map((name) => [name, true]))) : [],
     warnings,
     canApply: state === "planned" && isKept,
     canUndo: couldUndo && isKept,

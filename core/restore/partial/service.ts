@@ -30,6 +30,7 @@ import { createPartialRestoreFiles } from "./files.ts";
 import { createGuard, type RestoresThere } from "./guard.ts";
 import { readItems } from "./items.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
+import { nothingMissing } from "./missing.ts";
 import { createPlanCleanup } from "./plan-cleanup.ts";
 import { type Facts, parseFacts, toFactsJson, toPartialRestore, undoableStates } from "./rows.ts";
 import { noCounts } from "./run.ts";
@@ -118,6 +119,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const facts: Facts = {
         counts: noCounts,
         notes: [],
+        missing: nothingMissing,
+        steps: [],
         warnings: [],
         unacceptedText: "",
         created: null,

@@ -8,6 +8,8 @@ import { type Ended, movedSinceText, type RunDeps, unknownIndexText } from "./ru
 import { settleUnknown } from "./settle-open.ts";
 import { createWriting } from "./writing.ts";
 
+type AppliedItem = PlanItem & { applied: ItemResult };
+
 /**
  * Undoes all applied items that haven't changed since: deletes new ones and restores the previous values of the others.
  * Items with later changes are skipped.
@@ -19,7 +21,7 @@ export async function undoPlan(
   const { files, id, reading, isStopping } = deps;
   const values = await files.openValues(id);
   const journal = await openJournal(files, id, true);
-  const records: PlanItem[] = [];
+  const records: AppliedItem[] = [];
   const writing = createWriting(deps, journal, onResults, toResult);
   const chunks = createChunks();
   try {
@@ -34,19 +36,13 @@ export async function undoPlan(
       } else if (item.kind === "kv") {
         const stoppedBy = await writing.keys(chunks.add(await toUndoChange(item, applied, values)));
         if (stoppedBy !== null) return { stoppedBy };
-      } else records.push(item);
+      } else records.push({ ...item, applied });
     }
     const left = isStopping() ? null : await writing.keys(chunks.rest());
     if (left !== null) return { stoppedBy: left };
+    const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
     // Roles are deleted before their policies.
-    for (const item of records.reverse()) {
-      if (isStopping()) return { stoppedBy: null };
-      const applied = journal.results.of.get(item.n);
-      if (applied === undefined) continue;
-      const stoppedBy = await writing.record(item.n, () => undoRecord(reading, item, applied, values));
-      if (stoppedBy !== null) return { stoppedBy };
-    }
-    return { stoppedBy: null };
+    return { stoppedBy: await writing.records(records.reverse(), undo) };
   } finally {
     await journal.close();
     await values.close();

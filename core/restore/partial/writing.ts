@@ -1,6 +1,7 @@
 import type { ChangeOutcome } from "./answers.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { withRules } from "./missing-rules.ts";
+import type { PlanItem } from "./plan-item.ts";
 import type { RecordResult } from "./put-record.ts";
 import type { ItemResult, Journal } from "./results.ts";
 import type { RunDeps } from "./run.ts";
@@ -33,13 +34,33 @@ export function createWriting(
       await count(chunk.length);
       return stoppedBy;
     },
-    /** @returns null, or why there is no point in continuing. */
-    async record(n: number, write: () => Promise<RecordResult>): Promise<string | null> {
-      await journal.sent([n]);
-      const { stops = false, ...result } = await write();
-      await journal.result([{ n, ...result }]);
-      await count(1);
-      return stops ? result.text : null;
+    /**
+     * Writes records one by one. Consul refuses a config entry that needs a later one, such as a resolver that redirects
+     * to another one's subset. So refused entries are repeated as long as others succeed.
+     * @returns null, or why there is no point in continuing.
+     */
+    async records<Item extends PlanItem>(
+      items: readonly Item[],
+      write: (item: Item) => Promise<RecordResult>,
+    ): Promise<string | null> {
+      for (let round = items; round.length > 0; ) {
+        const refused: Item[] = [];
+        let hasProgress = false;
+        for (const item of round) {
+          if (isStopping()) return null;
+          await journal.sent([item.n]);
+          const { stops = false, isRefused = false, ...result } = await write(item);
+          await journal.result([{ n: item.n, ...result }]);
+          await count(round === items ? 1 : 0);
+          if (stops) return result.text;
+          if (item.kind !== "config-entry") continue;
+          if (isRefused) refused.push(item);
+          else hasProgress ||= refused.length > 0;
+        }
+        // In reverse, a chain in which each entry needs the next one takes a single round.
+        round = hasProgress ? refused.reverse() : [];
+      }
+      return null;
     },
   };
 }

@@ -1,7 +1,7 @@
-/** What a user has to do after a restore, because Consul doesn't. */
-export type NextStep = { title: string; text: string; command: string | null };
-/** `manual` is the path of its section. */
-type ExplainedStep = NextStep & { manual: string };
+import type { ExplainedStep } from "./contract.ts";
+
+/** A step as the command prints it. */
+export type NextStep = Omit<ExplainedStep, "manual">;
 
 /** In the order in which they are needed. */
 const steps = {
@@ -52,6 +52,18 @@ const steps = {
     text: "Sessions restarted with their full TTL. Those without a TTL keep their locks, also for hosts that were replaced. Services that elect a leader through a Consul lock may have a different leader now.",
     command: null,
     manual: "/manual/restores#next-steps",
+  },
+  cachedAcls: {
+    title: "If an application is still denied, wait 30 seconds",
+    text: "Client agents cache tokens, policies and roles for that long, unless acl.token_ttl, acl.policy_ttl or acl.role_ttl is set. Then restart the applications that have stopped trying.",
+    command: null,
+    manual: "/manual/restores#after-a-partial-restore",
+  },
+  cachedIntentions: {
+    title: "If the service mesh still refuses connections, restart the client agent",
+    text: "The servers have the intentions again, but a client agent can keep its cached refusal. Restart the Consul agent on each node that runs the destination service.",
+    command: null,
+    manual: "/manual/restores#after-a-partial-restore",
   },
 } as const satisfies Record<string, ExplainedStep>;
 

@@ -5,6 +5,7 @@ import { useEffect, useRef } from "react";
 import { datacenterLabel } from "#app/_client/datacenter-label.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
+import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreWaiting } from "#app/_ui/restores/restore-waiting.tsx";
 import { pointInTime } from "#app/_ui/restores/restore-words.ts";
@@ -82,6 +83,7 @@ function Detail({ row }: { row: OnePartialRestore }) {
         <div className={layout.column}>
           {row.approvalText !== null && <PendingApprovals />}
           <PartialRestoreVerdict row={row} />
+          <NextSteps steps={row.nextSteps} />
           {row.state !== "planning" && <ItemsPanel row={row} />}
           <Announcement
             goesOn={isMoving(row) || row.state === "planned"}

@@ -10,6 +10,7 @@ import { checkHref } from "#core/kernel/manual.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import {
   isMoving,
+  missingIn,
   partialRestoreMeaning,
   partialRestoreState,
   partialRestoreVerdict,
@@ -18,14 +19,15 @@ import classes from "./partial-restores.module.css";
 
 /** Says first what the plan does or did, and what it skips. */
 export function PartialRestoreVerdict({ row }: { row: PartialRestore }) {
-  const shown = partialRestoreState(row.state);
+  const isLacking = row.state === "planned" && missingIn(row) !== null;
+  const shown = partialRestoreState(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   return (
     <Panel aria-label="Result">
       <div className={layout.verdict}>
         <Glyph tone={shown.tone} icon={states[shown.name].icon} size="lg" />
         <div className="grow">
-          <h2>{partialRestoreVerdict(row)}</h2>
+          <h2 className={classes.label}>{partialRestoreVerdict(row)}</h2>
           <p>{row.waitingText ?? partialRestoreMeaning(row)}</p>
         </div>
       </div>

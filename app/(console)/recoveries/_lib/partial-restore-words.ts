@@ -1,7 +1,9 @@
 import type { Shown } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatCount, formatNumber } from "#app/_ui/text/format.ts";
+import { allOf } from "#core/kernel/words.ts";
 import type {
+  Missing,
   PartialRestore,
   PartialRestoreCounts,
   PartialRestoreState,
@@ -75,10 +77,27 @@ export function undoSentence(row: Pick<PartialRestore, "counts" | "selections" |
   return `Undo ${countOf(row, row.counts.applied)} in ${row.datacenter}`;
 }
 
-type Row = Pick<PartialRestore, "state" | "counts" | "selections" | "datacenter">;
+type Row = Pick<PartialRestore, "state" | "counts" | "selections" | "datacenter"> &
+  Partial<Pick<PartialRestore, "missing">>;
+
+/** What the plan or its result lacks of the selection. null: nothing, or the state is about something else. */
+export function missingIn({ state, missing }: Row): Missing | null {
+  const isAboutIt = state === "planned" || state === "partial" || state === "failed";
+  return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
+}
 
 /** The sentence that the page opens with. */
 export function partialRestoreVerdict(row: Row): string {
+  const missing = missingIn(row);
+  if (missing === null) return stateVerdict(row);
+  const named = missing.names.slice(0, 2);
+  const more = missing.count - named.length;
+  const what = allOf(more === 0 ? named : [...named, `${formatNumber(more)} more`]);
+  if (row.state === "planned") return `The plan lacks ${what}`;
+  return `${what} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
+}
+
+function stateVerdict(row: Row): string {
   const { state, counts, datacenter } = row;
   switch (state) {
     case "planning":
@@ -108,8 +127,15 @@ export function partialRestoreVerdict(row: Row): string {
   }
 }
 
-/** What the state means for the datacenter. */
-export function partialRestoreMeaning({ state, counts, datacenter }: Row): string {
+/** What the state means for the datacenter, and what to do if something is missing. */
+export function partialRestoreMeaning(row: Row): string {
+  const todo = missingIn(row)?.todos.join(" ");
+  if (todo === undefined) return stateMeaning(row);
+  if (row.state === "planned") return `${planWords(row)}. Nothing is written yet. ${todo}`;
+  return `${row.counts.applied === 0 ? "Nothing was written" : stateVerdict(row)}. ${todo}`;
+}
+
+function stateMeaning({ state, counts, datacenter }: Row): string {
   switch (state) {
     case "planning":
       return `Comparing the archive with ${datacenter}. Nothing is written yet.`;

@@ -7,22 +7,20 @@ import { isWatched } from "#app/_client/restore-facts.ts";
 import { useAction } from "#app/_client/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { ManualLink } from "#app/_ui/controls/manual-link.tsx";
-import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { NextSteps } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { openTake, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { finishWatch } from "../actions.ts";
-import classes from "./restores.module.css";
 
 /** The next useful step after any outcome. */
 export function NextPanels({ row }: { row: RestoreDetail }) {
   return (
     <>
       <Ending row={row} />
-      <NextSteps row={row} />
+      <NextSteps steps={row.nextSteps} />
     </>
   );
 }
@@ -121,29 +119,6 @@ function Again({ row, words }: { row: RestoreDetail; words: string }) {
           Open the snapshot
         </Button>
       </div>
-    </Panel>
-  );
-}
-
-/** Steps that Consul doesn't do itself after a restore. */
-function NextSteps({ row }: { row: RestoreDetail }) {
-  if (row.nextSteps.length === 0) return null;
-  return (
-    <Panel>
-      <PanelHeader title="Next steps" />
-      <ol className={`lines ${classes.nextSteps}`}>
-        {row.nextSteps.map((step) => (
-          <li key={step.title}>
-            <div className="med">{step.title}</div>
-            <p className="t2">
-              {step.text} <ManualLink href={step.manual} about={step.title} />
-            </p>
-            {step.command !== null && (
-              <CliStrip command={step.command} label={`Copy command: ${step.title}`} />
-            )}
-          </li>
-        ))}
-      </ol>
     </Panel>
   );
 }

@@ -6,6 +6,7 @@ import type { NewItem } from "../plan-item.ts";
 import { because, type Compared, isWritten, type LeftOut } from "../plan-record.ts";
 import type { Reading } from "../read-keys.ts";
 import { effectOf } from "../records/acl-binding-rule.ts";
+import { expiryMsOf } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { localAgentOf, noLocalAgentText } from "../records/local-agent.ts";
 import { type Choice, recordKey } from "../selection.ts";
@@ -18,6 +19,8 @@ export type AclSources = { reading: Reading; nowMs: number; readLiveAcls: () => 
 export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
+
+const sameRule = "another binding rule of the snapshot does the same";
 
 const isLocal = ({ fields }: WantedRecord): boolean => fields.Local === true;
 
@@ -45,8 +48,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
   function whyNot(record: WantedRecord, body: PlainFields): string | null {
     const { kind, identity } = record;
     if (isEnterprise(record)) return "it is in an Enterprise namespace or partition";
-    if (kind === "acl-binding-rule" && effects.size === effects.add(effectOf(body)).size)
-      return "another binding rule of the snapshot does the same";
+    if (kind === "acl-binding-rule" && effects.size === effects.add(effectOf(body)).size) return sameRule;
     if (kind !== "acl-token") return null;
     if (live === null) return `the live tokens can't be read: ${read}`;
     if (isLocal(record) && !hasAgent) return noLocalAgentText(reading);
@@ -78,7 +80,9 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
 
     leftOut(record: WantedRecord, body: PlainFields): LeftOut | null {
       const reason = whyNot(record, body);
-      return reason === null ? null : because(reason);
+      const hasExpired = (expiryMsOf(record.fields) ?? nowMs) < nowMs;
+      const isNamed = choice.records.has(recordKey(record.kind, record.identity));
+      return reason === null ? null : because(reason, reason === sameRule || (hasExpired && !isNamed));
     },
 
     /** The parts of an item that only ACL records have. */
@@ -97,7 +101,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
      * @param isSecondary only its local tokens can be changed.
      */
     async links(records: readonly WantedRecord[], compared: readonly Compared[], isSecondary: boolean) {
-      if (live === null) return { links: [], losing: [], notes: [] };
+      if (live === null) return { links: [], losing: [], unlinked: [], notes: [] };
       const written = compared.filter(isWritten);
       const created = new Set(
         written.filter((one) => one.live === null && isLinkable(one)).map(({ identity }) => identity),
@@ -121,6 +125,7 @@ export async function createAclPlanner(sources: AclSources, choice: Choice, want
       );
       return {
         links,
+        unlinked: hasAgent ? [] : needed.filter(({ holder }) => isLocal(holder)).map(({ label }) => label),
         losing: losingLinks([...reset, ...links.map(({ holder }) => holder)], linking),
         notes: [
           ...(links.length < needed.length
