@@ -39,6 +39,7 @@ export type FetchOptions = {
 
 /** A whole and verified archive in a store, not yet visible there. */
 export type Fetched = StoreResult & {
+  answer: SnapshotAnswer;
   /** How long Consul needed to send it, and its own limit. */
   transfer: { transferMs: number; transferLimitMs: number | null };
 };
@@ -76,7 +77,7 @@ export async function fetchSnapshot(deps: FetchDeps, options: FetchOptions): Pro
       // Behind a gateway, a truncated stream can look complete.
       throw (await transfer.cutByLimit()) ?? badArchive(intake.report, "consul");
     }
-    return { ...intake, transfer: await transfer.facts() };
+    return { ...intake, answer, transfer: await transfer.facts() };
   } finally {
     // Always closes the response, so that Consul doesn't wait for a reader.
     answer.body.on("error", () => undefined).destroy();

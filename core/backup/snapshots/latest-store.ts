@@ -3,6 +3,7 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, keyOf } from "#core/kernel/permission.ts";
 import { createAsk } from "./ask.ts";
 import type { SnapshotState } from "./names.ts";
+import { notReplacedSql } from "./row-filters.ts";
 import type { Span } from "./summary-sql.ts";
 
 type Latest = {
@@ -59,7 +60,7 @@ export function createLatestStore({ prisma, words }: Database) {
 
   return {
     /** The latest good snapshots up to a time. */
-    lastGood: latest(`"state" = 'verified' AND "takenAt" <= ?`),
+    lastGood: latest(`"state" = 'verified' AND "takenAt" <= ? AND ${notReplacedSql('"id"')}`),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
     lastAttempts: latest(`"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`, index),
     /** The latest snapshots that a wrong clock has dated after a time. */

@@ -22,7 +22,7 @@ import type { MountCheck } from "./mount-check.ts";
 import type { Outcomes } from "./outcomes.ts";
 import { pinnedUntil, type SnapshotStore } from "./store.ts";
 import { runTake } from "./take.ts";
-import { type TemporaryOptions, takeTemporary } from "./temporary.ts";
+import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./temporary.ts";
 import { createTransferProgress, type TransferJob, type TransferProgress } from "./transfer-progress.ts";
 import { runUpload, type UploadContext } from "./upload.ts";
 
@@ -70,7 +70,12 @@ export function createNewSnapshots(deps: {
     /** Writes the row of a new snapshot. Call `start` after the commit. */
     async prepareTake(
       input: TakeRequest,
-      by: StartedBy & { source: SnapshotSource; pinnedMs?: number; isDelivered?: true },
+      by: StartedBy & {
+        source: SnapshotSource;
+        pinnedMs?: number;
+        isDelivered?: true;
+        temporary?: TemporaryToKeep;
+      },
       tx: Tx,
     ): Promise<Prepared<SnapshotId>> {
       // A waiting client gets the archive even if it can't be stored.
@@ -78,7 +83,8 @@ export function createNewSnapshots(deps: {
       if (fault !== null && by.isDelivered !== true) throw fault;
       const cluster = await clusters.get(input.clusterId);
       const id = newSnapshotId();
-      const nowMs = clock.nowMs();
+      const { temporary } = by;
+      const nowMs = temporary?.takenAtMs ?? clock.nowMs();
       const before = await store.previous(input.clusterId, input.datacenter, new Date(nowMs), tx);
       const bytesExpected = before?.archiveBytes ?? null;
       const created = await store.create(
@@ -106,7 +112,8 @@ export function createNewSnapshots(deps: {
         if (delivery !== undefined) deliveries.set(id, delivery);
         const into = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
         const taking = { ...fetching, archives: into, deletion: deps.deletion, store, outcomes, log, turns };
-        const run = (job: TransferJob) => runTake(taking, { row: created, input, subject, delivery }, job);
+        const run = (job: TransferJob) =>
+          runTake(taking, { row: created, input, subject, delivery, temporary }, job);
         return jobs.start(id, { progress, run }).done;
       };
       return { id, start };

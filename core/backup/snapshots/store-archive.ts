@@ -138,7 +138,10 @@ function feed(
 }
 
 /** Commits the index first, so that a visible archive has one, unless the index could not be written. */
-function together(archive: ArchiveWriter, contents: ReturnType<typeof createContentsPart>): ArchiveWriter {
+export function together(
+  archive: ArchiveWriter,
+  contents: ReturnType<typeof createContentsPart>,
+): ArchiveWriter {
   return {
     write: (chunk) => archive.write(chunk),
     async commit() {

@@ -8,7 +8,7 @@ import { keptStates, type SnapshotState } from "./contract.ts";
 import { createIntegrityStore } from "./integrity-store.ts";
 import { createPageStore } from "./page-store.ts";
 import { createRetentionStore } from "./retention-store.ts";
-import { kept, newestFirst } from "./row-filters.ts";
+import { kept, newestFirst, notReplacedSql } from "./row-filters.ts";
 import { createSummaryStore } from "./summary-store.ts";
 
 export type SnapshotRecord = Snapshot;
@@ -128,12 +128,17 @@ export function createSnapshotStore(db: Database) {
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },
       }),
-    newestVerified: (clusterId: string, datacenter: string, now: Date) =>
-      prisma.snapshot.findFirst({
-        where: { clusterId, datacenter, state: "verified", takenAt: { lte: now } },
-        orderBy: newestFirst,
-        select: { id: true },
-      }),
+    /** The latest good snapshot, which can also be an upload. */
+    async newestVerified(clusterId: string, datacenter: string, now: Date) {
+      const [found = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
+        `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
+          AND "takenAt" <= ? AND ${notReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+        clusterId,
+        datacenter,
+        now,
+      );
+      return found;
+    },
   };
 }
 

@@ -1,25 +1,19 @@
 import type { Deletion } from "#core/backup/deletion/index.ts";
-import {
-  type ConsulClient,
-  readAutopilot,
-  readLeader,
-  readTokenSelf,
-  type SnapshotAnswer,
-} from "#core/engine/consul/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { SeenClock } from "#core/kernel/clock.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd, JobQueue } from "#core/platform/jobs/index.ts";
+import { answerColumns, askAround, toAnswerFacts } from "./answer-facts.ts";
 import type { TakeInput } from "./contract.ts";
 import type { Delivery } from "./delivery.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { startHeartbeat } from "./heartbeat.ts";
-import { loadProblemColumn } from "./load-problem.ts";
 import type { Outcomes } from "./outcomes.ts";
 import type { SnapshotRecord, SnapshotStore } from "./store.ts";
 import { commitOrRemove } from "./store-archive.ts";
+import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
 import type { TransferJob } from "./transfer-progress.ts";
 
 export type TakeDeps = FetchDeps & {
@@ -38,10 +32,9 @@ export type Take = {
   subject: AuditSubject;
   /** For the client that requested the archive. undefined: it is only stored. */
   delivery: Delivery | undefined;
+  /** Set if Consul has already sent the archive. */
+  temporary: TemporaryToKeep | undefined;
 };
-
-/** Additional requests are limited to this time, so that a datacenter in trouble doesn't delay its own snapshot. */
-const sideQuestionMs = 3_000;
 
 /**
  * Takes a snapshot: requests it from Consul, verifies and stores it. Always saves the result in the row and the audit
@@ -52,6 +45,7 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
   let startedMs = deps.clock.monotonicMs();
   const elapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
   const keep = async () => {
+    if (take.temporary !== undefined) return keepTemporary(deps, take, take.temporary, job);
     const turn = await waitForTurn(deps, row, job);
     // The duration without the waiting time, because it is the estimate for the next snapshot.
     startedMs = deps.clock.monotonicMs();
@@ -124,57 +118,25 @@ async function keepSnapshot(
     },
   });
   progress.enter("storing");
-  const unknown = { leader: null, consulVersion: null, tokenAccessorId: null };
-  const { leader, consulVersion: answeredVersion, tokenAccessorId } = (await around) ?? unknown;
-  const consulVersion = answeredVersion ?? inspection?.serverVersions.names[0] ?? null;
-  const facts = {
-    leader,
-    consulVersion,
-    tokenAccessorId,
-    ...loadProblemColumn(inspection, consulVersion),
-    durationMs: elapsedMs(),
-    ...transfer,
-  };
+  const facts = toAnswerFacts(await around, { inspection, transfer }, elapsedMs());
   await commitOrRemove(deps.deletion, row.id, writer);
   return deps.outcomes.kept(answered, { report, facts, subject });
 }
 
-function answerColumns(answer: SnapshotAnswer) {
-  return {
-    requestLine: answer.requestLine,
-    answeredBy: answer.address,
-    responseStatus: answer.status,
-    responseHeadersJson: JSON.stringify(answer.headers),
-    knownLeader: answer.knownLeader,
-    lastContactMs: answer.lastContactMs === null ? null : BigInt(answer.lastContactMs),
-    firstByteMs: answer.firstByteMs,
-  };
-}
-
-/** Reads the leader, its version and the token's AccessorID while the archive is being transferred. All can stay unknown. */
-async function askAround({ clusters }: TakeDeps, client: ConsulClient, input: TakeInput, address: string) {
-  // A restore onto new servers needs the AccessorID, also of a snapshot that was taken without a leader.
-  const staleAt = input.mode === "stale" ? address : undefined;
-  // A token that was entered for one snapshot must never become the cluster's.
-  const readSavedToken = async () =>
-    !input.token && (await clusters.get(input.clusterId)).hasToken
-      ? readTokenSelf(client, undefined, input.datacenter, staleAt)
-      : null;
-  const limit = <T>(work: Promise<T>): Promise<T | null> =>
-    Promise.race([
-      work.catch(() => null),
-      new Promise<null>((resolve) => setTimeout(resolve, sideQuestionMs, null).unref()),
-    ]);
-  const [leader, health, self] = await Promise.all([
-    limit(readLeader(client, input.datacenter)),
-    limit(readAutopilot(client, input.datacenter, input.token)),
-    limit(readSavedToken()),
-  ]);
-  return {
-    leader,
-    consulVersion: health?.Servers[0]?.Version ?? null,
-    tokenAccessorId: self?.accessorId ?? null,
-  };
+async function keepTemporary(
+  deps: TakeDeps,
+  { row, input, subject }: Take,
+  temporary: TemporaryToKeep,
+  { signal, progress }: TransferJob,
+): Promise<JobEnd> {
+  const { answer, report, durationMs } = temporary;
+  progress.enter("storing");
+  const answered = await deps.store.update(row.id, { ...answerColumns(answer), phase: "storing" });
+  const around = await askAround(deps, await deps.clusters.client(input.clusterId), input, answer.address);
+  const tokenAccessorId = around.tokenAccessorId ?? temporary.previousAccessorId;
+  const facts = toAnswerFacts({ ...around, tokenAccessorId }, temporary, durationMs);
+  await commitOrRemove(deps.deletion, row.id, await copyTemporary(temporary, deps.archives, row.id, signal));
+  return deps.outcomes.kept(answered, { report, facts, subject });
 }
 
 function toTakeFailure(error: unknown, clusterName: string): AppError {

@@ -1,6 +1,9 @@
-import type { VerifyReport } from "#core/engine/archive/index.ts";
-import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
+import { createHash } from "node:crypto";
+import type { ArchiveStore, ArchiveWriter, RemovableStore } from "#core/engine/storage/index.ts";
+import { AppError } from "#core/kernel/errors.ts";
+import { createContentsPart } from "./contents-part.ts";
+import { type FetchDeps, type Fetched, fetchSnapshot } from "./fetch.ts";
+import { together } from "./store-archive.ts";
 
 export type TemporaryOptions = {
   id: string;
@@ -14,7 +17,7 @@ export type TemporaryOptions = {
   onBytes: (bytes: number) => void;
 };
 
-export type TemporarySnapshot = { report: VerifyReport; takenAtMs: number };
+export type TemporarySnapshot = Omit<Fetched, "writer"> & { takenAtMs: number; durationMs: number };
 
 /**
  * Takes a temporary snapshot from the leader, without an entry in the history.
@@ -22,12 +25,64 @@ export type TemporarySnapshot = { report: VerifyReport; takenAtMs: number };
  */
 export async function takeTemporary(deps: FetchDeps, options: TemporaryOptions): Promise<TemporarySnapshot> {
   const takenAtMs = deps.clock.nowMs();
-  const { report, writer } = await fetchSnapshot(deps, {
+  const startedMs = deps.clock.monotonicMs();
+  const { writer, ...fetched } = await fetchSnapshot(deps, {
     ...options,
     token: options.token,
     stale: false,
     address: undefined,
   });
   await writer.commit();
-  return { report, takenAtMs };
+  return { ...fetched, takenAtMs, durationMs: Math.round(deps.clock.monotonicMs() - startedMs) };
+}
+
+/** A temporary snapshot that gets an entry in the history after all. */
+export type TemporaryToKeep = TemporarySnapshot & {
+  id: string;
+  store: RemovableStore;
+  /** Set if a token took it that was saved for the cluster at an earlier time. */
+  previousAccessorId: string | null;
+};
+
+/**
+ * Puts a temporary snapshot and its index into another store, without decoding it again. On the same disk, the archive
+ * only gets a second name. It becomes visible with `commit`.
+ * @throws AppError if it can't be stored. Nothing is left then.
+ */
+export async function copyTemporary(
+  from: TemporaryToKeep,
+  into: ArchiveStore,
+  id: string,
+  signal: AbortSignal,
+): Promise<ArchiveWriter> {
+  const linked = await into.link(id, from.store.pathOf(from.id));
+  const contents = createContentsPart(into, id);
+  const writer = together(linked ?? (await into.create(id)), contents);
+  try {
+    if (linked === null) await copyArchive(from, writer, signal);
+    const index = await from.store.open(from.id, undefined, "contents").catch(() => []);
+    for await (const chunk of index) await contents.write(chunk);
+    return writer;
+  } catch (error) {
+    await writer.abort();
+    throw error;
+  }
+}
+
+async function copyArchive(
+  { store, id, report }: TemporaryToKeep,
+  writer: ArchiveWriter,
+  signal: AbortSignal,
+) {
+  const hash = createHash("sha256");
+  for await (const chunk of await store.open(id)) {
+    signal.throwIfAborted();
+    hash.update(chunk);
+    await writer.write(chunk);
+  }
+  if (hash.digest("hex") !== report.digests.archiveSha256)
+    throw new AppError({
+      code: "archive_invalid",
+      userMessage: "The archive has changed since it was verified.",
+    });
 }

@@ -72,6 +72,8 @@ export type ArchiveStore = {
  * such as those for a single comparison, belong to their creator.
  */
 export type RemovableStore = ArchiveStore & {
+  /** The file of an archive, for `link` of another store. */
+  pathOf(id: string): string;
   /** Removes an archive with its contents, or only the archive. Does nothing if it doesn't exist. */
   remove(id: string, part?: "archive"): Promise<void>;
 };

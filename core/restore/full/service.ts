@@ -5,7 +5,6 @@ import type { Caller } from "#core/kernel/operation.ts";
 import type { SecretBox } from "#core/kernel/secret-box.ts";
 import { readTimeCursor, toTimePage } from "#core/kernel/time-pages.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import { cancelledBy, type Prepared } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createKeptMethods } from "./auth-methods/kept.ts";
@@ -22,7 +21,7 @@ import type { RestoreRecord } from "./store.ts";
 import { mayGoWithout } from "./without-safety.ts";
 
 export type RestoreServiceDeps = Omit<RunDeps, "keepAuthMethods" | "checkRepairs"> &
-  Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox; health: HealthMonitor };
+  Pick<NewRowDeps, "runner" | "partialRestoresIn"> & { box: SecretBox };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLines = 200;

@@ -18,11 +18,12 @@ const examineForMs = 10 * 60_000;
 const endsSoonMs = 60_000;
 
 /** A temporary snapshot of the target for one comparison. */
-export type Fresh = {
+type Fresh = {
   /** @throws AppError `consul_denied`: the next token is tried. */
   take: (token: string | undefined, signal: AbortSignal) => Promise<unknown>;
   open: () => Promise<AsyncIterable<Buffer>>;
-  remove: () => Promise<unknown>;
+  /** Called after each comparison. Without it, `take` replaces the snapshot, and the caller gets the last one. */
+  remove?: () => Promise<unknown>;
 };
 
 export type Examined = Sides & {
@@ -95,7 +96,7 @@ async function lookOnce(about: Examined, clock: Clock, signal: AbortSignal): Pro
     const options = { endsBeforeMs, primary: await primaryOf(about), signal, inProcess };
     return { ...(await compareSides(fresh.open, about, options)), tokenAt };
   } finally {
-    await fresh.remove();
+    await fresh.remove?.();
   }
 }
 

@@ -1,5 +1,5 @@
 export type { Examination, Side } from "./compare.ts";
-export { type Examined, examine, type Found, type Fresh } from "./examine.ts";
+export { type Examined, examine, type Found } from "./examine.ts";
 export { pause, type Unexamined } from "./examine-until.ts";
 export { type NextStep, type NextStepName, toNextSteps } from "./next-steps.ts";
 export type { Verdict } from "./verdict.ts";

@@ -52,6 +52,7 @@ export function createLocalStore(folder: string): RemovableStore {
     create: (id, part = "archive") =>
       createWriter(root, fileOf(id, suffixes[part].partial), fileOf(id, suffixes[part].whole)),
 
+    pathOf: (id) => fileOf(id, archiveSuffix),
     link: (id, file) => linkWriter(root, file, fileOf(id, ".partial"), fileOf(id, archiveSuffix)),
 
     async stat(id, part = "archive") {

@@ -14,9 +14,10 @@ import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { Restoring, RunDeps, Secrets } from "./deps.ts";
 import { endRestore } from "./end.ts";
+import { keepCompared } from "./keep-compared.ts";
 import { createMonitoring } from "./monitoring.ts";
 import { fromExamination, isProvenBefore, notCompared, stillProven } from "./outcome-words.ts";
-import { createFresh, sideOf } from "./sides.ts";
+import { createFresh, type FreshSnapshots, sideOf } from "./sides.ts";
 import { tellToken } from "./token-step.ts";
 import { sample } from "./watch.ts";
 
@@ -33,7 +34,8 @@ export function createConclusion(deps: RunDeps) {
   async function conclude(restoring: Restoring): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const { outcome, tokenAfter } = await compare(restoring);
+    const fresh = createFresh(deps, row);
+    const { outcome, tokenAfter } = await compare(restoring, fresh).finally(fresh.discard);
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded") await restoring.job.write(() => deps.checkRepairs(row.id, tokenAfter));
     if (outcome.state === "unknown")
@@ -64,12 +66,13 @@ export function createConclusion(deps: RunDeps) {
   /** @returns also the token for the monitoring. */
   async function compare(
     restoring: Restoring,
+    fresh: FreshSnapshots,
   ): Promise<{ outcome: Outcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = tokensOf(secrets);
     let previous: Promise<string | null> | null = null;
     const lastToken = () => (previous ??= readPreviousToken(deps, row));
-    const about = { ...(await examinedOf(row)), tokens, lastToken };
+    const about = { ...(await examinedOf(row)), fresh, tokens, lastToken };
     const words = "Comparing a new snapshot with the restored one";
     const { found, outcome } = await steps.take("compared", words, async (say) => {
       const { signal } = job;
@@ -86,17 +89,18 @@ export function createConclusion(deps: RunDeps) {
     await tellToken(told, { row, secrets, tokens, previousToken }, found).catch((error: unknown) =>
       log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
+    const compared = fresh.last();
+    if (outcome.state === "succeeded" && compared !== null) await keepCompared(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
   }
 
-  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "tokens">> {
+  async function examinedOf(row: RestoreRecord): Promise<Omit<Examined, "fresh" | "tokens">> {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch((error: unknown) => {
       if (isAppError(error)) return null;
       throw error;
     });
     return {
-      fresh: createFresh(deps, row),
       readPrimary: async () => readPrimary(await clusters.client(row.clusterId ?? ""), row.datacenter),
       sent: sideOf(deps, row.snapshotId),
       before: row.safetySnapshotId === null ? null : sideOf(deps, row.safetySnapshotId),

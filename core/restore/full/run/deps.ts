@@ -5,7 +5,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { Clock } from "#core/kernel/clock.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Job } from "#core/platform/jobs/index.ts";
 import type { RestorePhase } from "../contract.ts";
 import type { Preflights } from "../preflights.ts";
@@ -18,6 +18,7 @@ export type RunDeps = {
   snapshots: SnapshotService;
   contents: ContentsService;
   clusters: ClusterService;
+  health: HealthMonitor;
   preflights: Preflights;
   audit: AuditService;
   clock: Clock;

@@ -1,6 +1,7 @@
+import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
 import { idOfRecord, mayEnd } from "#core/engine/archive/identity/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import type { Fresh, Side } from "#core/restore/verdict/index.ts";
+import type { Side } from "#core/restore/verdict/index.ts";
 import { isOtherConsul, otherConsulText } from "../other-consul.ts";
 import { records } from "../preflight/snapshot-facts.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -22,30 +23,43 @@ export function sideOf({ snapshots, contents }: Pick<RunDeps, "snapshots" | "con
   };
 }
 
-/** Snapshots of a restore's target, in a store of their own. */
+/** The snapshot of the last comparison. `token` undefined is the cluster's saved one. */
+export type Compared = { snapshot: Omit<TemporaryToKeep, "previousAccessorId">; token: string | undefined };
+export type FreshSnapshots = ReturnType<typeof createFresh>;
+
+/** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
 export function createFresh(
   { clusters, snapshots, checks, log }: Pick<RunDeps, "clusters" | "snapshots" | "checks" | "log">,
   row: RestoreRecord,
-): Fresh {
+) {
   const id = `check-${row.id}`;
+  let last: Compared | null = null;
+
+  async function discard(): Promise<void> {
+    last = null;
+    await checks
+      .remove(id)
+      .catch((error: unknown) => log.warn({ err: error }, "verification snapshot could not be deleted"));
+  }
+
   return {
-    async take(token, signal) {
+    async take(token: string | undefined, signal: AbortSignal): Promise<void> {
+      if (last !== null) await discard();
       if (await isOtherConsul(clusters, row))
         throw new AppError({ code: "conflict", userMessage: `${otherConsulText}.` });
       const target = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
-      await snapshots.takeTemporary({
+      const file = { id, store: checks };
+      const taken = await snapshots.takeTemporary({
         ...target,
-        id,
+        ...file,
         token,
-        store: checks,
         signal,
         onBytes: () => undefined,
       });
+      last = { snapshot: { ...taken, ...file }, token };
     },
     open: () => checks.open(id),
-    remove: () =>
-      checks
-        .remove(id)
-        .catch((error: unknown) => log.warn({ err: error }, "verification snapshot could not be deleted")),
+    last: () => last,
+    discard,
   };
 }

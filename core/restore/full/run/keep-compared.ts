@@ -1,0 +1,67 @@
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { TemporaryToKeep } from "#core/backup/snapshots/index.ts";
+import { toAppError } from "#core/kernel/errors.ts";
+import { newCorrelationId, newRequestId } from "#core/kernel/ids.ts";
+import { keyOf } from "#core/kernel/permission.ts";
+import { previousAccessorOf } from "../repairs/previous-token.ts";
+import type { Restoring, RunDeps } from "./deps.ts";
+import type { Compared } from "./sides.ts";
+
+const notStored = "The snapshot of the restored data could not be stored";
+
+/**
+ * Keeps the snapshot that has proven a restore as an ordinary one, so that the latest snapshot has the restored data. A
+ * failure only shows in the restore's log and in the history, because the datacenter is restored all the same.
+ */
+export async function keepCompared(deps: RunDeps, restoring: Restoring, compared: Compared): Promise<void> {
+  await keep(deps, restoring, compared).catch((error: unknown) => {
+    deps.log.warn(
+      { err: error, restoreId: restoring.row.id },
+      "snapshot after a restore could not be stored",
+    );
+    return restoring.steps.log(`${notStored}: ${toAppError(error).userMessage}`);
+  });
+}
+
+async function keep(deps: RunDeps, restoring: Restoring, { snapshot, token }: Compared): Promise<void> {
+  const { row, secrets, steps } = restoring;
+  const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
+  const before = (await deps.snapshots.lastAttempts([dc])).get(keyOf(dc));
+  // A snapshot with another token says nothing about the saved one. The health check reports if Consul rejects that.
+  if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
+  const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
+  const previousAccessorId = isPrevious ? await previousAccessorOf(deps, row) : null;
+  const { id, failureText } = await take(
+    deps,
+    restoring,
+    { temporary: { ...snapshot, previousAccessorId } },
+    token,
+  );
+  await steps.log(
+    failureText === null ? `The restored data is kept as snapshot ${id}` : `${notStored}: ${failureText}`,
+  );
+  // Only an attempt with the saved token may end the alert about its failed snapshots.
+  if (token !== undefined && before?.failureCode === "consul_denied") await take(deps, restoring, {});
+}
+
+async function take(
+  { db, snapshots, audit }: RunDeps,
+  { row, subject: ofRestore }: Restoring,
+  from: { temporary?: TemporaryToKeep },
+  token?: string,
+): Promise<SnapshotDetail> {
+  const note = `after restore ${row.id}`;
+  const correlationId = newCorrelationId();
+  const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
+  const input = { ...dc, mode: "consistent", maxStaleMs: 0, note, pin: false, token } as const;
+  const by = { userId: row.byUserId, name: row.byName, requestId: newRequestId(), correlationId };
+  const source = row.byUserId === null ? "api" : "manual";
+  const target = { id: null, label: `${row.datacenter} in ${row.clusterName}`, scopes: [dc] };
+  const subject = { ...ofRestore, action: "snapshot.take", target, reason: note, correlationId };
+  const { id, start } = await db.transaction(async (tx) => {
+    await audit.write(subject, "intent", null, tx);
+    return snapshots.prepareTake(input, { ...by, ...from, source }, tx);
+  });
+  start(subject);
+  return snapshots.ended(id);
+}
